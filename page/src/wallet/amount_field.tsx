@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The field for an amount. It asks what "1,000" means.
 import { useEffect, useState, type ReactNode } from "react";
+import { localAmount, t } from "../language/language";
 import { Field, refusal, type Typed } from "./parts";
 import { ask } from "./wallet";
 
-/** With a fourth decimal, the wallet's own "1.234" has only one reading. */
-export const beyondDoubt = (amount: string): string => (/\.\d{3}$/.test(amount) ? `${amount}0` : amount);
+/** Writes an amount in the page's language. With a fourth decimal, the wallet's own "1.234" has only one reading. */
+export const beyondDoubt = (amount: string): string => localAmount(/\.\d{3}$/.test(amount) ? `${amount}0` : amount);
 
 export function AmountField({ label, text, change }: { label: string; text: string; change: (text: string) => void }): ReactNode {
   const [readings, setReadings] = useState<string[]>([]);
@@ -15,11 +16,11 @@ export function AmountField({ label, text, change }: { label: string; text: stri
       <Field label={label} name="amount" inputMode="decimal" value={text} onChange={({ target }) => change(target.value)} />
       {readings.length > 1 && (
         <fieldset className="card" key={readings.join()}>
-          <legend>Which do you mean?</legend>
+          <legend>{t("Which do you mean?")}</legend>
           {readings.map((reading) => (
             <label key={reading} className="choice">
               <input type="radio" name="reading" value={reading} />
-              {beyondDoubt(reading).replace(/\.00$/, "")} BZT
+              {beyondDoubt(reading.replace(/\.00$/, ""))} BZT
             </label>
           ))}
         </fieldset>
@@ -34,5 +35,5 @@ export async function amountIn(typed: Typed): Promise<string> {
   const readings = await ask("amount", { text: typed("amount") });
   if (readings.length === 1) return readings[0];
   if (readings.includes(typed("reading"))) return typed("reading");
-  throw refusal("this amount can be read in two ways", "choose one");
+  throw refusal(t("this amount can be read in two ways"), t("choose the one that you mean"));
 }

@@ -3,11 +3,13 @@
 import "../style.css";
 import "./wallet.css";
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { t } from "../language/language";
+import { LanguageMenu } from "../language/menu";
 import { openRoot } from "../root";
 import { home, replace, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
 import type { Opened, Standing, Words } from "./protocol";
-import { Handover } from "./screens/handover";
+import { consider, consideredLink, Handover } from "./screens/handover";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
 import { Receive, Request, Requests } from "./screens/receive";
@@ -22,16 +24,17 @@ const link = folder + location.hash;
 
 function Stopped({ text, hasLink = false }: { text: string; hasLink?: boolean }): ReactNode {
   return (
-    <Page title={hasLink ? "This link does not open" : "The wallet does not open"} corner={null}>
+    <Page title={hasLink ? t("This link does not open") : t("The wallet does not open")} corner={null}>
       <Alert>{text}</Alert>
       <button type="button" className="primary" onClick={() => location.reload()}>
-        Try again
+        {t("Try again")}
       </button>
       {hasLink && (
         <a className="button" href={folder}>
-          Go on without the link
+          {t("Go on without the link")}
         </a>
       )}
+      <LanguageMenu />
     </Page>
   );
 }
@@ -74,7 +77,8 @@ function useUpLink({ address, amount, note, kind, claimedName, isVoucher, networ
   useLayoutEffect(() => {
     if (!isReady || isUsed.current) return;
     isUsed.current = true;
-    if (link.includes("epoch=")) void ask("consider", { link });
+    const invitation = link.includes("epoch=") ? link : consideredLink();
+    if (invitation) void consider(invitation);
     const plain = `#network=${network}`;
     if (isVoucher) replace({ name: "voucher", link }, plain);
     else if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind, claimedName }) : home, plain);
@@ -114,11 +118,12 @@ function Start(): ReactNode {
   if (opened && standing) return <Wallet opened={opened} standing={standing} />;
   return (
     <Page title="Bezant" corner={null}>
-      <p className="soft">The wallet loads …</p>
+      <p className="soft">{t("The wallet loads …")}</p>
     </Page>
   );
 }
 
+document.title = t("Bezant wallet");
 openRoot()(<Start />);
 // Without it, as in a private tab, the page only needs its server to open.
 if (location.protocol === "https:" && "serviceWorker" in navigator) navigator.serviceWorker.register("offline.js").catch(() => undefined);

@@ -2,20 +2,26 @@
 // What the wallet's screens are made of.
 import { useEffect, useRef, useState, type FormEvent, type InputHTMLAttributes, type ReactNode } from "react";
 import { ProgramError } from "../channel/channel";
+import { localAmount, locale, t } from "../language/language";
+import { rich } from "../language/rich";
+import { translated } from "../language/say";
 import type { Failure } from "../protocol";
 import { go, home } from "./navigation";
 import { useIsStalled } from "./wallet";
 
 /** Makes a sentence of the module's words, which have no capital and no full stop. */
 export function sentence(text: string): string {
-  const begun = /^https?:/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
-  return text.endsWith("?") ? begun : `${begun}.`;
+  const begun = /^https?:/.test(text) ? text : text.replace(/^[¿¡]?./u, (first) => first.toLocaleUpperCase(locale()));
+  return /\p{Sentence_Terminal}$/u.test(text) ? begun : t("{sentence}.", { sentence: begun });
 }
 
-export const failureText = ({ what, advice }: Failure): string => sentence(advice ? `${what}; ${advice}` : what);
+export function failureText(failure: Failure): string {
+  const { what, advice } = translated(failure);
+  return sentence(advice ? t("{what}; {advice}", { what, advice }) : what);
+}
+
 export const errorText = (error: unknown): string => (error instanceof ProgramError ? failureText(error.failure) : String(error));
 export const refusal = (what: string, advice: string): ProgramError => new ProgramError({ what, advice });
-export const counted = (count: number, noun: string): string => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 
 /** A screen. Its heading takes the focus, so that a screen reader tells of the change. */
 export function Page({ title, corner = <ToHome />, children }: { title: string; corner?: ReactNode; children: ReactNode }): ReactNode {
@@ -36,8 +42,7 @@ export function Page({ title, corner = <ToHome />, children }: { title: string; 
       {isStalled && (
         <div className="stall">
           <Alert>
-            The wallet waits for the browser's storage. Close the other tabs with this wallet, or restart the browser. A payment that you have begun may still
-            be made, so do not pay in another way.
+            {t("The wallet waits for the browser's storage. Close the other tabs with this wallet, or restart the browser. A payment that you have begun may still be made, so do not pay in another way.")}
           </Alert>
         </div>
       )}
@@ -47,7 +52,7 @@ export function Page({ title, corner = <ToHome />, children }: { title: string; 
 }
 
 function ToHome(): ReactNode {
-  return <Link press={() => go(home)}>Close</Link>;
+  return <Link press={() => go(home)}>{t("Close")}</Link>;
 }
 
 export function Link({ press, children }: { press: () => void; children: ReactNode }): ReactNode {
@@ -68,17 +73,20 @@ export function Alert({ children }: { children: ReactNode }): ReactNode {
 
 /** Decimals after the second are small, so that "22.4999934" is read at a glance. */
 export function Money({ amount }: { amount: string }): ReactNode {
-  const end = amount.indexOf(".") + 3;
+  const text = localAmount(amount);
+  const end = text.search(/[.,]/) + 3;
   return (
     <span className="money" translate="no">
-      {amount.slice(0, end)}
-      {amount.length > end && <small>{amount.slice(end)}</small>}
+      {text.slice(0, end)}
+      {text.length > end && <small>{text.slice(end)}</small>}
     </span>
   );
 }
 
 /** Text that somebody else may have written. It cannot turn the direction of the text around it. */
 export const Note = ({ text }: { text: string }): ReactNode => <bdi translate="no">{text}</bdi>;
+
+export const Quoted = ({ text }: { text: string }): ReactNode => <Note text={t("“{text}”", { text })} />;
 
 export const Code = ({ text }: { text: string }): ReactNode => <code translate="no">{text}</code>;
 
@@ -94,7 +102,7 @@ export function Field({ label, ...input }: { label: string } & InputHTMLAttribut
   );
 }
 
-export const Password = (): ReactNode => <Field label="Password" name="password" type="password" autoComplete="current-password" required />;
+export const Password = (): ReactNode => <Field label={t("Password")} name="password" type="password" autoComplete="current-password" required />;
 
 /** Gives the text of a form's field. */
 export type Typed = (name: string) => string;
@@ -128,21 +136,21 @@ export function Form({ action, look = "primary", submit, children }: FormProps):
       {children}
       {error && <Alert>{error}</Alert>}
       <button className={look} aria-disabled={isBusy}>
-        {isBusy ? "One moment …" : action}
+        {isBusy ? t("One moment …") : action}
       </button>
     </form>
   );
 }
 
 /** A text with a button that copies it. Without TLS a page has no navigator.clipboard, but it can copy what is selected. */
-export function Copyable({ label, text }: { label: string; text: string }): ReactNode {
+export function Copyable({ label, action, text }: { label: string; action: string; text: string }): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const [outcome, setOutcome] = useState("");
   const copy = async (): Promise<void> => {
     field.current?.focus();
     field.current?.setSelectionRange(0, text.length);
     const isCopied = document.execCommand("copy") || (await Promise.resolve().then(() => navigator.clipboard.writeText(text)).then(() => true, () => false));
-    setOutcome(isCopied ? "Copied." : "It is selected; copy it with the browser's menu.");
+    setOutcome(isCopied ? t("Copied.") : t("It is selected; copy it with the browser's menu."));
   };
   return (
     <div className="copyable">
@@ -150,8 +158,8 @@ export function Copyable({ label, text }: { label: string; text: string }): Reac
         {label}
         <input ref={field} value={text} readOnly />
       </label>
-      <button type="button" aria-label={`Copy the ${label.toLowerCase()}`} onClick={() => void copy()}>
-        Copy
+      <button type="button" aria-label={action} onClick={() => void copy()}>
+        {t("Copy")}
       </button>
       <p className="soft small" role="status">
         {outcome}
@@ -164,8 +172,10 @@ export function Copyable({ label, text }: { label: string; text: string }): Reac
 export function Trust(): ReactNode {
   return (
     <p className="soft small">
-      This page comes from <Code text={location.host} />. The owner of that server sees your addresses, and could change the page to take your money.
-      {!isSecureContext && " The connection has no TLS, so others on this network could, too."} Keep only pocket money here.
+      {rich("This page comes from {server}. The owner of that server sees your addresses, and could change the page to take your money.", {
+        server: <Code text={location.host} />,
+      })}{" "}
+      {!isSecureContext && t("The connection has no TLS, so others on this network could, too.")} {t("Keep only pocket money here.")}
     </p>
   );
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page, its worker and the module (src/wasm/wallet.hpp) send each other. Amounts are text in BZT, such as "2.50".
+import type { Phrase } from "../language/phrase";
 import type { Failure } from "../protocol";
 
 /** A payment in the history. */
@@ -7,6 +8,8 @@ export interface Entry {
   id: string;
   isOutgoing: boolean;
   isReward: boolean;
+  /** It redeems a voucher. The stored note is then English. */
+  isVoucher: boolean;
   status: "confirmed" | "waiting" | "lost" | "abandoned";
   /** A server has it in its mempool, or has proved it. */
   isDelivered: boolean;
@@ -36,7 +39,8 @@ export interface View {
   /** Of the network. */
   name: string;
   state: "up_to_date" | "unsure" | "catching_up" | "scanning";
-  problems: { kind: string; text: string }[];
+  /** The English text may have a technical reason that the phrase leaves out. */
+  problems: { kind: string; text: string; phrase: Phrase }[];
   /** Heights. The wallet has checked the headers from `start` to `checked`, and has its payments up to `scanned`. */
   progress: { start: number; checked: number; scanned: number; target: number };
   /** The last two are empty if they are 0. */

@@ -2,6 +2,7 @@
 // The page's end of the line to the wallet's worker.
 import { useSyncExternalStore } from "react";
 import { ProgramError } from "../channel/channel";
+import { t } from "../language/language";
 import type { AnswerOf, FromWorker, Name, RequestOf, Standing } from "./protocol";
 
 const worker = new Worker("worker.js");
@@ -29,8 +30,8 @@ function take(message: FromWorker): void {
 
 worker.onmessage = ({ data }: MessageEvent<FromWorker>) => take(data);
 worker.onerror = () => {
-  const advice = "reload the page; it needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode";
-  take({ standing: { kind: "stopped", failure: { what: "the wallet does not start in this browser", advice } } });
+  const advice = t("reload the page; it needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode");
+  take({ standing: { kind: "stopped", failure: { what: t("the wallet does not start in this browser"), advice } } });
 };
 
 // WebKit freezes a page that is left, for its back/forward cache, even within a transaction of IndexedDB. That transaction would

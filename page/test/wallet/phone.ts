@@ -185,6 +185,11 @@ export class ChromiumPhone extends Phone {
     return new ChromiumPhone(await context.newPage(), name);
   }
 
+  async chooseLanguage(tag: string): Promise<void> {
+    await this.page.selectOption("[name=language]", tag);
+    await this.page.waitForSelector(`html[lang=${tag}] h1`);
+  }
+
   /** As the browser's settings do. */
   override async clearStorage(): Promise<void> {
     const session = await this.page.context().newCDPSession(this.page);

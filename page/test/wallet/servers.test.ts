@@ -32,7 +32,7 @@ void test("a server that changes an amount is no longer believed, and a second s
   };
   await founder.pay(link);
   await mia.sees(/not up to date\s+25\.00 BZT.*sent a payment with a false proof/s, "false-proof");
-  assert.doesNotMatch(await mia.text(), /700/);
+  assert.doesNotMatch(await mia.text(), /700\.00/);
 
   await mia.press("Settings");
   await mia.type("Invitation or URL", founder.invitation.replace(/network=..../, "network=0000"));
@@ -66,7 +66,7 @@ void test("a payment that only the server names is not counted", async (context)
   await founder.pay(link);
   await mia.sees(/25\.00 BZT\s+and 3\.00 on its way to you, says the server/);
   await mia.press("Pizza");
-  await mia.sees(/not in a block yet\s+That it is on its way is only the server's word/, "waiting");
+  await mia.sees(/not in a block yet\s+Only the server says that it is on its way/, "waiting");
 });
 
 void test("a wallet with a silent server is not up to date, and does not pay", async (context) => {

@@ -39,6 +39,8 @@ void test("a phone sees a payment as final, stops at a second history, and leave
 
   await mia.open(await founder.force("--signer", "old.key", "--data", "old"));
   await mia.sees(/New signers\?.*It undoes 1 payment.*\+25\.00/s, "consent");
+  // A change of language reloads the page, whose address no longer has the invitation.
+  for (const tag of ["de", "en"]) await mia.chooseLanguage(tag);
   await mia.press("Accept the new signers");
   await mia.seesBalance("7.00", "accepted");
   assert.deepEqual(mia.tab.errors, []);

@@ -1,79 +1,94 @@
 // SPDX-License-Identifier: Apache-2.0
 // A payment of the history, which opens to what this phone has checked.
 import type { ReactNode } from "react";
-import { Code, counted, Form, Money, Note } from "../parts";
+import { localAmount, locale, plural, t } from "../../language/language";
+import { rich } from "../../language/rich";
+import { Code, Form, Money, Note } from "../parts";
 import type { Entry, View } from "../protocol";
 import { ask } from "../wallet";
 
-export function dayText(seconds: number): string {
-  const [time, now] = [new Date(1000 * seconds), new Date()];
-  if (time.toDateString() === now.toDateString()) return "today";
-  return time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" });
+/** "today 14:05" or "3 May 14:05". */
+export function When({ seconds, timeStyle = "short" }: { seconds: number; timeStyle?: "short" | "medium" }): ReactNode {
+  const [date, now] = [new Date(1000 * seconds), new Date()];
+  const tag = locale() === "en" ? "en-GB" : locale();
+  const time = date.toLocaleTimeString(tag, { timeStyle });
+  if (date.toDateString() === now.toDateString()) return <time dateTime={date.toISOString()}>{t("today {time}", { time })}</time>;
+  const day = date.toLocaleDateString(tag, { day: "numeric", month: "short", year: date.getFullYear() === now.getFullYear() ? undefined : "numeric" });
+  return <time dateTime={date.toISOString()}>{t("{day} {time}", { day, time })}</time>;
 }
 
-export const timeText = (seconds: number): string => `${dayText(seconds)} ${new Date(1000 * seconds).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })}`;
+/** The beginning of a payment's id. */
+export const Mark = ({ id }: { id: string }): ReactNode => <span translate="no">#{id.slice(0, 4)}</span>;
+
+function confirmationsText(count: number, weight: number): string {
+  if (weight >= Math.min(count, 6)) return plural("{count} confirmation", "{count} confirmations", count);
+  return plural("{count} confirmation, counted as {weight}", "{count} confirmations, counted as {weight}", count, { weight });
+}
 
 export function stateText({ status, isDelivered, isUndone, isFinal, confirmations, weighedConfirmations }: Entry): string {
-  if (isFinal) return "final";
-  const weight = weighedConfirmations < Math.min(confirmations, 6) ? `, counted as ${weighedConfirmations}` : "";
-  if (status === "confirmed") return `${counted(confirmations, "confirmation")}${weight}`;
-  if (isUndone) return "undone, but it may come back";
-  if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
-  return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
+  if (isFinal) return t("final");
+  if (status === "confirmed") return confirmationsText(confirmations, weighedConfirmations);
+  if (isUndone) return t("undone, but it may come back");
+  if (status === "waiting") return isDelivered ? t("not in a block yet") : t("no server reports it now");
+  return status === "lost" ? t("not paid: it cannot be confirmed") : t("not paid: given up");
 }
 
-function titleOf({ name, note, isReward, isOutgoing, address }: Entry): ReactNode {
+function titleOf({ name, note, isReward, isVoucher, isOutgoing, address }: Entry): ReactNode {
+  if (isVoucher) return t("Voucher");
   if (name || note) return <Note text={[name, note].filter(Boolean).join(": ")} />;
-  if (isOutgoing) return address ? "Payment" : "Payment to yourself";
-  return isReward ? "New money" : "Received";
+  if (isOutgoing) return address ? t("Payment") : t("Payment to yourself");
+  return isReward ? t("New money") : t("Received");
+}
+
+function workText({ start, checked }: View["progress"]): string {
+  if (start === 0) return plural("the work of {count} header", "the work of all {count} headers", checked);
+  return plural("the work of {count} header since block {start}", "the work of {count} headers since block {start}", checked - start, { start });
 }
 
 function Checks({ height, isFinal, view }: { height: number; isFinal: boolean; view: View }): ReactNode {
-  const { start, checked } = view.progress;
   const synced = view.servers.filter(({ isSynced }) => isSynced).length;
-  const headers = start === 0 ? `all ${counted(checked, "header")}` : `${counted(checked - start, "header")} since block ${start.toLocaleString("en")}`;
   return (
     <>
-      <p>This phone has checked:</p>
+      <p>{t("This phone has checked:")}</p>
       <ul className="checks">
-        <li>the payment is in block {height.toLocaleString("en")}</li>
-        <li>{isFinal ? "the signers have signed the chain with that block" : `the work of ${headers}`}</li>
-        {synced > 1 && <li>{synced} servers report the same chain</li>}
+        <li>{t("the payment is in block {height}", { height })}</li>
+        <li>{isFinal ? t("the signers have signed the chain with that block") : workText(view.progress)}</li>
+        {synced > 1 && <li>{plural("{count} server reports the same chain", "{count} servers report the same chain", synced)}</li>}
       </ul>
-      {synced < 2 && !isFinal && <p>{synced === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
+      {synced < 2 && !isFinal && <p>{synced === 1 ? t("Only one server reports this chain.") : t("No server reports this chain now.")}</p>}
     </>
   );
 }
 
 function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canAbandon } }: { entry: Entry }): ReactNode {
-  if (status === "lost") return <p>Another payment has spent its coins, or the chain has taken them back.</p>;
-  if (status === "abandoned" && !isOutgoing) return <p>The wallet no longer offers it. It still counts if it is confirmed.</p>;
+  if (status === "lost") return <p>{t("Another payment has spent its coins, or the chain has taken them back.")}</p>;
+  if (status === "abandoned" && !isOutgoing) return <p>{t("The wallet no longer offers it. It still counts if it is confirmed.")}</p>;
   if (status === "abandoned") {
     return (
       <p>
-        A server that has got it could still have it confirmed. If you pay the same amount to the same address again, only one of the two can count, unless
-        this one spent money that the chain has taken back from you.
+        {t("A server that has got it could still have it confirmed. If you pay the same amount to the same address again, only one of the two can count, unless this one spent money that the chain has taken back from you.")}
       </p>
     );
   }
-  if (isDelivered && !canAbandon) return <p>That it is on its way is only the server's word. It counts when this phone has seen it in a block.</p>;
+  if (isDelivered && !canAbandon) return <p>{t("Only the server says that it is on its way. It counts when this phone has seen it in a block.")}</p>;
   if (!isOutgoing) {
     return (
-      <Form action="Give it up" look="secondary" submit={() => ask("abandon", { id })}>
-        <p>The wallet offers it to its servers again. It counts when this phone has seen it in a block of the chain, so make no new request for it.</p>
+      <Form action={t("Give it up")} look="secondary" submit={() => ask("abandon", { id })}>
+        <p>{t("The wallet offers it to its servers again. It counts when this phone has seen it in a block of the chain, so make no new request for it.")}</p>
       </Form>
     );
   }
   return (
-    <Form action="Give it up" look="secondary" submit={() => ask("abandon", { id })}>
-      <p>The wallet offers it to its servers for two weeks, whenever this page is open. A server that does not answer may have it already.</p>
-      <p>Giving it up frees its money, but cannot stop a server that has it. So do not pay in another way instead.</p>
+    <Form action={t("Give it up")} look="secondary" submit={() => ask("abandon", { id })}>
+      <p>{t("The wallet offers it to its servers for two weeks, whenever this page is open. A server that does not answer may have it already.")}</p>
+      <p>{t("Giving it up frees its money, but cannot stop a server that has it. So do not pay in another way instead.")}</p>
     </Form>
   );
 }
 
 export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; isOpen?: boolean }): ReactNode {
   const { status, isOutgoing, amount, fee, address, height, id } = entry;
+  const payee = { address: <Code text={address} /> };
   return (
     <details className={`card entry ${status}`} open={isOpen}>
       <summary>
@@ -82,19 +97,15 @@ export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; i
           {isOutgoing ? "−" : "+"}
           <Money amount={amount} />
         </span>
-        <span className="soft small">{status === "confirmed" && `${timeText(entry.time)} · `}{stateText(entry)}{status === "confirmed" && ` · #${id.slice(0, 4)}`}</span>
+        <span className="soft small">
+          {status === "confirmed" ? <><When seconds={entry.time} /> · {stateText(entry)} · <Mark id={id} /></> : stateText(entry)}
+        </span>
       </summary>
       <div className="soft small">
         {status === "confirmed" && height !== null ? <Checks height={height} isFinal={entry.isFinal} view={view} /> : <Unconfirmed entry={entry} />}
-        {fee && <p>Fee: {fee} BZT</p>}
-        {address && (
-          <p>
-            {isOutgoing ? "To" : "To your address"} <Code text={address} />
-          </p>
-        )}
-        <p>
-          Payment <Code text={id} />
-        </p>
+        {fee && <p>{t("Fee: {fee} BZT", { fee: localAmount(fee) })}</p>}
+        {address && <p>{isOutgoing ? rich("To {address}", payee) : rich("To your address {address}", payee)}</p>}
+        <p>{rich("Payment {id}", { id: <Code text={id} /> })}</p>
       </div>
     </details>
   );

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
+import { rich } from "../../language/rich";
 import type { Failure } from "../../protocol";
 import { go } from "../navigation";
 import { Alert, failureText, Link, Money, Page } from "../parts";
@@ -11,18 +13,18 @@ import { Problems, State, Unlock } from "./state";
 
 function Balance({ view: { balance } }: { view: View }): ReactNode {
   return (
-    <section aria-label="Balance" aria-live="polite">
+    <section aria-label={t("Balance")} aria-live="polite">
       <p className="balance">
         <Money amount={balance.own} /> <span className="unit">BZT</span>
       </p>
       {balance.incoming && (
         <p className="soft">
-          and <Money amount={balance.incoming} /> on its way to you, says the server
+          {rich("and {amount} on its way to you, says the server", { amount: <Money amount={balance.incoming} /> })}
         </p>
       )}
       {balance.immature && (
         <p className="soft">
-          and <Money amount={balance.immature} /> of new money that cannot be spent yet
+          {rich("and {amount} of new money that cannot be spent yet", { amount: <Money amount={balance.immature} /> })}
         </p>
       )}
     </section>
@@ -31,17 +33,17 @@ function Balance({ view: { balance } }: { view: View }): ReactNode {
 
 function History({ view }: { view: View }): ReactNode {
   const { history, hasOlder, state } = view;
-  if (history.length === 0) return state === "up_to_date" && <p className="card soft">No payments yet. Tap Receive, and show the code to whoever pays you.</p>;
+  if (history.length === 0) return state === "up_to_date" && <p className="card soft">{t("No payments yet. Tap Receive, and show the code to the payer.")}</p>;
   return (
     <>
-      <ul className="stack" aria-label="Payments">
+      <ul className="stack" aria-label={t("Payments")}>
         {history.map((entry) => (
           <li key={entry.id}>
             <EntryCard entry={entry} view={view} />
           </li>
         ))}
       </ul>
-      {hasOlder && <Link press={() => void ask("showEntries", { entries: history.length + entriesStep })}>Show older payments</Link>}
+      {hasOlder && <Link press={() => void ask("showEntries", { entries: history.length + entriesStep })}>{t("Show older payments")}</Link>}
     </>
   );
 }
@@ -56,19 +58,19 @@ export function Home({ view, storageFailure }: { view: View; storageFailure: Fai
       <div className="pair">
         {hasScanner && (
           <button type="button" className="primary" onClick={() => go({ name: "scan" })}>
-            Scan
+            {t("Scan")}
           </button>
         )}
         <button type="button" className={hasScanner ? "" : "primary"} onClick={() => go({ name: "pay" })}>
-          Pay
+          {t("Pay")}
         </button>
         <button type="button" onClick={() => go({ name: "receive" })}>
-          Receive
+          {t("Receive")}
         </button>
       </div>
       <footer>
-        <p className="soft small">Your keys are on this phone only.</p>
-        <Link press={() => go({ name: "settings" })}>Settings</Link>
+        <p className="soft small">{t("Your keys are on this phone only.")}</p>
+        <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
       </footer>
       <History view={view} />
     </Page>

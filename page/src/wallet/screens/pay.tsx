@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Paying: the order, then payee, amount and fee, then the password unless it is within the limit.
 import { useEffect, useState, type ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { AmountField, amountIn, beyondDoubt } from "../amount_field";
 import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
 import type { Entry, Order, Paid, Payee, Quote, View } from "../protocol";
 import { ask } from "../wallet";
-import { EntryCard, timeText } from "./entry";
+import { EntryCard, When } from "./entry";
 import { Picture, Receipt, Who } from "./payee";
 import { isVoucher } from "./scan";
 import { Problems } from "./state";
@@ -30,18 +32,18 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
     go(screenOf(wanted));
   };
   return (
-    <Page title="Pay">
-      {!payee && <p>Scan the payee's code with this phone's camera, or paste a link or an address here.</p>}
+    <Page title={t("Pay")}>
+      {!payee && <p>{t("Scan the payee's code with this phone's camera, or paste a link or an address here.")}</p>}
       <Problems view={view} isPaying />
-      <Form action="Continue" submit={next}>
-        <Field label="Link or address" name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
-        <AmountField label="Amount in BZT" text={amount} change={(text) => setTyped({ amount: text, note })} />
-        <Field label="Note (optional)" name="note" value={note} onChange={({ target }) => setTyped({ amount, note: target.value })} />
+      <Form action={t("Continue")} submit={next}>
+        <Field label={t("Link or address")} name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
+        <AmountField label={t("Amount in BZT")} text={amount} change={(text) => setTyped({ amount: text, note })} />
+        <Field label={t("Note (optional)")} name="note" value={note} onChange={({ target }) => setTyped({ amount, note: target.value })} />
         <p className="soft small">
-          You have <Money amount={view.balance.own} /> BZT. You will see the fee before you pay.
+          {rich("You have {amount} BZT. You will see the fee before you pay.", { amount: <Money amount={view.balance.own} /> })}
         </p>
       </Form>
-      <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: beyondDoubt(all), note }))}>All that I have</Link>
+      <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: beyondDoubt(all), note }))}>{t("All that I have")}</Link>
     </Page>
   );
 }
@@ -49,17 +51,17 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
 function Bill({ order: { address, amount, note }, quote }: { order: Order; quote: Quote | null }): ReactNode {
   return (
     <dl className="card bill">
-      <dt>Amount</dt>
+      <dt>{t("Amount")}</dt>
       <dd className="lead">
-        {quote ? <Money amount={quote.amount} /> : amount} <span className="unit">BZT</span>
+        {quote ? <Money amount={quote.amount} /> : localAmount(amount)} <span className="unit">BZT</span>
       </dd>
-      <dt>To{quote?.isOwn && " yourself"}</dt>
+      <dt>{quote?.isOwn ? t("To yourself") : t("To")}</dt>
       <dd className="small">
         <Code text={address} />
       </dd>
       {note && (
         <>
-          <dt>Note, which proves nothing of the payee</dt>
+          <dt>{t("Note, which proves nothing of the payee")}</dt>
           <dd>
             <Note text={note} />
           </dd>
@@ -67,9 +69,9 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
       )}
       {quote && (
         <>
-          <dt>Fee</dt>
+          <dt>{t("Fee")}</dt>
           <dd>
-            {quote.fee} BZT, so {quote.total} BZT in all
+            {t("{fee} BZT, so {total} BZT in all", { fee: localAmount(quote.fee), total: localAmount(quote.total) })}
           </dd>
         </>
       )}
@@ -81,29 +83,32 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
 function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view: View }): ReactNode {
   const isOnce = order.kind === "once";
   return (
-    <Page title="Pay again?">
+    <Page title={t("Pay again?")}>
       <p className="warning">
-        Nothing was paid now. You have paid {entry.amount} BZT to this address before, {timeText(entry.time)}.
-        {isOnce && " The payee has asked for one payment only."}
+        {rich("Nothing was paid now. You have paid {amount} BZT to this address before, {time}.", {
+          amount: localAmount(entry.amount),
+          time: <When seconds={entry.time} />,
+        })}{" "}
+        {isOnce && t("The payee has asked for one payment only.")}
       </p>
       <Bill order={order} quote={null} />
       <Problems view={view} isPaying />
       <button type="button" className={isOnce ? "secondary" : "primary"} onClick={() => replace({ name: "confirm", order: orderOf(order, true) })}>
-        Pay the same once more
+        {t("Pay the same once more")}
       </button>
-      <Link press={() => replace({ name: "pay", payee: { ...order, amount: "", kind: "" } })}>Pay another amount</Link>
+      <Link press={() => replace({ name: "pay", payee: { ...order, amount: "", kind: "" } })}>{t("Pay another amount")}</Link>
     </Page>
   );
 }
 
 function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: Paid; view: View }): ReactNode {
   const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
-  const title = entry.status === "waiting" && !entry.isDelivered ? "Signed" : "Paid";
+  const [title, titleIfEarlier] = entry.status === "waiting" && !entry.isDelivered ? [t("Signed"), t("Already signed")] : [t("Paid"), t("Already paid")];
   const hasFailed = entry.status === "lost" || entry.status === "abandoned";
   if (by === "other" && !hasFailed) return <PaidEarlier order={order} entry={entry} view={view} />;
   return (
-    <Page title={hasFailed ? "Not paid" : by === "call" ? title : `Already ${title.toLowerCase()}`}>
-      {by === "order" && !hasFailed && <p>This wallet made this payment {timeText(entry.time)}, and has not made it again.</p>}
+    <Page title={hasFailed ? t("Not paid") : by === "call" ? title : titleIfEarlier}>
+      {by === "order" && !hasFailed && <p>{rich("This wallet made this payment {time}, and has not made it again.", { time: <When seconds={entry.time} /> })}</p>}
       <Problems view={view} isPaying />
       {by === "call" && !hasFailed && (
         <Receipt entry={entry}>
@@ -115,7 +120,7 @@ function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: P
       )}
       <EntryCard entry={entry} view={view} isOpen={by !== "call" || !entry.isDelivered} />
       <button type="button" className="primary" onClick={() => replace(home)}>
-        Done
+        {t("Done")}
       </button>
     </Page>
   );
@@ -157,20 +162,24 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
     }
   };
   return (
-    <Page title="Check this payment">
+    <Page title={t("Check this payment")}>
       <Who payee={order} known={known?.payee} />
       <Bill order={order} quote={known} />
       <Problems view={view} isPaying />
-      {known?.earlier && <p className={order.kind === "standing" && openedAt > known.earlier.time + 120 ? "soft small" : "warning"}>You have paid this amount to this address before, {timeText(known.earlier.time)}.</p>}
-      {quote === null && <p className="soft">The wallet asks for the fee …</p>}
+      {known?.earlier && (
+        <p className={order.kind === "standing" && openedAt > known.earlier.time + 120 ? "soft small" : "warning"}>
+          {rich("You have paid this amount to this address before, {time}.", { time: <When seconds={known.earlier.time} /> })}
+        </p>
+      )}
+      {quote === null && <p className="soft">{t("The wallet asks for the fee …")}</p>}
       {typeof quote === "string" && <Alert>{quote}</Alert>}
       {known && (
         <>
-          <Form action={`Pay ${known.amount} BZT`} submit={(typed) => pay(known, typed("password"))}>
-            {known.needsPassword && limit && <p className="soft small">This exceeds your limit of {limit} BZT in 24 hours.</p>}
+          <Form action={t("Pay {amount} BZT", { amount: localAmount(known.amount) })} submit={(typed) => pay(known, typed("password"))}>
+            {known.needsPassword && limit && <p className="soft small">{t("This exceeds your limit of {limit} BZT in 24 hours.", { limit: localAmount(limit) })}</p>}
             {known.needsPassword && <Password />}
           </Form>
-          <p className="soft small">A payment cannot be taken back.</p>
+          <p className="soft small">{t("A payment cannot be taken back.")}</p>
           {known.needsPassword && <Forgotten />}
         </>
       )}

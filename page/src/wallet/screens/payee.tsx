@@ -1,27 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who is paid, and the receipt that payer and payee both see.
 import { useEffect, useState, type ReactNode } from "react";
-import { Money, Note } from "../parts";
+import { t } from "../../language/language";
+import { rich } from "../../language/rich";
+import { Money, Note, Quoted } from "../parts";
 import type { Acquaintance, Entry, Payee } from "../protocol";
 import { ask } from "../wallet";
-import { dayText, stateText } from "./entry";
+import { Mark, stateText, When } from "./entry";
 
 export function Picture({ address }: { address: string }): ReactNode {
   const [svg, setSvg] = useState("");
   useEffect(() => void ask("picture", { address }).then(setSvg, () => setSvg("")), [address]);
-  return <span className="picture">{svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt="Picture of the address" />}</span>;
+  return <span className="picture">{svg && <img src={`data:image/svg+xml,${encodeURIComponent(svg)}`} alt={t("Picture of the address")} />}</span>;
 }
 
 /** A claimed name is in quotes and in a dashed frame, which no name can imitate. */
 export function Who({ payee: { address, claimedName }, known }: { payee: Payee; known?: Acquaintance }): ReactNode {
-  const history = known?.wasPaid ? "✓ You have paid this address before." : "You have never paid this address.";
+  const claim = claimedName ? rich("{name}, says the link", { name: <Quoted text={claimedName} /> }) : t("No name");
+  const history = known?.wasPaid ? t("✓ You have paid this address before.") : t("You have never paid this address.");
   return (
-    <section className={`card who ${known?.name ? "known" : "claimed"}`} aria-label="Payee">
+    <section className={`card who ${known?.name ? "known" : "claimed"}`} aria-label={t("Payee")}>
       <Picture address={address} />
       <div>
-        <p>{known?.name ? <strong><Note text={known.name} /></strong> : claimedName ? <><Note text={`“${claimedName}”`} />, says the link</> : "No name"}</p>
+        <p>{known?.name ? <strong><Note text={known.name} /></strong> : claim}</p>
         <p className="soft small">{known && history}</p>
-        {known?.isNameTaken && <p className="small"><strong>You have paid this name at another address.</strong> Compare the picture with the payee's.</p>}
+        {known?.isNameTaken && <p className="small">{rich("<b>You have paid this name at another address.</b> Compare the picture with the payee's.")}</p>}
       </div>
     </section>
   );
@@ -38,10 +41,10 @@ export function Receipt({ entry, children }: { entry: Entry; children?: ReactNod
         <Money amount={entry.amount} />
       </p>
       <p className="when">
-        {dayText(entry.time)} {new Date(1000 * entry.time).toLocaleTimeString("en-GB")}
+        <When seconds={entry.time} timeStyle="medium" />
       </p>
       <p>
-        {stateText(entry)} · <span translate="no">#{entry.id.slice(0, 4)}</span>
+        {stateText(entry)} · <Mark id={entry.id} />
       </p>
     </div>
   );

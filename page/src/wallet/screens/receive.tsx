@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asking for money.
 import { useEffect, useState, type ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
+import { richPlural } from "../../language/rich";
 import { QrCode } from "../../qr_code";
 import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
-import { Copyable, counted, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
+import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
 import { dayStartHour, type PaymentRequest, type View } from "../protocol";
 import { ask } from "../wallet";
-import { EntryCard, timeText } from "./entry";
+import { EntryCard, When } from "./entry";
 import { Picture, Receipt } from "./payee";
 import { Problems } from "./state";
 
@@ -19,24 +21,30 @@ export function Receive({ view, ownName }: { view: View; ownName: string }): Rea
     go({ name: "request", address });
   };
   return (
-    <Page title="Receive">
-      <Form action="Show the code" submit={request}>
-        <AmountField label="Amount in BZT (optional)" text={amount} change={setAmount} />
-        <Field label="Note (optional)" name="note" />
-        <Field label="Your name (optional)" name="own" defaultValue={ownName} />
-        <p className="soft small">The payer sees note and name, and both wallets keep them. They are not in the chain.</p>
+    <Page title={t("Receive")}>
+      <Form action={t("Show the code")} submit={request}>
+        <AmountField label={t("Amount in BZT (optional)")} text={amount} change={setAmount} />
+        <Field label={t("Note (optional)")} name="note" />
+        <Field label={t("Your name (optional)")} name="own" defaultValue={ownName} />
+        <p className="soft small">{t("The payer sees note and name, and both wallets keep them. They are not in the chain.")}</p>
         <label className="choice">
-          <input type="checkbox" name="standing" />A standing code, for many payments
+          <input type="checkbox" name="standing" />
+          {t("A standing code, for many payments")}
         </label>
         {view.needsKeys && <Password />}
       </Form>
-      {view.requests.length > 0 && <Link press={() => go({ name: "requests" })}>Your requests</Link>}
+      {view.requests.length > 0 && <Link press={() => go({ name: "requests" })}>{t("Your requests")}</Link>}
     </Page>
   );
 }
 
 function stateText({ kind, state, received, waiting }: PaymentRequest): string {
-  const parts = [kind === "standing" ? "standing" : state.replaceAll("_", " "), received && `${received} received`, waiting && `${waiting} not safe yet`];
+  const states = { open: t("open"), paid_in_part: t("paid in part"), paid: t("paid"), paid_more_than_once: t("paid more than once") };
+  const parts = [
+    kind === "standing" ? t("standing") : states[state],
+    received && t("{amount} received", { amount: localAmount(received) }),
+    waiting && t("{amount} not safe yet", { amount: localAmount(waiting) }),
+  ];
   return parts.filter(Boolean).join(" · ");
 }
 
@@ -44,19 +52,19 @@ const isPaid = ({ kind, state }: PaymentRequest): boolean => kind === "once" && 
 
 export function Requests({ view }: { view: View }): ReactNode {
   return (
-    <Page title="Your requests">
+    <Page title={t("Your requests")}>
       <Problems view={view} />
       <ul className="stack">
         {view.requests.map((request) => (
           <li key={request.address}>
             <button type="button" className="card request" onClick={() => go({ name: "request", address: request.address })}>
-              <strong>{request.note ? <Note text={request.note} /> : "Request"}</strong>
+              <strong>{request.note ? <Note text={request.note} /> : t("Request")}</strong>
               <span>
                 {isPaid(request) && <strong>✓ </strong>}
                 {request.amount && <Money amount={request.amount} />}
               </span>
               <span className="soft small">
-                {timeText(request.time)} · {stateText(request)}
+                <When seconds={request.time} /> · {stateText(request)}
               </span>
             </button>
           </li>
@@ -79,7 +87,10 @@ function Till({ request: { payments, today }, view }: { request: PaymentRequest;
     <section className={`stack till ${news ? "news" : ""}`} aria-live="polite">
       {newest && <Receipt key={newest.id} entry={newest} />}
       <p>
-        Since {dayStartHour}:00: <strong><Money amount={today.sum} /> BZT</strong> in {counted(today.count, "payment")}
+        {richPlural("Since {hour}:00: <b>{amount} BZT</b> in {count} payment", "Since {hour}:00: <b>{amount} BZT</b> in {count} payments", today.count, {
+          hour: dayStartHour,
+          amount: <Money amount={today.sum} />,
+        })}
       </p>
     </section>
   );
@@ -91,13 +102,13 @@ export function Request({ address, server, view }: { address: string; server: st
   const { fragment, amount, note, payments, claimedName, kind } = request;
   const link = `${server}/${fragment}`;
   return (
-    <Page title={isPaid(request) ? "Received" : "Scan to pay"}>
+    <Page title={isPaid(request) ? t("Received") : t("Scan to pay")}>
       <section className={`card code ${kind}`}>
         <p className="who">
           <Picture address={address} />
           <Note text={claimedName} />
         </p>
-        {!isPaid(request) && <QrCode text={link} name="the link below" />}
+        {!isPaid(request) && <QrCode text={link} name={t("the link below")} />}
         {amount && (
           <p className="lead">
             <Money amount={amount} /> <span className="unit">BZT</span>
@@ -118,10 +129,10 @@ export function Request({ address, server, view }: { address: string; server: st
         {view.history.map((entry) => payments.includes(entry.id) && <EntryCard key={entry.id} entry={entry} view={view} />)}
       </div>
       <button type="button" onClick={() => print()}>
-        Print the code
+        {t("Print the code")}
       </button>
-      <Copyable label="Link" text={link} />
-      <Copyable label="Address" text={address} />
+      <Copyable label={t("Link")} action={t("Copy the link")} text={link} />
+      <Copyable label={t("Address")} action={t("Copy the address")} text={address} />
     </Page>
   );
 }

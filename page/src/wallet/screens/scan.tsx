@@ -2,6 +2,7 @@
 // The page's own scanner, and redeeming a voucher.
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import { t } from "../../language/language";
 import { leave, replace, screenOf, type Screen } from "../navigation";
 import { Alert, errorText, Form, Link, Page } from "../parts";
 import type { View } from "../protocol";
@@ -46,14 +47,14 @@ export function Scan(): ReactNode {
   const [problem, setProblem] = useState("");
   useEffect(() => {
     const control = new AbortController();
-    if (video.current) scan(video.current, control.signal, setProblem).catch(() => setProblem("The camera does not start. Allow it in the browser's settings for this page."));
+    if (video.current) scan(video.current, control.signal, setProblem).catch(() => setProblem(t("The camera does not start. Allow it in the browser's settings for this page.")));
     return () => control.abort();
   }, []);
   return (
-    <Page title="Scan a code">
-      <video ref={video} aria-label="Camera" autoPlay muted playsInline />
+    <Page title={t("Scan a code")}>
+      <video ref={video} aria-label={t("Camera")} autoPlay muted playsInline />
       {problem && <Alert>{problem}</Alert>}
-      <Link press={() => replace({ name: "pay" })}>Paste a link instead</Link>
+      <Link press={() => replace({ name: "pay" })}>{t("Paste a link instead")}</Link>
     </Page>
   );
 }
@@ -64,10 +65,10 @@ export function Voucher({ link, view }: { link: string; view: View }): ReactNode
   // eslint-disable-next-line react-hooks/exhaustive-deps -- each voucher has a component of its own
   useEffect(() => void redeem(), []);
   return (
-    <Page title="Voucher">
+    <Page title={t("Voucher")}>
       <Problems view={view} isPaying />
-      {problem ? <Form action="Try again" look="secondary" submit={redeem}><Alert>{problem}</Alert></Form> : <p className="soft">The wallet takes its money …</p>}
-      <p className="soft small">Keep the voucher until its money is in your balance.</p>
+      {problem ? <Form action={t("Try again")} look="secondary" submit={redeem}><Alert>{problem}</Alert></Form> : <p className="soft">{t("The wallet takes its money …")}</p>}
+      <p className="soft small">{t("Keep the voucher until its money is in your balance.")}</p>
     </Page>
   );
 }

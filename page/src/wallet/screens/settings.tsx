@@ -1,35 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 // Servers, the invitation, the limit, the statement, and removing the wallet.
 import { useEffect, useState, type ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
+import { LanguageMenu } from "../../language/menu";
+import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
 import { AmountField, amountIn, beyondDoubt } from "../amount_field";
 import { go, home, replace } from "../navigation";
 import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, Trust, verbatim, type Typed } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
+import { consider } from "./handover";
 import { Problems } from "./state";
 
 function Servers({ view }: { view: View }): ReactNode {
   return (
     <>
-      <h2>Servers</h2>
-      <p className="soft small">Each server learns your addresses. It cannot invent a confirmed payment by itself, but it can leave one out; a second server shows that.</p>
+      <h2>{t("Servers")}</h2>
+      <p className="soft small">{t("Each server learns your addresses. It cannot invent a confirmed payment by itself, but it can leave one out; a second server shows that.")}</p>
       <Problems view={view} />
       <ul className="stack">
         {view.servers.map(({ url, isSynced }) => (
           <li key={url} className="card server">
             <p>
               <Code text={url} />
-              <span className="soft small">{isSynced ? "✓ has this wallet's chain" : "has not shown this wallet's chain"}</span>
+              <span className="soft small">{isSynced ? t("✓ has this wallet's chain") : t("has not shown this wallet's chain")}</span>
             </p>
-            <Form action="Remove" look="secondary" submit={() => ask("removeServer", { url })} />
+            <Form action={t("Remove")} look="secondary" submit={() => ask("removeServer", { url })} />
           </li>
         ))}
       </ul>
-      <Form key={view.servers.length} action="Add the server" look="secondary" submit={(typed) => ask("addServer", { link: typed("link") }).then(() => ask("consider", { link: typed("link") }))}>
-        <Field label="Invitation or URL of another server" name="link" inputMode="url" required {...verbatim} />
+      <Form key={view.servers.length} action={t("Add the server")} look="secondary" submit={(typed) => ask("addServer", { link: typed("link") }).then(() => consider(typed("link")))}>
+        <Field label={t("Invitation or URL of another server")} name="link" inputMode="url" required {...verbatim} />
       </Form>
-      {location.protocol !== "https:" && <p className="soft small">The page itself loads only from its own server. While that is off, keep it open.</p>}
+      {location.protocol !== "https:" && <p className="soft small">{t("The page itself loads only from its own server. While that is off, keep it open.")}</p>}
     </>
   );
 }
@@ -46,42 +50,44 @@ export function Limit({ limit }: { limit: string }): ReactNode {
     replace(home);
   };
   return (
-    <Page title="Pay with one tap">
-      <p>{limit ? `The wallet pays up to ${limit} BZT in 24 hours without your password.` : "The wallet asks for your password for each payment."}</p>
+    <Page title={t("Pay with one tap")}>
+      <p>{limit ? t("The wallet pays up to {limit} BZT in 24 hours without your password.", { limit: localAmount(limit) }) : t("The wallet asks for your password for each payment.")}</p>
       <p className="warning">
-        With a limit, this browser keeps your keys <strong>without encryption</strong>. Whoever holds the unlocked phone can pay up to the limit. Whoever sets its
-        clock, reads the browser's data, or changes this page, can take <strong>all the money of your words</strong>.
-        {!isSecureContext && " Without TLS, others on this network can change the page."}
+        {rich(
+          "With a limit, this browser keeps your keys <b>without encryption</b>. A person with the unlocked phone can pay up to the limit. A person who sets its clock, reads the browser's data, or changes this page can take <b>all the money of your words</b>.",
+        )}{" "}
+        {!isSecureContext && t("Without TLS, others on this network can change the page.")}
       </p>
-      <Form action="Set the limit" submit={choose}>
-        <AmountField label="Limit for 24 hours, in BZT" text={amount} change={setAmount} />
+      <Form action={t("Set the limit")} submit={choose}>
+        <AmountField label={t("Limit for 24 hours, in BZT")} text={amount} change={setAmount} />
         <Password />
       </Form>
-      {limit && <Form action="Always ask for the password" look="secondary" submit={choose} />}
+      {limit && <Form action={t("Always ask for the password")} look="secondary" submit={choose} />}
     </Page>
   );
 }
 
 export function Settings({ view }: { view: View }): ReactNode {
   return (
-    <Page title="Settings">
+    <Page title={t("Settings")}>
+      <LanguageMenu />
       <button type="button" onClick={() => go({ name: "invite" })}>
-        Invite a friend
+        {t("Invite a friend")}
       </button>
       <button type="button" onClick={() => go({ name: "words" })}>
-        Show my words
+        {t("Show my words")}
       </button>
       <button type="button" onClick={() => go({ name: "limit" })}>
-        Pay with one tap
+        {t("Pay with one tap")}
       </button>
-      <Form action="Save the statement" look="secondary" submit={saveStatement} />
+      <Form action={t("Save the statement")} look="secondary" submit={saveStatement} />
       <Servers view={view} />
-      <h2>This browser</h2>
+      <h2>{t("This browser")}</h2>
       <Trust />
-      <p className="soft small">The browser may delete the wallet, for example after a week without a visit. Only your words bring the money back.</p>
-      {location.protocol === "https:" && <p className="soft small">To keep it longer, add this page to the home screen. On an iPhone, then restore your words there.</p>}
+      <p className="soft small">{t("The browser may delete the wallet, for example after a week without a visit. Only your words bring the money back.")}</p>
+      {location.protocol === "https:" && <p className="soft small">{t("To keep it longer, add this page to the home screen. On an iPhone, then restore your words there.")}</p>}
       <button type="button" className="danger" onClick={() => go({ name: "remove" })}>
-        Remove this wallet
+        {t("Remove this wallet")}
       </button>
     </Page>
   );
@@ -92,15 +98,15 @@ export function Invite({ server, name }: { server: string; name: string }): Reac
   const [error, setError] = useState("");
   useEffect(() => void ask("invite", { server }).then(setLink, (refused: unknown) => setError(errorText(refused))), [server]);
   return (
-    <Page title="Invite a friend">
-      <p>Anyone who scans this can make a wallet in {name}.</p>
+    <Page title={t("Invite a friend")}>
+      <p>{t("Anyone who scans this can make a wallet in {network}.", { network: name })}</p>
       {error && <Alert>{error}</Alert>}
       {link && (
         <>
           <section className="card code">
-            <QrCode text={link} name="the invitation below" />
+            <QrCode text={link} name={t("the invitation below")} />
           </section>
-          <Copyable label="Invitation" text={link} />
+          <Copyable label={t("Invitation")} action={t("Copy the invitation")} text={link} />
         </>
       )}
     </Page>
@@ -110,14 +116,15 @@ export function Invite({ server, name }: { server: string; name: string }): Reac
 /** With `why`, removing is all that the owner can do. */
 export function Remove({ why }: { why?: string }): ReactNode {
   return (
-    <Page title="Remove this wallet" corner={why ? null : undefined}>
+    <Page title={t("Remove this wallet")} corner={why ? null : undefined}>
       {why && <Alert>{why}</Alert>}
-      <p>This deletes the keys and the notes from this browser. Without your words, the money is then lost for ever.</p>
-      <Form action="Remove it" look="danger" submit={() => ask("remove", {}).then(() => replace(home))}>
+      <p>{t("This deletes the keys and the notes from this browser. Without your words, the money is then lost for ever.")}</p>
+      <Form action={t("Remove it")} look="danger" submit={() => ask("remove", {}).then(() => replace(home))}>
         <label className="choice">
-          <input type="checkbox" required /> I have my words, or I give up this money
+          <input type="checkbox" required /> {t("I have my words, or I give up this money")}
         </label>
       </Form>
+      {why && <LanguageMenu />}
     </Page>
   );
 }

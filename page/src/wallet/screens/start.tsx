@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The screens of a browser that has no wallet yet.
 import { useEffect, useState, type ReactNode } from "react";
+import { t } from "../../language/language";
+import { LanguageMenu } from "../../language/menu";
+import { rich } from "../../language/rich";
 import { go, leave } from "../navigation";
-import { Code, Copyable, Field, Form, Link, Money, Note, Page, refusal, Trust, verbatim, type Typed } from "../parts";
+import { Code, Copyable, Field, Form, Link, Money, Note, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
 import type { Opened, Words } from "../protocol";
 import { ask, askToKeepStorage } from "../wallet";
 
@@ -13,48 +16,59 @@ function useFormerUrl(): string {
   return url;
 }
 
+function voucherText({ amount, claimedName }: Opened): ReactNode {
+  const nodes = { amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
+  return claimedName ? rich("This voucher has <b>{amount} BZT</b> for {name}.", nodes) : rich("This voucher has <b>{amount} BZT</b> for you.", nodes);
+}
+
+function requestText({ amount, note }: Opened): ReactNode {
+  const nodes = { amount: <Money amount={amount} />, note: <Quoted text={note} /> };
+  if (!amount) return note ? rich("This link asks you to pay somebody for {note}.", nodes) : t("This link asks you to pay somebody.");
+  return note ? rich("This link asks you to pay {amount} BZT for {note}.", nodes) : rich("This link asks you to pay {amount} BZT.", nodes);
+}
+
 export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
-  const { name, address, amount, note, isVoucher, claimedName } = opened;
+  const { name, address, isVoucher } = opened;
   const former = useFormerUrl();
   return (
-    <Page title={name || "Bezant"} corner={null}>
-      <h2 className="lead">A wallet on this phone</h2>
-      <p>Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.</p>
+    <Page title={name || "Bezant"} corner={<LanguageMenu />}>
+      <h2 className="lead">{t("A wallet on this phone")}</h2>
+      <p>{t("Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.")}</p>
       {isVoucher && (
         <p className="card">
-          This voucher has <strong><Money amount={amount} /> BZT</strong> for <Note text={claimedName || "you"} />. It goes into the wallet that you open here. Keep it until
-          the money is in your balance.
+          {voucherText(opened)} {t("It goes into the wallet that you open here. Keep it until the money is in your balance.")}
         </p>
       )}
       {former && (
         <section className="warning stack">
           <p>
-            <strong>This club has moved here</strong> from <Code text={former} />. If you had a wallet there, its money is safe, but a new wallet does not have it.
+            {rich("<b>This club has moved here</b> from {server}. If you had a wallet there, its money is safe, but a new wallet does not have it.", {
+              server: <Code text={former} />,
+            })}
           </p>
           <button type="button" className="primary" onClick={() => go({ name: "restore" })}>
-            Get my money with my words
+            {t("Get my money with my words")}
           </button>
-          <p className="soft small">Without your words, keep this browser's data, and ask the club to bring the old address back for a day.</p>
+          <p className="soft small">{t("Without your words, keep this browser's data, and ask the club to bring the old address back for a day.")}</p>
         </section>
       )}
       {address && (
         <section className="card">
           <p>
-            This link asks you to pay {amount ? <><Money amount={amount} /> BZT</> : "somebody"}
-            {note && <> for <Note text={`“${note}”`} /></>}. You need a wallet first, and will see the payment again before it is made.
+            {requestText(opened)} {t("You need a wallet first, and will see the payment again before it is made.")}
           </p>
           <details>
-            <summary>My wallet is elsewhere</summary>
-            <p className="soft small">Each browser and each server has its own. Copy the link, and paste it into Pay there.</p>
-            <Copyable label="Link" text={link} />
+            <summary>{t("My wallet is elsewhere")}</summary>
+            <p className="soft small">{t("Each browser and each server has its own. Copy the link, and paste it into Pay there.")}</p>
+            <Copyable label={t("Link")} action={t("Copy the link")} text={link} />
           </details>
         </section>
       )}
       <button type="button" className={former ? "" : "primary"} onClick={() => go({ name: "create" })}>
-        Create a wallet
+        {t("Create a wallet")}
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>
-        Restore from words
+        {t("Restore from words")}
       </button>
       <Trust />
     </Page>
@@ -64,14 +78,14 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
 function NewPassword(): ReactNode {
   return (
     <>
-      <Field label="New password" name="password" type="password" autoComplete="new-password" required />
-      <Field label="The password again" name="again" type="password" autoComplete="new-password" required />
+      <Field label={t("New password")} name="password" type="password" autoComplete="new-password" required />
+      <Field label={t("The password again")} name="again" type="password" autoComplete="new-password" required />
     </>
   );
 }
 
 function newPassword(typed: Typed): string {
-  if (typed("password") !== typed("again")) throw refusal("the two passwords differ", "type them again");
+  if (typed("password") !== typed("again")) throw refusal(t("the two passwords differ"), t("type them again"));
   return typed("password");
 }
 
@@ -82,9 +96,9 @@ export function Create({ made }: { made: (words: Words) => void }): ReactNode {
     leave("create");
   };
   return (
-    <Page title="Choose a password">
-      <p>It encrypts your keys on this phone. You type it for each payment, unless you set a limit in Settings.</p>
-      <Form action="Create the wallet" submit={create}>
+    <Page title={t("Choose a password")}>
+      <p>{t("It encrypts your keys on this phone. You type it for each payment, unless you set a limit in Settings.")}</p>
+      <Form action={t("Create the wallet")} submit={create}>
         <NewPassword />
       </Form>
     </Page>
@@ -98,21 +112,21 @@ export function Restore({ hasWallet }: { hasWallet: boolean }): ReactNode {
     leave("restore");
   };
   return (
-    <Page title="Restore">
-      <p>{hasWallet ? "This wallet's words let you choose a new password. Its notes stay." : "The words bring back your money and its history, but not your notes and requests."}</p>
-      <Form action="Restore the wallet" submit={restore}>
+    <Page title={t("Restore")}>
+      <p>{hasWallet ? t("This wallet's words let you choose a new password. Its notes stay.") : t("The words bring back your money and its history, but not your notes and requests.")}</p>
+      <Form action={t("Restore the wallet")} submit={restore}>
         <label>
-          Your words, in their order
-          <textarea name="words" rows={4} required {...verbatim} />
+          {t("Your words, in their order")}
+          <textarea name="words" lang="en" rows={4} required {...verbatim} />
         </label>
         <details>
-          <summary>My words have a passphrase or a number</summary>
-          <Field label="Passphrase, as in the terminal" name="passphrase" {...verbatim} />
-          {!hasWallet && <Field label="Gap limit, if the terminal told you to write one down" name="gap" type="number" min={1} max={10_000} />}
+          <summary>{t("My words have a passphrase or a number")}</summary>
+          <Field label={t("Passphrase, as in the terminal")} name="passphrase" {...verbatim} />
+          {!hasWallet && <Field label={t("Gap limit, if the terminal told you to write one down")} name="gap" type="number" min={1} max={10_000} />}
         </details>
         <NewPassword />
       </Form>
-      {hasWallet ? <Link press={() => go({ name: "remove" })}>I have lost the words, too</Link> : <Trust />}
+      {hasWallet ? <Link press={() => go({ name: "remove" })}>{t("I have lost the words, too")}</Link> : <Trust />}
     </Page>
   );
 }

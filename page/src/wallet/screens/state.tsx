@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the wallet is up to date, and what is wrong.
 import type { ReactNode } from "react";
+import { locale, t } from "../../language/language";
+import { say } from "../../language/say";
 import { Alert, Form, Password, sentence } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
@@ -9,7 +11,12 @@ import { ask } from "../wallet";
 const blocksWorthABar = 100;
 
 export function State({ view: { state } }: { view: View }): ReactNode {
-  const [look, text] = { up_to_date: ["soft", "✓ up to date"], unsure: ["impossible", "not up to date"], catching_up: ["soft", "catching up …"], scanning: ["soft", "catching up …"] }[state];
+  const [look, text] = {
+    up_to_date: ["soft", t("✓ up to date")],
+    unsure: ["impossible", t("not up to date")],
+    catching_up: ["soft", t("catching up …")],
+    scanning: ["soft", t("catching up …")],
+  }[state];
   return (
     <p className={`state ${look}`} role="status">
       {text}
@@ -20,10 +27,13 @@ export function State({ view: { state } }: { view: View }): ReactNode {
 function Progress({ view: { state, progress } }: { view: View }): ReactNode {
   const { start, checked, scanned, target } = progress;
   if ((state !== "catching_up" && state !== "scanning") || target - scanned < blocksWorthABar) return null;
-  const [task, done] = checked < target ? ["Checking the chain", checked] : ["Looking for your payments", scanned];
+  const [task, done] =
+    checked < target
+      ? [t("Checking the chain: block {checked} of {target}.", progress), checked]
+      : [t("Looking for your payments: block {scanned} of {target}.", progress), scanned];
   return (
     <label className="card">
-      {task}: block {done.toLocaleString("en")} of {target.toLocaleString("en")}. Until that is done, money may be missing here.
+      {task} {t("Until that is done, money may be missing here.")}
       <progress max={target - start} value={Math.max(0, done - start)} />
     </label>
   );
@@ -37,12 +47,12 @@ export function Problems({ view, isPaying = false }: { view: View; isPaying?: bo
   return (
     <>
       <Progress view={view} />
-      {[...new Set(problems.map(({ text }) => text))].map((text) => (
+      {[...new Set(problems.map(({ text, phrase }) => (locale() === "en" ? text : say(phrase))))].map((text) => (
         <Alert key={text}>{sentence(text)}</Alert>
       ))}
       {view.proof && !isPaying && (
         <a className="button" download="conflict.bzc" href={`data:application/octet-stream,${view.proof.replace(/../g, "%$&")}`}>
-          Save the proof
+          {t("Save the proof")}
         </a>
       )}
     </>
@@ -53,7 +63,7 @@ export function Problems({ view, isPaying = false }: { view: View; isPaying?: bo
 export function Unlock({ view }: { view: View }): ReactNode {
   if (!view.problems.some(({ kind }) => kind === "lacks_keys" || kind === "old_gap_limit")) return null;
   return (
-    <Form action="Unlock" submit={(typed) => ask("unlock", { password: typed("password") })}>
+    <Form action={t("Unlock")} submit={(typed) => ask("unlock", { password: typed("password") })}>
       <Password />
     </Form>
   );

@@ -1,30 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 // The words from which a wallet's keys come.
 import { useState, type ReactNode } from "react";
+import { locale, t } from "../../language/language";
 import { go } from "../navigation";
 import { Field, Form, Link, Page, Password, refusal, verbatim, type Typed } from "../parts";
 import type { Words } from "../protocol";
 import { ask } from "../wallet";
 
-export const Forgotten = (): ReactNode => <Link press={() => go({ name: "restore" })}>I forgot my password</Link>;
+export const Forgotten = (): ReactNode => <Link press={() => go({ name: "restore" })}>{t("I forgot my password")}</Link>;
 
 function WordList({ words: { words, hasPassphrase } }: { words: Words }): ReactNode {
   return (
     <>
-      <p>Write them on paper, in this order. The browser may delete this wallet at any time, and then only these words bring your money back.</p>
-      <ol className="card words" translate="no">
+      <p>{t("Write them on paper, in this order. The browser may delete this wallet at any time, and then only these words bring your money back.")}</p>
+      {locale() !== "en" && <p>{t("The words are English. Copy them exactly, and do not translate them.")}</p>}
+      <ol className="card words" lang="en" translate="no">
         {words.split(" ").map((word, index) => (
           <li key={index}>{word}</li>
         ))}
       </ol>
-      <p className="soft small">Anyone who reads them can take your money.{hasPassphrase && " They work only with your passphrase."}</p>
+      <p className="soft small">{t("Anyone who reads them can take your money.")} {hasPassphrase && t("They work only with your passphrase.")}</p>
     </>
   );
 }
 
 function OpenWords({ opened }: { opened: (words: Words) => void }): ReactNode {
   return (
-    <Form action="Show the words" submit={(typed) => ask("words", { password: typed("password") }).then(opened)}>
+    <Form action={t("Show the words")} submit={(typed) => ask("words", { password: typed("password") }).then(opened)}>
       <Password />
     </Form>
   );
@@ -36,18 +38,18 @@ function Check({ words, back }: { words: string[]; back: () => void }): ReactNod
   const [places] = useState(() => [0, half].map((first) => first + Math.floor(Math.random() * half)));
   const check = async (typed: Typed): Promise<void> => {
     const wrong = places.find((place) => typed(`${place}`).trim().toLowerCase() !== words[place]);
-    if (wrong !== undefined) throw refusal(`word ${wrong + 1} is another one`, "look at the words again");
+    if (wrong !== undefined) throw refusal(t("word {number} is another one", { number: wrong + 1 }), t("look at the words again"));
     await ask("confirmWords", {});
   };
   return (
-    <Page title="Check your paper" corner={null}>
-      <p>Type these two words from your paper.</p>
-      <Form action="Open the wallet" submit={check}>
+    <Page title={t("Check your paper")} corner={null}>
+      <p>{t("Type these two words from your paper.")}</p>
+      <Form action={t("Open the wallet")} submit={check}>
         {places.map((place) => (
-          <Field key={place} label={`Word ${place + 1}`} name={`${place}`} required {...verbatim} />
+          <Field key={place} label={t("Word {number}", { number: place + 1 })} name={`${place}`} required {...verbatim} />
         ))}
       </Form>
-      <Link press={back}>Show the words again</Link>
+      <Link press={back}>{t("Show the words again")}</Link>
     </Page>
   );
 }
@@ -57,19 +59,19 @@ export function WriteWords({ words, opened }: { words: Words | null; opened: (wo
   const [isChecking, setChecking] = useState(false);
   if (words && isChecking) return <Check words={words.words.split(" ")} back={() => setChecking(false)} />;
   return (
-    <Page title="Your twelve words" corner={null}>
+    <Page title={t("Your twelve words")} corner={null}>
       {words ? (
         <>
           <WordList words={words} />
           <button type="button" className="primary" onClick={() => setChecking(true)}>
-            I have written them down
+            {t("I have written them down")}
           </button>
         </>
       ) : (
         <>
-          <p>You have not finished writing down your words.</p>
+          <p>{t("You have not finished writing down your words.")}</p>
           <OpenWords opened={opened} />
-          <Link press={() => go({ name: "remove" })}>Start anew</Link>
+          <Link press={() => go({ name: "remove" })}>{t("Start anew")}</Link>
         </>
       )}
     </Page>
@@ -79,12 +81,12 @@ export function WriteWords({ words, opened }: { words: Words | null; opened: (wo
 export function ShowWords(): ReactNode {
   const [words, setWords] = useState<Words | null>(null);
   return (
-    <Page title="Your words">
+    <Page title={t("Your words")}>
       {words ? (
         <WordList words={words} />
       ) : (
         <>
-          <p>Make sure that nobody sees your screen.</p>
+          <p>{t("Make sure that nobody sees your screen.")}</p>
           <OpenWords opened={setWords} />
           <Forgotten />
         </>

@@ -5,6 +5,7 @@
 // Otherwise the tab forgets what it has made, loads the record, and tries again. What a tab learns from servers is stored under
 // the same revision, and the last writer wins: it can be learnt again, so tabs need not contend for each block.
 import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
 import { dayStartHour, entriesStep, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
 import { fromHex, randomHex, toHex, type Module } from "./module";
@@ -93,7 +94,8 @@ export class Keeper {
 
   /** Throws unless a wallet is open. */
   expectWallet(): void {
-    if (!this.record || this.damage) throw new ProgramError({ what: "the wallet is no longer in this browser", advice: "restore it from its words" });
+    if (!this.record || this.damage)
+      throw new ProgramError(phrasedFailure(phrase("the wallet is no longer in this browser"), phrase("restore it from its words")));
   }
 
   /** Asks the module about the open wallet. */

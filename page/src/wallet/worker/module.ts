@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet's WebAssembly module, which has all cryptography and all knowledge of the ledger.
 import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
 import { Simulator } from "../../worker/simulator";
 import type { ModuleAnswers, ModuleName } from "../protocol";
@@ -20,7 +21,8 @@ export class Module {
 
   static async start(): Promise<Module> {
     const response = await fetch("wallet.wasm").catch(() => null);
-    if (!response?.ok) throw new ProgramError({ what: "the wallet has not loaded", advice: "check your network, and reload the page" });
+    if (!response?.ok)
+      throw new ProgramError(phrasedFailure(phrase("the wallet has not loaded"), phrase("check your network, and reload the page")));
     return new Module(await Simulator.start(await WebAssembly.compile(await response.arrayBuffer())));
   }
 

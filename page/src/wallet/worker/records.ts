@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the browser keeps of a wallet: one record in IndexedDB for each network (docs/phone.md, "What is stored").
 import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
 
 export interface WalletRecord {
   /** The fingerprint of the network, which is the record's key. */
@@ -35,9 +36,11 @@ export function watchStalls(listener: typeof tellStall): void {
 
 function storageError(error: unknown): ProgramError {
   const name = error instanceof Error ? error.name : "";
-  if (name === "VersionError") return new ProgramError({ what: "a later version of this page has stored the wallet", advice: "ask for an update of the server" });
-  if (name === "QuotaExceededError") return new ProgramError({ what: "the browser's storage is full, so the wallet cannot save or pay", advice: "free some space" });
-  return new ProgramError({ what: "the browser refuses storage, so the wallet cannot save or pay", advice: "allow this site to store data, and use no private tab" });
+  if (name === "VersionError")
+    return new ProgramError(phrasedFailure(phrase("a later version of this page has stored the wallet"), phrase("ask for an update of the server")));
+  if (name === "QuotaExceededError")
+    return new ProgramError(phrasedFailure(phrase("the browser's storage is full, so the wallet cannot save or pay"), phrase("free some space")));
+  return new ProgramError(phrasedFailure(phrase("the browser refuses storage, so the wallet cannot save or pay"), phrase("allow this site to store data, and use no private tab")));
 }
 
 function connect(): Promise<IDBDatabase> {

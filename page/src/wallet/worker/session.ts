@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the wallet that the page's address means, and answers the page's requests about it.
 import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
 import type { AnswerOf, Link, ModuleName, Name, Opened, RequestOf, Standing } from "../protocol";
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
@@ -13,7 +14,9 @@ export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Eac
 async function askForNetwork(text: string, link: Link): Promise<{ link: string; reply: string }> {
   const reply = await post(link);
   if (typeof reply !== "string") return { link: text, reply: toHex(reply) };
-  throw new ProgramError({ what: `${link.server} does not answer (${reply})`, advice: "check the connection, and try again" });
+  const failure = phrasedFailure(phrase("{server} does not answer", { server: link.server }), phrase("check the connection, and try again"));
+  // Only the English text has the technical reason.
+  throw new ProgramError({ ...failure, what: `${failure.what} (${reply})` });
 }
 
 /** Gives the network of the wallet that is stored for a link. Without a network in the link, it is the newest of this page. */
@@ -30,7 +33,8 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
     async create(request) {
       const network = await joining();
       return keeper.act(() => {
-        if (keeper.record) throw new ProgramError({ what: "another tab has made a wallet", advice: "use that one" });
+        if (keeper.record)
+          throw new ProgramError(phrasedFailure(phrase("another tab has made a wallet"), phrase("use that one")));
         return module.ask("create", { ...request, ...network, ...lock(), entropy: randomHex(16) });
       });
     },
@@ -86,7 +90,7 @@ export async function openSession(module: Module, text: string, tell: (standing:
   const joining = async (): Promise<object> => {
     const asked = await askForNetwork(text, link);
     if (module.ask("network", asked).network === network) return asked;
-    throw new ProgramError({ what: `${link.server} now serves another network`, advice: "ask for its invitation" });
+    throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: link.server }), phrase("ask for its invitation")));
   };
   return { opened: { ...link, network, name }, answers: answersOf(module, keeper, joining) };
 }

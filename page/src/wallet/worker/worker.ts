@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The script of the wallet's worker. The module runs here, so that a password or a long chain does not freeze the page.
 import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
 import type { FromWorker, RequestOf, ToWorker } from "../protocol";
 import { Module } from "./module";
 import { watchStalls } from "./records";
@@ -11,7 +12,10 @@ let answers: Answers | undefined;
 
 /** After a bug the module's memory cannot be trusted, so nothing more is stored or sent. */
 function stop(error: unknown): void {
-  const failure = { what: `the wallet has stopped (${String(error)})`, advice: "reload the page; if that does not help, report this as a bug in Bezant" };
+  const failure = phrasedFailure(
+    phrase("the wallet has stopped ({error})", { error: String(error) }),
+    phrase("reload the page; if that does not help, report this as a bug in Bezant"),
+  );
   send({ standing: { kind: "stopped", failure } });
   close();
 }
