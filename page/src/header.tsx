@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useSyncExternalStore, type ReactNode } from "react";
+import { t } from "./language/language";
 import { onTheme, switchTheme, theme } from "./theme";
 import type { ViewName, ViewProps } from "./view";
 
@@ -41,7 +42,7 @@ export function Logo(): ReactNode {
 export function ThemeSwitch(): ReactNode {
   const isDark = useSyncExternalStore(onTheme, theme) === "dark";
   return (
-    <button type="button" className="icon" onClick={switchTheme} aria-label={isDark ? "Light colours" : "Dark colours"}>
+    <button type="button" className="icon" onClick={switchTheme} aria-label={isDark ? t("Light colours") : t("Dark colours")}>
       <svg viewBox="0 0 20 20" width="16" height="16" aria-hidden="true">
         <circle cx="10" cy="10" r="7.5" fill="none" stroke="currentColor" strokeWidth="2" />
         <path d="M10 2.5a7.5 7.5 0 0 1 0 15z" fill="currentColor" />

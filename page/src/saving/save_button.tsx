@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import { translated } from "../language/say";
 import { askFile, failureOf } from "../program";
 import type { Failure } from "../protocol";
 import { sentence } from "../texts";
@@ -21,7 +22,7 @@ export function SaveButton({ path, file, children, ...button }: Props): ReactNod
     setFailure(null);
     (typeof path === "string" ? askFile(path) : path())
       .then((blob) => download(blob, file))
-      .catch((error: unknown) => setFailure(failureOf(error)));
+      .catch((error: unknown) => setFailure(translated(failureOf(error))));
   };
   return (
     <>
