@@ -22,14 +22,14 @@ export interface PoFile {
 
 const marksIn = (text: string): string[] => text.split(marks).filter((_, index) => index % 2 === 1);
 
-/** A form may leave out {count}, as "one block" does. It must have every other mark, and close its tags. */
-function checkForm(form: string, { msgid, msgid_plural }: GetTextTranslation): void {
+/** A form but the last may leave out {count}, as "one block" does. It must have every other mark, and close its tags. */
+function checkForm(form: string, { msgid, msgid_plural }: GetTextTranslation, isLast: boolean): void {
   const [wanted, found] = [marksIn(msgid_plural ?? msgid), marksIn(form)];
   const fail = (what: string): never => {
     throw new Error(`the translation of "${msgid}" ${what}; copy the marks of the English text unchanged`);
   };
   for (const mark of found) if (!wanted.includes(mark) && !msgid.includes(mark) && !(msgid_plural && mark === "{count}")) fail(`has ${mark}`);
-  for (const mark of wanted) if (!found.includes(mark) && msgid.includes(mark) && !(msgid_plural && mark === "{count}")) fail(`lacks ${mark}`);
+  for (const mark of wanted) if (!found.includes(mark) && (msgid_plural && mark === "{count}" ? isLast : msgid.includes(mark))) fail(`lacks ${mark}`);
   const open: string[] = [];
   for (const tag of found.filter((mark) => mark.startsWith("<"))) {
     if (!tag.startsWith("</")) open.push(tag);
@@ -40,10 +40,10 @@ function checkForm(form: string, { msgid, msgid_plural }: GetTextTranslation): v
 
 function messageOf(entry: GetTextTranslation, formCount: number): Message {
   const files = entry.comments?.reference?.split(/\s+/) ?? [];
-  if (entry.msgstr.join("") === "" || entry.comments?.flag?.includes("fuzzy")) return { files, forms: [] };
-  if (entry.msgid_plural && entry.msgstr.filter(Boolean).length !== formCount)
+  if (entry.msgstr.join("").trim() === "" || entry.comments?.flag?.includes("fuzzy")) return { files, forms: [] };
+  if (entry.msgid_plural && entry.msgstr.filter((form) => form.trim()).length !== formCount)
     throw new Error(`the translation of "${entry.msgid}" needs ${formCount} plural forms, as Plural-Forms says; fill them all`);
-  for (const form of entry.msgstr) checkForm(form, entry);
+  entry.msgstr.forEach((form, index) => checkForm(form, entry, index === formCount - 1));
   return { files, forms: entry.msgstr };
 }
 

@@ -9,6 +9,7 @@ import { poFilesIn, readPoFile } from "../languages/po_file";
 import { pseudoText } from "../src/language/catalogue";
 import { bestTag, splitFragment } from "../src/language/choice";
 import type * as Language from "../src/language/language";
+import type * as Say from "../src/language/say";
 import { hasTwoReadings, readAmount } from "../src/texts";
 
 const folder = mkdtempSync("build/languages-");
@@ -18,10 +19,10 @@ bundle("languages/compile.ts", "--platform=node", `--outfile=${folder}/compile.c
 const compile = (languages: string): string => spawnSync("node", [`${folder}/compile.cjs`, languages, folder], { encoding: "utf8" }).stderr;
 
 /** The functions of a page in a browser with this language. */
-function speaking(tag: string): typeof Language {
-  const script = bundle("src/language/language.ts", "--global-name=page", `--inject:${folder}/class_catalogue.js`);
+function speaking<Module = typeof Language>(tag: string, file = "language"): Module {
+  const script = bundle(`src/language/${file}.ts`, "--global-name=page", `--inject:${folder}/class_catalogue.js`);
   const browser = { location: { hash: "" }, navigator: { languages: [tag] }, addEventListener: () => undefined };
-  return runInNewContext(`${script}; page`, browser) as typeof Language;
+  return runInNewContext(`${script}; page`, browser) as Module;
 }
 
 const polish = `msgid ""
@@ -72,6 +73,7 @@ void test("the build refuses a translation that loses a value or runs code, and 
     ["{name} ma <b>jeden", "{imie} ma <b>jeden", /has \{imie\}/],
     ["{name} ma <b>jeden", "ma <b>jeden", /lacks \{name\}/],
     ["<b>jeden</b>", "</b>jeden<b>", /too early/],
+    ["<b>{count}</b> bloków", "<b>wiele</b> bloków", /lacks \{count\}/],
     ["nplurals=3", "nplurals=4", /4 plural forms/],
     ["n==1", "fetch(n)", /Plural-Forms/],
     ["n==1", "n(1)", /Plural-Forms/],
@@ -93,14 +95,26 @@ void test("an amount that a translated page shows has one reading, which is that
     }
   }
   assert.equal(speaking("de").localAmount("1,234.567"), "1234,5670");
+  assert.equal(speaking("it").localAmount("1.125"), "1.1250");
+});
+
+void test("a malformed phrase from a teacher's program leaves the failure English", () => {
+  assert.equal(compile("languages"), "");
+  const { translated } = speaking<typeof Say>("de", "say");
+  const said = ['[{"id": "Pay more", "values": {}}]', "[{}]", '[{"id": "x", "values": {"a": null}}]'].map(
+    (phrases) => translated({ what: "Pay more", advice: "", phrases: JSON.parse(phrases) as [] }).what,
+  );
+  assert.deepEqual(said, ["Zahle mehr", "Pay more", "Pay more"]);
 });
 
 void test("the first wish that is offered chooses, and a link keeps the rest of its fragment", () => {
   const offered = ["en", "de", "pt", "pt-BR", "en-XA"];
-  const wishes = [["", "fr", "de-CH", "en"], ["pt_br"], ["pt-PT"], ["en-US", "de"], ["fr"]];
+  const wishes = [["", "fr", "de-CH", "en"], ["pt_BR"], ["pt-PT"], ["en-US", "de"], ["fr"]];
   assert.deepEqual(wishes.map((wished) => bestTag(wished, offered)), ["de", "pt-BR", "pt", "en", "en"]);
-  for (const fragment of ["#lang=de&a=1&b=2", "#a=1&lang=de&b=2", "#a=1&b=2&lang=de", "#a=1&b=2#lang=de"])
+  for (const fragment of ["#lang=de&a=1&b=2", "#a=1&lang=de&b=2", "#a=1&b=2&lang=de", "#a=1&b=2#lang=de", "#a=1&lang=es&b=2&lang=de"])
     assert.deepEqual(splitFragment(fragment), { tag: "de", rest: "#a=1&b=2" });
+  assert.deepEqual(["zh-CN", "zh-TW", "-"].map((wish) => bestTag([wish], ["zh-Hant", "zh"])), ["zh", "zh-Hant", "en"]);
+  assert.deepEqual(splitFragment("#to=tbzt1&lang=zh"), { tag: "", rest: "#to=tbzt1" });
   assert.deepEqual(splitFragment("#note=slang=de"), { tag: "", rest: "#note=slang=de" });
 });
 

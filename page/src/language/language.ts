@@ -13,9 +13,11 @@ const known = [...offeredLanguages, pseudo];
 const chosenTag = languages.length > 0 ? takeLanguage(known.map(({ tag }) => tag)) : "en";
 export const chosenLanguage = known.find(({ tag }) => tag === chosenTag) ?? english;
 let spoken = chosenLanguage;
+let isLaboratory = languages.length === 0;
 
 /** The laboratory is English, and so is what it shares with the translated pages. */
 export function keepEnglish(isEnglish: boolean): void {
+  isLaboratory = isEnglish;
   spoken = isEnglish ? english : chosenLanguage;
   document.documentElement.lang = spoken.tag;
 }
@@ -64,6 +66,7 @@ const decimalSign = numberText(1.5).includes(",") ? "," : ".";
  * three decimals, so a reader or a field of any language takes it for the same amount.
  */
 export function localAmount(amount: string): string {
-  if (spoken === english) return amount;
+  if (isLaboratory) return amount;
+  if (spoken === english) return amount.replace(/^\D?[1-9]\d*\.\d{3}$/, "$&0");
   return amount.replace(/,/g, "").replace(/\.\d{3}$/, "$&0").replace(".", decimalSign);
 }

@@ -25,5 +25,10 @@ export function say({ id, plural: many, values }: Phrase): string {
 export function translated(failure: Failure): Failure {
   const [what, ...advice] = failure.phrases ?? [];
   if (!what || locale() === "en") return failure;
-  return { ...failure, what: say(what), advice: advice.map(say).join(" ") };
+  try {
+    return { ...failure, what: say(what), advice: advice.map(say).join(" ") };
+  } catch {
+    // A phone gets these phrases from the teacher's program, which may send anything.
+    return failure;
+  }
 }

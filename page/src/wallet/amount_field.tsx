@@ -5,9 +5,6 @@ import { localAmount, t } from "../language/language";
 import { Field, refusal, type Typed } from "./parts";
 import { ask } from "./wallet";
 
-/** Writes an amount in the page's language. With a fourth decimal, the wallet's own "1.234" has only one reading. */
-export const beyondDoubt = (amount: string): string => localAmount(/\.\d{3}$/.test(amount) ? `${amount}0` : amount);
-
 export function AmountField({ label, text, change }: { label: string; text: string; change: (text: string) => void }): ReactNode {
   const [readings, setReadings] = useState<string[]>([]);
   useEffect(() => void ask("amount", { text }).then(setReadings, () => setReadings([])), [text]);
@@ -20,7 +17,7 @@ export function AmountField({ label, text, change }: { label: string; text: stri
           {readings.map((reading) => (
             <label key={reading} className="choice">
               <input type="radio" name="reading" value={reading} />
-              {beyondDoubt(reading.replace(/\.00$/, ""))} BZT
+              {localAmount(reading.replace(/\.00$/, ""))} BZT
             </label>
           ))}
         </fieldset>

@@ -83,9 +83,9 @@ void test("the wallet speaks its owner's language", async (context) => {
     await page.waitForSelector(`html[lang=${tag}]`);
   };
 
-  await context.test("the browser chooses, link and menu override it, and the request stays", async () => {
+  await context.test("the browser chooses, the menu but no payee overrides it, and the request stays", async () => {
     const ana = await phoneIn("es-MX");
-    for (const [link, tag] of [[bill, "es"], [`${bill}&lang=de`, "de"], [bill, "de"]]) {
+    for (const [link, tag] of [[bill, "es"], [`${bill}&lang=de`, "es"]]) {
       await ana.open(link);
       await ana.sees(/1,2340 BZT/, tag);
       assert.equal(await ana.page.getAttribute("html", "lang"), tag);
@@ -93,7 +93,7 @@ void test("the wallet speaks its owner's language", async (context) => {
     await ana.chooseLanguage("zh");
     await ana.sees(/1\.2340 BZT/, "zh");
     await ana.chooseLanguage("en");
-    await ana.sees(/pay 1\.234 BZT for “Tea”/);
+    await ana.sees(/pay 1\.2340 BZT for “Tea”/);
     assert.equal(ana.page.url(), bill);
   });
 
@@ -145,7 +145,7 @@ void test("the wallet speaks its owner's language", async (context) => {
     await submit({ password });
     await sees("final");
     await reloadIn("en");
-    await mia.sees(/^Already paid.*−1\.234\s/s);
+    await mia.sees(/^Already paid.*−1\.2340\s/s);
     await page.goto(`${page.url()}&lang=${pseudoTag}`);
     await sees("Settings");
     await page.goBack();

@@ -68,7 +68,7 @@ function wordsOf(props: ScreenProps, news: Exclude<News, { kind: "back" }>): Rea
         rule: ruleTitle(news.rule),
       });
     case "decided":
-      return t("A block has decided: only one of your two payments counts.");
+      return t("A block has decided: in your chain only one of your two payments counts.");
     case "bank":
       if (news.gain > 0) return t("The bank says that you have {amount} BZT more.", { amount: amountText(news.gain) });
       return t("The bank says that you have {amount} BZT less.", { amount: amountText(-news.gain) });

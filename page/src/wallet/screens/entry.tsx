@@ -30,7 +30,7 @@ export function stateText({ status, isDelivered, isUndone, isFinal, confirmation
   if (status === "confirmed") return confirmationsText(confirmations, weighedConfirmations);
   if (isUndone) return t("undone, but it may come back");
   if (status === "waiting") return isDelivered ? t("not in a block yet") : t("no server reports it now");
-  return status === "lost" ? t("not paid: it cannot be confirmed") : t("not paid: given up");
+  return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: given up");
 }
 
 function titleOf({ name, note, isReward, isVoucher, isOutgoing, address }: Entry): ReactNode {

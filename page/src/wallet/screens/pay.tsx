@@ -3,7 +3,7 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
-import { AmountField, amountIn, beyondDoubt } from "../amount_field";
+import { AmountField, amountIn } from "../amount_field";
 import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
 import type { Entry, Order, Paid, Payee, Quote, View } from "../protocol";
@@ -15,11 +15,11 @@ import { Problems } from "./state";
 import { Forgotten } from "./words";
 
 export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
-  const [{ amount, note }, setTyped] = useState({ amount: beyondDoubt(payee?.amount ?? ""), note: payee?.note ?? "" });
+  const [{ amount, note }, setTyped] = useState({ amount: localAmount(payee?.amount ?? ""), note: payee?.note ?? "" });
   // Text that is no link yet is refused when the form is sent.
   const fillFrom = (text: string): void =>
     void ask("payee", { text }).then(
-      (read) => setTyped((typed) => ({ amount: beyondDoubt(read.amount) || typed.amount, note: read.note || typed.note })),
+      (read) => setTyped((typed) => ({ amount: localAmount(read.amount) || typed.amount, note: read.note || typed.note })),
       () => undefined,
     );
   const next = async (typed: Typed): Promise<void> => {
@@ -43,7 +43,7 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
           {rich("You have {amount} BZT. You will see the fee before you pay.", { amount: <Money amount={view.balance.own} /> })}
         </p>
       </Form>
-      <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: beyondDoubt(all), note }))}>{t("All that I have")}</Link>
+      <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: localAmount(all), note }))}>{t("All that I have")}</Link>
     </Page>
   );
 }

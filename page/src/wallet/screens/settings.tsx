@@ -5,7 +5,7 @@ import { localAmount, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
-import { AmountField, amountIn, beyondDoubt } from "../amount_field";
+import { AmountField, amountIn } from "../amount_field";
 import { go, home, replace } from "../navigation";
 import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, Trust, verbatim, type Typed } from "../parts";
 import type { View } from "../protocol";
@@ -44,7 +44,7 @@ async function saveStatement(): Promise<void> {
 }
 
 export function Limit({ limit }: { limit: string }): ReactNode {
-  const [amount, setAmount] = useState(beyondDoubt(limit));
+  const [amount, setAmount] = useState(localAmount(limit));
   const choose = async (typed: Typed): Promise<void> => {
     await ask("setLimit", { limit: await amountIn(typed), password: typed("password") });
     replace(home);
