@@ -95,6 +95,7 @@ void test("an amount that a translated page shows has one reading, which is that
     }
   }
   assert.equal(speaking("de").localAmount("1,234.567"), "1234,5670");
+  assert.equal(speaking("es-MX").localAmount("2.50"), "2.50");
   assert.equal(speaking("it").localAmount("1.125"), "1.1250");
 });
 

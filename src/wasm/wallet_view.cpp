@@ -4,7 +4,7 @@
 
 #include "core/ledger/address.hpp"
 #include "wasm/wallet.hpp"
-#include "web/failure_json.hpp"
+#include "web/failure/failure_json.hpp"
 #include "web/json_members.hpp"
 
 namespace bezant::web::wallet {

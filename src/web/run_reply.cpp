@@ -8,7 +8,7 @@
 #include "study/report/run_ledger.hpp"
 #include "web/alteration_json.hpp"
 #include "web/calculation.hpp"
-#include "web/failure_json.hpp"
+#include "web/failure/failure_json.hpp"
 #include "web/target.hpp"
 
 namespace bezant::web {

@@ -22,8 +22,11 @@ export function keepEnglish(isEnglish: boolean): void {
   document.documentElement.lang = spoken.tag;
 }
 
+/** Mexico writes numbers otherwise than Spain. */
+const regionalTag = (chosenLanguage !== english && navigator.languages.find((tag) => new RegExp(`^${chosenTag}-[A-Z]{2}$|^${chosenTag}-\\d{3}$`).test(tag))) || chosenTag;
+
 /** For `Intl` and `toLocaleString`. */
-export const locale = (): string => spoken.tag;
+export const locale = (): string => (spoken === english ? "en" : regionalTag);
 
 /** The text of a message, with its marks. `forms` is the English singular, and the plural if the message has one. */
 export function templateOf(forms: readonly string[], count = 1): string {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages before and after the steps. None needs a run.
 import { type ReactNode, useState } from "react";
-import { t } from "../language/language";
+import { locale, t } from "../language/language";
 import { download } from "../saving/download";
 import { MainButton } from "./controls";
 import { Crowd, Face } from "./drawings/face";
@@ -98,10 +98,10 @@ export function Report({ answers }: { answers: Answers }): ReactNode {
   const badges = parts.flatMap((part) =>
     part.steps.flatMap(({ badge }) => {
       const deed = badge?.deed(answers);
-      return badge ? [{ part: part.title, thing: badge.thing, text: typeof deed === "string" ? deed : t("Not done"), isMissing: !deed }] : [];
+      return badge ? [{ thing: badge.thing, text: typeof deed === "string" ? deed : t("Skipped: {part}", { part: badge.title ?? part.title }), isMissing: !deed }] : [];
     }),
   );
-  const lines = [title, name, "", ...badges.map(({ part, text }) => `${part}: ${text}`), "", warning, ""];
+  const lines = [t("Money without a bank"), title, name, new Date().toLocaleDateString(locale()), "", ...badges.map(({ text }) => text), "", warning, ""];
   return (
     <Cover title={title} text={warning} picture={<Badges badges={badges} />}>
       <label className="student-name">

@@ -84,7 +84,7 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
     go(steps[0].name);
   };
   // A task handles Page Down itself.
-  useKeys({ PageUp: () => turn(-1), ...(!scene && { PageDown: () => turn(1) }) });
+  useKeys({ PageUp: () => turn(-1), ...(!scene && !isLoading && { PageDown: () => turn(1) }) });
   const moves = {
     turn,
     again: () => give(undefined),
@@ -92,11 +92,7 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
     hurry: () => (hurried === playing ? turn(1) : setHurried(playing)),
     retry: () => setAttempt(attempt + 1),
   };
-  const beginPart = (first: string): void => {
-    if (first === "again") return startAgain();
-    setProgress({ ...progress, answers: withAnswer(answers, first, undefined) });
-    go(first);
-  };
+  const beginPart = (first: string): void => (first === "again" ? startAgain() : go(first));
   const laboratory = linkTo(step?.choice(answers) ?? { scenario: "classroom", settings: [], actions: [] }, step?.at);
   return (
     <div className="lessons">

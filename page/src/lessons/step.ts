@@ -27,7 +27,7 @@ export interface Step {
   /** The answer that a clicker gives. A prediction has none, and is only revealed. */
   example?: string;
   /** The step's entry in the report. `deed` says what the student did, and gives no text if the step is not done. */
-  badge?: { thing: ThingName; deed: (answers: Answers) => string | false | undefined };
+  badge?: { thing: ThingName; title?: string; deed: (answers: Answers) => string | false | undefined };
   View: (props: StepProps) => ReactNode;
 }
 

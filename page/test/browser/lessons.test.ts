@@ -239,7 +239,7 @@ visit(
     await student.see(({ title }) => title === "Sent to Bob");
     await page.getByLabel("Part of the lessons").selectOption("rewrite");
     await student.see(({ step }) => step === "rewrite");
-    assert.deepEqual((await student.press("Skip")).options, ["Pay Grace"]);
+    assert.ok((await student.press("Skip")).options.includes("Give up"), "looking back at a part erases nothing");
     await page.getByLabel("Part of the lessons").selectOption("Start again");
     await student.see(({ step }) => step === "bank");
     assert.equal(await page.evaluate(() => localStorage.getItem("bezant-lessons")), "step=bank");
@@ -260,7 +260,7 @@ visit(
     assert.deepEqual(student.faults, []);
     await studentAt(visitor, "#step=report");
     await page.getByLabel("Name").fill("<b>Zoë");
-    assert.match(readFileSync((await visitor.save("Save")).path, "utf8"), /<b>Zoë\n.*Mine: Not done.*Rewrote three blocks.*forge/s);
+    assert.match(readFileSync((await visitor.save("Save")).path, "utf8"), /<b>Zoë\n.*Skipped: Mine.*Rewrote three blocks.*forge/s);
     await page.emulateMedia({ media: "print" });
     assert.deepEqual([await page.getByRole("button").count(), await page.getByLabel("Name").isVisible(), (await student.see()).hidden], [0, true, []]);
   },
@@ -294,7 +294,7 @@ visit(
     await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "cover=1&settle=0&reward=2&attack=40+3+77&step=attack"));
     await visitor.page.reload();
     await student.see();
-    assert.match((await student.press("Go on")).picture, /Confirmations: 0\/3.*You mine 40 %/);
+    assert.match((await student.press("Go on")).picture, /Confirmations: 0\/3.*You, secretly: 40 %/);
     for (const name of ["cover", "settle", "reward"]) {
       await studentAt(visitor, `#step=${name}`);
       await student.see(({ step, isDone }) => step === name && isDone);

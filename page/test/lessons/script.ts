@@ -136,7 +136,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     const tried = Array.from({ length: nonce + 1 }, (_, one) => hashOf(w, 1, (header) => header.writeUInt32LE(one, 76)));
     assert.deepEqual([miner, tried.findIndex((one) => one.startsWith("0")), tried[nonce]], [w.who("Judy"), nonce, hash]);
     assert.deepEqual(shownHashes(seen), tried.slice(-4).map((one) => one.slice(0, 10)));
-    says(seen, `Try number ${nonce + 1} succeeded`);
+    says(seen, `Nonce ${nonce} succeeded`);
   },
   async settle(s) {
     const seen = await s.press("Send your block");
@@ -254,7 +254,7 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
   }
   assert.equal(seen.title, "That is a blockchain");
   const { picture, text } = await s.press("See what you did");
-  const deeds = { bank: /Gave yourself/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, attack: /race|early|Gave up/ };
+  const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, attack: /race|early|Gave up/ };
   for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
   assert.match(text, /forge/);
   assert.ok(s.predictions <= 5);

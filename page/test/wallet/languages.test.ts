@@ -84,7 +84,7 @@ void test("the wallet speaks its owner's language", async (context) => {
   };
 
   await context.test("the browser chooses, the menu but no payee overrides it, and the request stays", async () => {
-    const ana = await phoneIn("es-MX");
+    const ana = await phoneIn("es-AR");
     for (const [link, tag] of [[bill, "es"], [`${bill}&lang=de`, "es"]]) {
       await ana.open(link);
       await ana.sees(/1,2340 BZT/, tag);

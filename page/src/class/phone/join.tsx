@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, type ReactNode } from "react";
 import { t } from "../../language/language";
+import { phrase } from "../../language/phrase";
 import type { Failure } from "../../protocol";
 import { failureText } from "../wording";
 import { codeOf, type Visit } from "./visits";
+
+const nameIsTaken = phrase("Somebody has this name already");
 
 interface Props {
   visit: Visit;
@@ -42,7 +45,7 @@ export function Join(props: Props): ReactNode {
           {failureText(props.denial)}
         </p>
       )}
-      {props.denial && props.visit.id === "" && (
+      {props.denial?.phrases?.[0]?.id === nameIsTaken.id && props.visit.id === "" && (
         <p className="small">
           {t("Were you in this class at another address? Go to your old tab: it asks for the new address, and brings your key and name. If that tab is gone, so is your key: ask the teacher to rename your old seat, or take another name.")}
         </p>

@@ -53,11 +53,16 @@ export function useActing({ act }: ScreenProps): [(action: Action) => boolean, R
     return outcome === null;
   };
   const alert = failure && (
-    <p role="alert" className="impossible">
+    <p key={failure.what} ref={bringIntoView} role="alert" className="impossible">
       {failureText(failure)}
     </p>
   );
   return [attempt, alert];
+}
+
+/** The bar of tabs covers the foot of the screen. */
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "center" });
 }
 
 export const nobody = -1;

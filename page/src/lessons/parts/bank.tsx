@@ -100,7 +100,7 @@ function SpotTheChange(props: StepProps): ReactNode {
 
 function deed(answers: Answers): string | false {
   const amount = changedAmount(answers.bank, `${payments[yours][2]}`);
-  return amount !== null && t("Gave yourself {amount} BZT", { amount: amountText(amount) });
+  return amount !== null && t("Forged {amount} BZT", { amount: amountText(amount) });
 }
 
 export const bank: Part = {

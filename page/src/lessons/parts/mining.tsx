@@ -63,7 +63,7 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
       reply={
         isFound && {
           title: t("You found a block!"),
-          text: t("Try number {number} succeeded. Others need only one hash to check it.", { number: tries }),
+          text: t("Nonce {nonce} succeeded. Others need only one hash to check it.", { nonce: `${tries - 1}` }),
           bitcoin: t("In Bitcoin, so many zeros are needed that all miners together take ten minutes."),
         }
       }

@@ -78,7 +78,7 @@ function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
   );
   const hideout = (
     <>
-      <Actor caption={t("You mine {percent} %", { percent: race.percent })}>
+      <Actor caption={t("You, secretly: {percent} %", { percent: race.percent })}>
         <Face who={you} mood={canWin(race, scoreOf(race)) && outcome !== "abandoned" ? "glad" : outcome ? "sad" : theirs.length > own.length + 1 ? "unsure" : "sly"} />
         {isUndone && <Coin amount={`${price}`} />}
       </Actor>

@@ -46,7 +46,7 @@ function Wait({ answer, give }: StepProps): ReactNode {
   return (
     <Task
       title={t("A hundred races at once")}
-      text={t("Each bicycle is a race that you win. Now help Grace: let her wait until she loses at most {thefts}.", { thefts: bearable })}
+      text={thefts <= bearable ? t("So little hash rate rarely wins. Now raise the confirmations, too.") : t("Each bicycle is a race that you win. Now help Grace: let her wait until she loses at most {thefts}.", { thefts: bearable })}
       hint={t("Drag the confirmations up. Luck can win one block, but rarely six.")}
       reply={
         thefts <= bearable && thefts < hasty && {
@@ -69,7 +69,7 @@ function Majority({ answer, give }: StepProps): ReactNode {
       title={t("When does waiting fail?")}
       text={t("Buy more computers. Raise your hash rate until no number of confirmations can save Grace.")}
       hint={t("When do you mine faster than all others together?")}
-      reply={terms.percent > 50 && { title: t("A majority catches up"), text: t("You mine faster than all others, so you only need time. You can take back your own payments, but you still cannot forge a signature.") }}
+      reply={terms.percent > 50 && { title: t("A majority catches up"), text: t("You mine faster than all others together, so you only need time. You can take back your own payments, but you cannot forge a signature.") }}
       picture={<Hundred terms={terms} />}
     >
       <TermSliders terms={terms} set={(changed) => give(termsText(changed))} />

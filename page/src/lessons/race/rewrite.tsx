@@ -96,5 +96,5 @@ export const rewrite: Step = {
   choice: (answers) => secretChain(miners, false, planOf(answers.rewrite).zeros),
   at: slot(1),
   View: Rewrite,
-  badge: { thing: "chain", deed: (answers) => planOf(answers.rewrite).wanted === depth && t("Rewrote three blocks") },
+  badge: { title: t("Rewrite history"), thing: "chain", deed: (answers) => planOf(answers.rewrite).wanted === depth && t("Rewrote three blocks") },
 };

@@ -9,7 +9,7 @@
 #include "cli/class/rooms/room_worker.hpp"
 #include "system/http/access.hpp"
 #include "system/wall_clock.hpp"
-#include "web/failure_json.hpp"
+#include "web/failure/failure_json.hpp"
 #include "web/target.hpp"
 
 namespace bezant::cli {
