@@ -35,6 +35,24 @@ class TextsTest(ProgramTest):
         for command in WALLET_COMMANDS:
             self.assertIn("Example: ", self.run_good("wallet", command, "--help"))
 
+    def groups_in_help(self, *command):
+        sections = re.findall(r"^(\S.*):\n(  [a-z].*\n(?:  .*\n)*)", self.run_good(*command, "--help"), re.MULTILINE)
+        return {title: re.findall(r"^  (\S+)", lines, re.MULTILINE) for title, lines in sections}
+
+    def test_help_groups_the_commands_as_the_readme_does(self):
+        doors = re.findall(r"^## (.+)", (SOURCE / "README.md").read_text(), re.MULTILINE)[:3]
+        groups = self.groups_in_help()
+        self.assertEqual(list(groups), [*doors, "Get help"])
+        for door, command in zip(doors, ("class", "sweep", "node")):
+            self.assertIn(command, groups[door])
+
+    def test_help_lists_each_command_once(self):
+        page = self.run_good("man").replace("\\-", "-")
+        for command in ([], ["wallet"], ["lab"]):
+            names = re.findall(rf"^\.SH {' '.join(['bezant', *command])} (\S+)$", page, re.MULTILINE)
+            self.assertCountEqual(sum(self.groups_in_help(*command).values(), []), names)
+        self.assertNotIn("Commands", self.groups_in_help("wallet"), "give each a group in src/cli/common/program.cpp")
+
     def test_help_is_a_command_too(self):
         for command in ([], ["node"], ["wallet"], ["wallet", "send"], ["bench", "sim"], ["help"]):
             self.assertEqual(self.run_good("help", *command), self.run_good(*command, "--help"))

@@ -105,7 +105,7 @@ class WrongInputTest(ProgramTest):
         text = self.run_good("help", *command)
         for flag, placeholder in re.findall(r"^  (--[a-z-]+)(?: (\S+))?", text, re.MULTILINE):
             yield command, flag, placeholder
-        for name in re.findall(r"^  (\S+)", text.partition("\nCommands:\n")[2].partition("\n\n")[0], re.MULTILINE):
+        for name in re.findall(r"^  ([a-z][a-z-]*)  ", text.partition("\nOptions:\n")[2], re.MULTILINE):
             yield from self.flags_in_help(*command, name)
 
     def test_a_wrong_value_of_any_flag_is_a_usage_error_that_says_what_is_allowed(self):

@@ -7,7 +7,7 @@
 
 namespace bezant::cli {
 
-/// The names of a command's subcommands, in the order of --help.
+/// The names of a command's subcommands, in the order in which they were added.
 [[nodiscard]] std::vector<std::string> command_names(const CLI::App& app);
 
 /// The name of an option in help and in the manual page. Of several long names, all work and only

@@ -6,6 +6,7 @@
 #include <mimalloc.h>
 #endif
 
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -13,6 +14,7 @@
 #include <memory>
 #include <new>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -40,6 +42,28 @@ constexpr const char* footer =
     "\n"
     "'bezant help COMMAND' explains a command. Try: bezant simulate";
 
+struct CommandGroup {
+    std::string_view parent;
+    std::string_view title;
+    const char* names;  ///< separated by spaces
+};
+
+/// The headings under which --help lists commands. The first three are those of the README. A
+/// command that is not named here stands under "Commands".
+constexpr auto command_groups = std::to_array<CommandGroup>({
+    {"bezant", "Teach and learn", "simulate site class lab"},
+    {"bezant", "Do research", "sweep verify show bench"},
+    {"bezant", "Run a network", "up network node wallet signers rpc config replay"},
+    {"bezant", "Get help", "help man completions"},
+    {"wallet", "Set up", "create restore show servers password gap-limit"},
+    {"wallet", "Receive", "address request requests"},
+    {"wallet", "Pay", "send bump abandon merge vouchers take-back"},
+    {"wallet", "Keep the books", "balance history statement comment"},
+    {"wallet", "Back up and repair", "backup recover rescan"},
+    {"wallet", "Sign offline", "export prepare sign submit"},
+    {"wallet", "Prove an address", "sign-message verify-message"},
+});
+
 /// Prints --help: descriptions are wrapped to fit the terminal, and options show only a placeholder
 /// for their value. The layout is our own, because that of CLI11 differs between its versions.
 class HelpFormatter final : public CLI::Formatter {
@@ -47,7 +71,7 @@ public:
     HelpFormatter() { label("SUBCOMMAND", "COMMAND"); }
 
     std::string make_help(const CLI::App* app, std::string name,
-                          CLI::AppFormatMode mode) const override {
+                          CLI::AppFormatMode /*mode*/) const override {
         std::string text = line_of(make_description(app));
         // Without a name all versions of CLI11 begin with "Usage:".
         text += line_of(make_usage(app, "")).insert(std::string_view{"Usage:"}.size(), " " + name);
@@ -61,7 +85,7 @@ public:
                                 return option->nonpositional() && option->get_group() == group;
                             }));
         }
-        return text + make_subcommands(app, mode) + "\n" + line_of(app->get_footer());
+        return text + command_sections(*app) + "\n" + line_of(app->get_footer());
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const std::string& placeholder = option->get_option_text();
@@ -76,6 +100,26 @@ private:
     /// The text without empty lines around it, and with a newline unless it is empty.
     static std::string line_of(std::string text) {
         return CLI::detail::trim(text, "\n").empty() ? text : text + "\n";
+    }
+
+    /// The commands by their groups. A build may lack some of them, or a whole group.
+    std::string command_sections(const CLI::App& app) const {
+        std::vector<std::string> left = command_names(app);
+        std::string text;
+        const auto add = [&](std::string_view title, const std::vector<std::string>& names) {
+            if (!names.empty()) text += fmt::format("\n{}:\n", title);
+            for (const std::string& name : names) text += make_subcommand(app.get_subcommand(name));
+        };
+        for (const CommandGroup& group : command_groups) {
+            if (group.parent != app.get_name()) continue;
+            std::vector<std::string> present;
+            for (const std::string& name : CLI::detail::split(group.names, ' ')) {
+                if (std::erase(left, name) > 0) present.push_back(name);
+            }
+            add(group.title, present);
+        }
+        add("Commands", left);
+        return text;
     }
 
     std::string section(const std::string& title,
@@ -149,10 +193,9 @@ void check_switches(CLI::App& app) {
 }
 
 ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
-    CLI::App program{"Bezant: a distributed cryptocurrency, simulated or on a real network",
+    CLI::App program{"Bezant: a blockchain and cryptocurrency, simulated or on a real network",
                      "bezant"};
-    program.formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it and the group
-    program.group("Commands");
+    program.formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it
     program.set_version_flag("--version", fmt::format("bezant {}", program_version()));
     program.require_subcommand(1);
     program.footer(footer);
