@@ -80,7 +80,7 @@ class Doors(NewUser):
 
     def test_the_invitation_of_a_founder_leads_to_a_wallet(self) -> None:
         self.paste(README["Run a network"])
-        create, node, send = (command.text for command in sections_of("docs/light.md")["Found a club"][:3])
+        create, node, send = (command.text for command in sections_of("docs/start-network.md")["Found a club"][:3])
         creating = self.start(create)
         creating.answer("New password: ", PASSWORD)
         creating.answer("Repeat the new password: ", PASSWORD)
