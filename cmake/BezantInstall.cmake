@@ -16,9 +16,16 @@ install(FILES ${BEZANT_TEXTS}/bezant DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-c
 install(FILES ${BEZANT_TEXTS}/_bezant DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
 install(FILES ${BEZANT_TEXTS}/bezant.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-install(FILES README.md SECURITY.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
+# Only this target needs the group `manual` of tools/packages.txt. Once it is built, it is installed with the program.
+add_custom_target(manual
+  COMMAND ${PROJECT_SOURCE_DIR}/tools/manual $<TARGET_FILE:bezant> ${PROJECT_BINARY_DIR}/manual
+  COMMENT "Writing the manual"
+  VERBATIM)
+add_dependencies(manual bezant)
+install(DIRECTORY ${PROJECT_BINARY_DIR}/manual DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)
+
 install(FILES deploy/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(DIRECTORY docs deploy DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN debian EXCLUDE)
+install(DIRECTORY deploy DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN debian EXCLUDE)
 install(DIRECTORY scenarios data DESTINATION ${CMAKE_INSTALL_DATADIR}/bezant)
 if(BEZANT_NODES)
   install(FILES ${BEZANT_TEXTS}/bezant.toml DESTINATION ${CMAKE_INSTALL_DOCDIR})

@@ -54,7 +54,7 @@ bezant_script_test(model.signing ${python} ${here}/models/signing_test.py ${in_s
 bezant_script_test(tools.tidy_test ${python} ${tools}/tidy_test.py ${in_steps})
 bezant_script_test(doors ${python} ${here}/readme_test.py Doors ${in_steps})
 bezant_script_test(readme ${python} ${here}/readme_test.py Installation ${in_steps})
-foreach(name release released_node wheel)
+foreach(name manual release released_node wheel)
   bezant_script_test(${name} ${python} ${here}/${name}_test.py ${in_steps})
 endforeach()
 

@@ -21,7 +21,8 @@ import portable
 SOURCE = Path(__file__).resolve().parents[1]
 BUILD = SOURCE / "build/release"
 os.environ["BEZANT"] = str(BUILD / "bezant")
-sys.path.insert(0, str(SOURCE / "tests/functional"))
+sys.path[:0] = [str(SOURCE / "tests/functional"), str(SOURCE / "tools")]
+from documenting.links import dead_links  # noqa: E402
 from install_test import OTHERS, TEXTS  # noqa: E402
 from support.nodes import Node, wait_until  # noqa: E402
 
@@ -90,12 +91,13 @@ class ReleaseTest(FolderTest):
         (cls.release / "SHA256SUMS").write_text(run("sha256sum", "bezant-0.0.0.html", cwd=cls.release))
         cls.said = run(SOURCE / "tools/release", cls.release.name, cwd=made)
         cls.version = run(BUILD / "bezant", "--version").split()[1].split("+")[0]
-        [cls.deb], [cls.zip], [cls.page] = (cls.release.glob(f"*.{end}") for end in ("deb", "zip", "html"))
+        [cls.deb], [cls.zip], [cls.page] = (cls.release.glob(f"*{end}") for end in (".deb", "-site.zip", ".html"))
         cls.package, cls.archive = made / "package", made / f"bezant-{cls.version}-linux-x86_64"
         run("dpkg-deb", "-R", cls.deb, cls.package)
         with zipfile.ZipFile(cls.zip) as site:
             site.extractall(made)
         cls.site = made / cls.zip.stem
+        cls.manual = (cls.site / "manual").rename(made / "manual")  # `bezant site` writes the rest
         cls.programs = [cls.package / "usr/bin/bezant"]
         if portable.CAN_BUILD:
             run("tar", "-xf", cls.release / f"{cls.archive.name}.tar.gz", "-C", made)
@@ -125,6 +127,12 @@ class ReleaseTest(FolderTest):
         self.assertEqual(control["Version"], self.version)
         changelog = (SOURCE / "deploy/debian/changelog").read_text()
         self.assertTrue(changelog.startswith(f"bezant ({self.version}) "), "the changelog is of another version")
+
+    def test_site_package_and_archive_have_the_manual(self):
+        self.assertIn(f"Bezant {self.version}", (self.manual / "index.html").read_text())
+        self.assertEqual(dead_links(self.manual), [])
+        for program in self.programs:
+            run("diff", "-r", self.manual, program.parents[1] / "share/doc/bezant/manual")
 
     def test_lintian_finds_nothing(self):
         self.assertEqual(run("lintian", "--allow-root", "--fail-on", "error,warning", self.deb), "")

@@ -14,9 +14,8 @@ BUILD = Path(os.environ["BEZANT"]).parent
 TEXTS = ("share/man/man1/bezant.1.gz", "share/bash-completion/completions/bezant", "share/zsh/vendor-completions/_bezant",
          "share/fish/vendor_completions.d/bezant.fish", "share/doc/bezant/bezant.toml")
 OTHERS = ("bin/bezant", "lib/systemd/system/bezant.service", "share/bezant/scenarios/classroom.toml",
-          "share/bezant/data/ten_participants.edges", "share/doc/bezant/README.md", "share/doc/bezant/SECURITY.md",
-          "share/doc/bezant/docs/operations.md", "share/doc/bezant/deploy/container/compose.yaml", "share/doc/bezant/copyright",
-          "lib/systemd/system/bezant-class.service", "share/doc/bezant/deploy/caddy/Caddyfile")
+          "share/bezant/data/ten_participants.edges", "share/doc/bezant/deploy/container/compose.yaml",
+          "share/doc/bezant/copyright", "lib/systemd/system/bezant-class.service", "share/doc/bezant/deploy/caddy/Caddyfile")
 
 
 def run(*words, **options):
@@ -40,6 +39,11 @@ class InstallTest(ProgramTest):
         for name in TEXTS + OTHERS:
             self.assertGreater((self.made / "usr" / name).stat().st_size, 0, name)
         self.assertFalse((self.made / "usr/share/doc/bezant/deploy/debian").exists(), "no files that only make packages")
+
+    def test_the_manual_is_installed_if_it_is_built(self):
+        documents = self.made / "usr/share/doc/bezant"
+        self.assertEqual((documents / "manual/index.html").exists(), (BUILD / "manual").exists())
+        self.assertEqual(list(documents.rglob("*.md")), [], "their links need the sources")
 
     def test_texts_are_those_of_the_program(self):
         said = [self.run_good(*words) for words in (("man",), ("completions", "bash"), ("completions", "zsh"),

@@ -65,13 +65,13 @@ step_format() {
 step_layers() { logged python3 tools/check_layers.py; }
 step_scripts() {
     grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
-        logged flake8 tools tools/mutate tests python bench lab page/lab/src &&
+        logged flake8 tools tools/manual tools/mutate tests python bench lab page/lab/src &&
         logged mypy --strict page/lab/src/worker/copies.py &&
         logged mypy --strict --python-version 3.9 lab/python &&
         MYPYPATH=lab/python logged mypy --strict --python-version 3.9 lab/solutions &&
         MYPYPATH=python logged mypy --strict --package bezant &&
         MYPYPATH=python logged mypy --strict bench/*.py &&
-        (cd tools && logged mypy --strict tidy.py mutate mutation checking) &&
+        (cd tools && logged mypy --strict --scripts-are-modules tidy.py mutate mutation checking manual ../tests/manual_test.py) &&
         (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py terminal.py version_test.py) &&
         install_npm_packages page && (cd page && logged npm run check)
 }

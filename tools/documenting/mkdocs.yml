@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: Apache-2.0
+# tools/manual adds the name with the version, and the pages that are not in docs/.
+use_directory_urls: false  # file:// opens no index.html for a folder
+theme: {name: null, custom_dir: theme, static_templates: [search.html], search_index_only: true}
+plugins: [{search: {lang: en}}]
+markdown_extensions: [{toc: {anchorlink: true}}]
+nav:
+  - Overview: index.md
+  - Install: releases.md
+  - Troubleshooting: troubleshooting.md
+  - Teach and learn:
+      - Start in five minutes: start-teaching.md
+      - tour.md
+      - lessons.md
+      - view.md
+      - class.md
+      - A server for classes: rooms.md
+      - lab.md
+      - The lab's handout: handout.md
+      - lab-page.md
+      - languages.md
+      - read-the-code.md
+      - bitcoin.md
+  - Do research:
+      - Start in five minutes: start-research.md
+      - scenarios.md
+      - networks.md
+      - attacks.md
+      - sweeps.md
+      - method.md
+      - python.md
+      - extending.md
+  - Run a network:
+      - Start in five minutes: start-network.md
+      - club.md
+      - phone.md
+      - light.md
+      - wallet.md
+      - paying-once.md
+      - node.md
+      - signed.md
+      - mining.md
+      - operations.md
+  - Reference:
+      - commands.md
+      - python-names.md
+      - RPC and REST: api.md
+      - Output and exit codes: output.md
+      - rules.md
+      - formats.md
+      - glossary.md
+      - systems.md
+      - Versions and upgrades: stability.md
+      - performance.md
+      - security.md
+  - Design:
+      - architecture.md
+      - Promises and their tests: safety.md
+      - Consensus: design/consensus.md
+      - Signed blocks: design/signed.md
+      - Network: design/network.md
+      - Relay: design/relay.md
+      - Mempool and mining: design/pool-and-mining.md
+      - Storage: design/storage.md
+      - The node as a process: design/node.md
+      - RPC: design/rpc.md
+      - Wallet and keys: design/wallet-and-keys.md
+      - The light wallet: design/light.md
+      - Simulation: design/simulation.md
+      - Sweeps and statistics: design/sweeps-and-statistics.md
+      - The class: design/class.md
+      - The lab: design/lab.md
+      - Libraries: design/libraries.md
+      - contributing.md
