@@ -69,7 +69,7 @@ if(BEZANT_SANITIZE)
 endif()
 
 # Clang brings the faster linker with it.
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT BEZANT_CROSS)
   check_linker_flag(CXX -fuse-ld=lld BEZANT_HAS_LLD)
   if(BEZANT_HAS_LLD)
     add_link_options(-fuse-ld=lld)

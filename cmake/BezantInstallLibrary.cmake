@@ -2,7 +2,7 @@
 # `cmake --install` also installs the layers for extensions of the simulator, with their headers, so that another
 # project finds them with find_package(bezant). Packages of the program leave this component out.
 include(CMakePackageConfigHelpers)
-set(layers base text crypto ledger rules chain mempool participant sim statistics report sqlite sweep)
+set(layers base text crypto ledger rules chain mempool participant sim statistics report os sqlite sweep)
 set(folder ${CMAKE_INSTALL_LIBDIR}/cmake/bezant)
 
 list(TRANSFORM layers PREPEND bezant_ OUTPUT_VARIABLE libraries)

@@ -22,7 +22,7 @@ target_include_directories(mimalloc SYSTEM PUBLIC ${mimalloc}/include)
 set_source_files_properties(
   ${mimalloc}/src/static.c
   PROPERTIES LANGUAGE CXX
-             COMPILE_DEFINITIONS MI_MALLOC_OVERRIDE
+             COMPILE_DEFINITIONS $<$<PLATFORM_ID:Linux>:MI_MALLOC_OVERRIDE>
              COMPILE_OPTIONS "-fno-builtin-malloc;-ftls-model=initial-exec")
 
 # The sources are not ours, so they do not get our warnings.

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # What the program uses besides.
-find_package(CLI11 REQUIRED)
+if(NOT BEZANT_CROSS)
+  find_package(CLI11 REQUIRED)
+endif()
 if(BEZANT_NODES)
   find_package(RocksDB REQUIRED)
   find_package(spdlog REQUIRED)
@@ -23,11 +25,13 @@ endif()
 # Draws the invitation of a node that serves wallets, if the system has it. conda-forge has none, so the archive takes Debian's
 # static library, which asks nothing of a newer glibc.
 add_library(bezant_qr_codes INTERFACE)
-if(BEZANT_PORTABLE)
+if(BEZANT_CROSS)
+  set(qrcodegencpp_FOUND OFF)
+elseif(BEZANT_PORTABLE)
   set(qrcodegencpp_FOUND ON)
   target_include_directories(bezant_qr_codes SYSTEM INTERFACE /usr/include/qrcodegen)
   set(qr_library /usr/lib/x86_64-linux-gnu/libqrcodegencpp.a)
-elseif(BEZANT_NODES)
+else()
   pkg_check_modules(qrcodegencpp QUIET IMPORTED_TARGET qrcodegencpp)
   set(qr_library PkgConfig::qrcodegencpp)
 endif()

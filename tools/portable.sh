@@ -18,13 +18,13 @@ require_environment() {
         with_lock "$environments.lock" make_conda_environment "$environments/$1" "$2" "$3" || exit
 }
 
-# require_python VERSION: makes the environment of that name. Tests install the wheels with the oldest and the newest.
+# require_python VERSION [NAME TESTED]: makes an environment. Tests install the wheels with the oldest and the newest, or TESTED.
 require_python() {
     local recipe=$root/build/python-$1.yml packages="python=$1, pip"
-    if [[ $1 == "${pythons[0]}" || $1 == "${pythons[-1]}" ]]; then packages+=", pandas, tqdm"; fi
+    if [[ $1 == "${3:-${pythons[0]}}" || $1 == "${3:-${pythons[-1]}}" ]]; then packages+=", pandas, tqdm"; fi
     mkdir -p "$root/build"
     printf '%s\n' "channels: [conda-forge, nodefaults]" "dependencies: [$packages]" >"$recipe"
-    require_environment "$1" "$recipe" "Python $1"
+    require_environment "${2:-$1}" "$recipe" "Python $1"
 }
 
 # build_portable TARGET...: builds `bezant`, or modules such as `python3.10`. The caller locks the build folder.

@@ -13,7 +13,6 @@ constexpr auto program_commands = std::to_array<AddCommand>({
     add_class,
     add_lab,
     add_sweep,
-#ifdef BEZANT_NODES
     add_verify,
     add_show,
     add_up,
@@ -23,13 +22,10 @@ constexpr auto program_commands = std::to_array<AddCommand>({
     add_replay,
     add_rpc,
     add_wallet,
-#endif
     add_completions,
     add_manual,
-#ifdef BEZANT_NODES
     add_config,
     add_bench,
-#endif
 });
 
 }  // namespace

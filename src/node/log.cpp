@@ -10,7 +10,7 @@
 #include <cstring>
 #include <mutex>
 
-#include "system/nonblocking_output.hpp"
+#include "node/nonblocking_output.hpp"
 
 namespace bezant::node {
 
@@ -52,7 +52,7 @@ protected:
     void flush_() override {}
 
 private:
-    std::optional<system::NonblockingOutput> output_{stderr};
+    std::optional<NonblockingOutput> output_{stderr};
 };
 
 }  // namespace

@@ -12,7 +12,7 @@
 #include "study/report/people.hpp"
 #include "system/files.hpp"
 #include "system/http/http_server.hpp"
-#include "system/peak_memory.hpp"
+#include "system/os/machine.hpp"
 #include "web/run_loader.hpp"
 
 namespace bezant::python {
@@ -39,7 +39,7 @@ web::Loader with_behaviour(web::Loader loader, std::string scenario, Shared call
 
 std::unique_ptr<cli::SimulationSite> site_of(const Setup& setup, py::object callbacks_of) {
     const web::Choice first = web::choice_of(setup.choice);
-    const KeptFiles files{web::reader_with(setup.files, system::read_file)};
+    const KeptFiles files{web::reader_with(setup.files, system::read_named_file)};
     const sim::Graph graph = or_raise(web::load_run(first, {.files = files.reader()})).graph;
     sim::read_named_files(web::flags_of(first), files.reader());
     auto site = std::make_unique<cli::SimulationSite>(

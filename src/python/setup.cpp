@@ -27,7 +27,7 @@ Setup load(std::string scenario, std::vector<std::string> settings,
     if (is_steered) setup.choice.runner = sim::Runner::program;
     for (const auto& [name, text] : files) setup.files[name] = Bytes{text.begin(), text.end()};
     setup.loaded = or_raise(sim::load_scenario(
-        setup.choice, {.files = web::reader_with(setup.files, system::read_file)}));
+        setup.choice, {.files = web::reader_with(setup.files, system::read_named_file)}));
     return setup;
 }
 

@@ -6,12 +6,9 @@
 
 #include "core/base/bytes.hpp"
 #include "core/crypto/secret.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::system {
-
-/// Fills the bytes from the operating system's random generator, whose output is fit for keys.
-/// Blocks only if the machine has just started and the generator is not ready yet.
-void fill_with_entropy(std::span<Byte> bytes);
 
 template <class Fixed>
 [[nodiscard]] Fixed random_bytes() {

@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/file_lock.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <cerrno>
 #include <chrono>
-#include <climits>
 #include <cstring>
 #include <thread>
 #include <tuple>
@@ -23,6 +18,7 @@ namespace bezant::system {
 
 namespace {
 
+constexpr std::size_t note_bytes_max = 4'096;
 constexpr int tries_max = 100;
 constexpr std::chrono::milliseconds between_tries{10};
 
@@ -40,16 +36,24 @@ std::vector<std::filesystem::path> readable_entries(const std::filesystem::path&
     return entries;
 }
 
+Result<File, int> wait_for_lock(const std::filesystem::path& path, bool may_create) {
+    for (int tries = 1;; ++tries) {
+        if (File file = File::locked(path, may_create); file.is_open()) return file;
+        if (errno != EWOULDBLOCK || tries == tries_max) return unexpected{errno};
+        std::this_thread::sleep_for(between_tries);
+    }
+}
+
 }  // namespace
 
 std::string advice_to_stop_user_of(const std::filesystem::path& path) {
     std::error_code error;
     const auto file = std::filesystem::canonical(path, error);
     if (error) return {};
+    const std::string own_id = std::filesystem::read_symlink("/proc/self", error).string();
     for (const auto& process : readable_entries("/proc")) {
-        const std::string id = process.filename();
-        if (id.find_first_not_of("0123456789") != id.npos || id == std::to_string(getpid()))
-            continue;
+        const std::string id = process.filename().string();
+        if (id.find_first_not_of("0123456789") != id.npos || id == own_id) continue;
         for (const auto& open : readable_entries(process / "fd")) {
             if (std::filesystem::read_symlink(open, error) == file)
                 return fmt::format(
@@ -60,49 +64,16 @@ std::string advice_to_stop_user_of(const std::filesystem::path& path) {
     return {};
 }
 
-FileLock::FileLock(int descriptor, std::filesystem::path path)
-    : descriptor_(descriptor), path_(std::move(path)) {}
-
-FileLock::FileLock(FileLock&& other) noexcept
-    : descriptor_(std::exchange(other.descriptor_, -1)),
-      path_(std::move(other.path_)),
-      removes_file_(other.removes_file_) {}
-
 FileLock::~FileLock() {
-    if (descriptor_ < 0) return;
-    if (removes_file_) (void)unlink(path_.c_str());
-    close(descriptor_);
-}
-
-/// Returns whether the locked file is still the one of this name. After waiting for the lock, the
-/// file may have been replaced or removed.
-bool FileLock::is_of_named_file() const {
-    struct stat held{};
-    struct stat named{};
-    return fstat(descriptor_, &held) == 0 && stat(path_.c_str(), &named) == 0 &&
-           held.st_dev == named.st_dev && held.st_ino == named.st_ino;
-}
-
-Result<FileLock, int> FileLock::try_once(const std::filesystem::path& path, int flags) {
-    FileLock lock{open(path.c_str(), flags | O_RDONLY | O_CLOEXEC, S_IRUSR | S_IWUSR), path};
-    if (lock.descriptor_ < 0) return unexpected{errno};
-    // On a file system without locks every attempt succeeds.
-    const bool is_taken = flock(lock.descriptor_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-    if (is_taken || !lock.is_of_named_file()) return unexpected{EWOULDBLOCK};
-    return lock;
-}
-
-Result<FileLock, int> FileLock::wait_for(const std::filesystem::path& path, int flags) {
-    for (int tries = 1;; ++tries) {
-        auto lock = try_once(path, flags);
-        if (lock || lock.error() != EWOULDBLOCK || tries == tries_max) return lock;
-        std::this_thread::sleep_for(between_tries);
-    }
+    std::error_code ignored;
+    if (file_.is_open() && !removed_.empty()) std::filesystem::remove(removed_, ignored);
 }
 
 Result<FileLock> FileLock::to_change(const std::filesystem::path& path) {
-    auto lock = wait_for(path, 0);
-    if (lock) return *std::move(lock);
+    auto lock = can_replace_open_files()
+                    ? wait_for_lock(path, false)
+                    : wait_for_lock(resolve_links(path) += ".change.lock", true);
+    if (lock) return FileLock{*std::move(lock)};
     if (lock.error() == EWOULDBLOCK)
         return unexpected{taken_error(path, " is being changed by another program")};
     return unexpected{
@@ -112,30 +83,25 @@ Result<FileLock> FileLock::to_change(const std::filesystem::path& path) {
 
 std::optional<std::string> FileLock::note_of_user(const std::filesystem::path& path) {
     const std::filesystem::path beside = resolve_links(path) += ".lock";
-    if (const auto lock = try_once(beside, 0); lock || lock.error() != EWOULDBLOCK)
-        return std::nullopt;
-    const Bytes note = read_file(beside, PATH_MAX).value_or(Bytes{});
+    if (File::locked(beside, false).is_open() || errno != EWOULDBLOCK) return std::nullopt;
+    const Bytes note = read_file(beside, note_bytes_max).value_or(Bytes{});
     return std::string{note.begin(), note.end()};
 }
 
 Result<FileLock> FileLock::to_use(const std::filesystem::path& path, std::string_view note) {
     std::filesystem::path beside = resolve_links(path);
     beside += ".lock";
-    auto lock = wait_for(beside, O_CREAT);
+    auto lock = wait_for_lock(beside, true);
     if (!lock && lock.error() == EWOULDBLOCK) {
         Error error = taken_error(path, " is in use by another node");
         if (const auto user = advice_to_stop_user_of(beside); !user.empty()) error.advice = user;
         return unexpected{error};
     }
-    if (!lock) return FileLock{-1, {}};
-    lock->removes_file_ = true;
+    if (!lock) return FileLock{File{}};
     // Without the note, a command must be told where the user of the file is.
-    if (const int file = open(beside.c_str(), O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC);
-        file >= 0) {
-        if (!note.empty()) std::ignore = write(file, note.data(), note.size());
-        close(file);
-    }
-    return *std::move(lock);
+    if (const File file = File::to_overwrite(beside); file.is_open())
+        std::ignore = write_all(file.descriptor(), as_bytes(note));
+    return FileLock{*std::move(lock), can_replace_open_files() ? beside : ""};
 }
 
 }  // namespace bezant::system

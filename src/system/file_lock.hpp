@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/base/result.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::system {
 
@@ -25,21 +26,16 @@ public:
     /// Returns the note of the process that uses a file; nothing if none does.
     [[nodiscard]] static std::optional<std::string> note_of_user(const std::filesystem::path& path);
 
-    FileLock(FileLock&& other) noexcept;
+    FileLock(FileLock&& other) noexcept = default;
     FileLock& operator=(FileLock&&) = delete;
     ~FileLock();
 
 private:
-    FileLock(int descriptor, std::filesystem::path path);
-    [[nodiscard]] static Result<FileLock, int> try_once(const std::filesystem::path& path,
-                                                        int flags);
-    [[nodiscard]] static Result<FileLock, int> wait_for(const std::filesystem::path& path,
-                                                        int flags);
-    [[nodiscard]] bool is_of_named_file() const;
+    explicit FileLock(File file, std::filesystem::path removed = {})
+        : file_(std::move(file)), removed_(std::move(removed)) {}
 
-    int descriptor_;
-    std::filesystem::path path_;
-    bool removes_file_ = false;
+    File file_;
+    std::filesystem::path removed_;  ///< with the lock; may be empty
 };
 
 /// Returns advice that names another process which has this file open, and how to stop it. It is

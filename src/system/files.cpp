@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/files.hpp"
+#include "system/os/file.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
@@ -13,20 +12,10 @@ namespace bezant::system {
 
 namespace {
 
-/// Otherwise a loss of power could leave the new name with a part of the content. Some file systems
-/// cannot sync, which is no error.
-bool sync_file(const std::filesystem::path& path) {
-    const int file = open(path.c_str(), O_WRONLY | O_CLOEXEC);
-    if (file < 0) return false;
-    const bool is_synced = fsync(file) == 0 || errno == EINVAL;
-    close(file);
-    return is_synced;
-}
-
 Error system_error(const std::filesystem::path& path, std::string_view doing) {
     const int code = errno;
     return {
-        .what = fmt::format("cannot {} {}: {}", doing, path.string(), std::strerror(code)),
+        .what = fmt::format("cannot {} {}: {}", doing, utf8_of(path), std::strerror(code)),
         .kind = code == ENOENT || code == ENOTDIR ? ErrorKind::missing : ErrorKind::environment};
 }
 
@@ -36,7 +25,7 @@ Result<InputFile> InputFile::open(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) {
         return unexpected(
-            environment_error(fmt::format("cannot read {}: it is a folder", path.string())));
+            environment_error(fmt::format("cannot read {}: it is a folder", utf8_of(path))));
     }
     InputFile file{path};
     errno = 0;
@@ -63,16 +52,22 @@ std::optional<std::uint64_t> InputFile::size() const {
 Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
     auto file = InputFile::open(path);
     if (!file) return unexpected(file.error());
-    if (file->size().value_or(0) > bytes_max) return unexpected(oversized_file(path, bytes_max));
+    if (file->size().value_or(0) > bytes_max)
+        return unexpected(oversized_file(utf8_of(path), bytes_max));
     Bytes bytes;
     Bytes chunk(std::size_t{1} << 16U);
     while (const std::size_t count = file->read(chunk)) {
-        if (bytes.size() + count > bytes_max) return unexpected(oversized_file(path, bytes_max));
+        if (bytes.size() + count > bytes_max)
+            return unexpected(oversized_file(utf8_of(path), bytes_max));
         bytes.insert(bytes.end(), chunk.begin(),
                      chunk.begin() + static_cast<std::ptrdiff_t>(count));
     }
     if (file->error()) return unexpected(*file->error());
     return bytes;
+}
+
+Result<Bytes> read_named_file(const std::string& path, std::size_t bytes_max) {
+    return read_file(path_from_utf8(path), bytes_max);
 }
 
 Result<void> write_file(const std::filesystem::path& path, ByteView bytes) {
@@ -84,12 +79,8 @@ Result<void> write_file(const std::filesystem::path& path, ByteView bytes) {
                static_cast<std::streamsize>(bytes.size()));
     file.close();
     if (!file || !sync_file(fresh)) return unexpected(system_error(fresh, "write"));
-    std::error_code error;
-    std::filesystem::rename(fresh, path, error);
-    if (error) {
-        return unexpected(
-            environment_error(fmt::format("cannot write {}: {}", path.string(), error.message())));
-    }
+    if (!rename_file(fresh, path, Existing::replace))
+        return unexpected(system_error(path, "write"));
     return {};
 }
 

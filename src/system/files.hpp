@@ -47,6 +47,9 @@ private:
 /// Reads a whole file. A file of more than `bytes_max` bytes is an error of the kind `too_large`.
 [[nodiscard]] Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max);
 
+/// The `FileReader` of the disk, for paths in UTF-8.
+[[nodiscard]] Result<Bytes> read_named_file(const std::string& path, std::size_t bytes_max);
+
 /// Writes a file atomically: the bytes go to a new file, PATH.new, which then replaces the old one.
 [[nodiscard]] Result<void> write_file(const std::filesystem::path& path, ByteView bytes);
 

@@ -9,6 +9,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/crypto/secret.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::system {
 
@@ -25,9 +26,6 @@ namespace bezant::system {
 [[nodiscard]] Result<std::optional<SecretBuffer>> read_private_file(
     const std::filesystem::path& path, std::size_t bytes_max);
 
-/// What to do if the file exists.
-enum class Existing : std::uint8_t { replace, keep };
-
 /// Writes a file that only this user can read. When this succeeds, the whole file is on the disk;
 /// otherwise the old file is unchanged. To achieve this, a new file is written beside it, flushed
 /// and renamed. With `Existing::keep`, an existing name is refused, even if it appears in the
@@ -42,26 +40,19 @@ class PrivateStream {
 public:
     /// A name that is taken is refused.
     [[nodiscard]] static Result<PrivateStream> make(const std::filesystem::path& path);
-    PrivateStream(PrivateStream&&) noexcept;
-    PrivateStream& operator=(PrivateStream&&) noexcept;
-    ~PrivateStream();
 
     /// Appends bytes. When this succeeds, they survive the end of this process, but not a power
     /// failure. Otherwise some of them may have been written, and the error says why not all.
     [[nodiscard]] Result<void> append(ByteView bytes);
 
 private:
-    class Descriptor;
-    explicit PrivateStream(std::unique_ptr<Descriptor> file);
+    explicit PrivateStream(File file) : file_(std::move(file)) {}
 
-    std::unique_ptr<Descriptor> file_;
+    File file_;
 };
 
 /// Follows symbolic links to the file that is to be written, whether it exists or not.
 /// write_private_file would replace the link itself.
 [[nodiscard]] std::filesystem::path resolve_links(std::filesystem::path path);
-
-/// Returns whether the name is taken, even by a link that leads nowhere.
-[[nodiscard]] bool is_taken(const std::filesystem::path& path);
 
 }  // namespace bezant::system

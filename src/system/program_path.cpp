@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/program_path.hpp"
-
-#include <unistd.h>
+#include "system/os/machine.hpp"
 
 #include <cstdlib>
 #include <ranges>
@@ -19,7 +18,9 @@ std::optional<std::filesystem::path> program_at(const std::filesystem::path& pat
     std::error_code failure;
     auto real = std::filesystem::canonical(path, failure);
     if (failure || !std::filesystem::is_regular_file(real, failure)) return std::nullopt;
-    if (access(real.c_str(), X_OK) != 0) return std::nullopt;
+    using std::filesystem::perms;
+    if ((std::filesystem::status(real, failure).permissions() & perms::owner_exec) == perms::none)
+        return std::nullopt;
     return real;
 }
 
@@ -35,8 +36,8 @@ std::optional<std::filesystem::path> find_program(std::string_view name, std::st
 }
 
 void remember_program_name(const char* argv0) {
-    // Where there is this link, it is right even if the caller has passed another name.
-    remembered_program() = program_at("/proc/self/exe");
+    // What the system tells is right even if the caller has passed another name.
+    remembered_program() = program_at(own_program());
     if (remembered_program() || argv0 == nullptr) return;
     const char* folders = std::getenv("PATH");
     remembered_program() = find_program(argv0, folders == nullptr ? "" : folders);

@@ -19,7 +19,7 @@
 #include "study/report/models/model_run.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "system/files.hpp"
-#include "system/peak_memory.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -58,7 +58,7 @@ private:
 
 Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice) {
     Stopwatch watch;
-    const auto loaded = sim::load_scenario(choice, {.files = system::read_file});
+    const auto loaded = sim::load_scenario(choice, {.files = system::read_named_file});
     if (!loaded) return unexpected{loaded.error()};
     const auto verifier = make_signature_workers();
     const auto run = report::make_run(*loaded, {.signatures = verifier.get()});

@@ -4,24 +4,21 @@
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/detached.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
+#include "cli/class/class_command.hpp"
 #include "cli/class/class_services.hpp"
 #include "cli/class/own_addresses.hpp"
-#include "cli/class/rooms/rooms_service.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/failure.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/view/flag_address.hpp"
 #include "cli/view/view_server.hpp"
-#include "system/http/as_result.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/http_server.hpp"
 #include "system/http/listen.hpp"
-#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -62,19 +59,6 @@ void print_invitation(const ClassOptions& options, ClassServer& server,
                    listening.port);
 }
 
-Result<std::unique_ptr<system::HttpServer>> listen_for_class(
-    boost::asio::io_context& loop, std::unique_ptr<system::HttpService> service,
-    const NetworkAddress& address) {
-    system::allow_open_files(2 * phone_connections_max);  // some systems begin with 256
-    auto server = system::HttpServer::start(loop, std::move(service),
-                                            {.addresses = {address},
-                                             .allow_remote = true,
-                                             .connections_max = phone_connections_max,
-                                             .body_bytes_max = room_request_bytes_max});
-    if (server) return server;
-    return unexpected(environment_error(server.error().what, "choose another port with --listen"));
-}
-
 Result<void> hold_class(const ClassOptions& options, const NetworkAddress& listen,
                         const ClassPages& pages) {
     auto opened = ClassServer::open(options.folder);
@@ -105,36 +89,6 @@ Result<void> hold_class(const ClassOptions& options, const NetworkAddress& liste
     return outcome;
 }
 
-boost::asio::awaitable<void> tend_rooms(Rooms& rooms) {
-    boost::asio::steady_timer timer{co_await boost::asio::this_coro::executor};
-    while (true) {
-        timer.expires_after(std::chrono::microseconds{web::Lease::check_interval.microseconds});
-        co_await timer.async_wait(system::as_result);
-        rooms.tend(system::time_of_day());
-    }
-}
-
-Result<void> serve_rooms(const ClassOptions& options, const NetworkAddress& listen,
-                         const ClassPages& pages) {
-    auto rooms = Rooms::open(options.rooms, options.limits);
-    if (!rooms) return unexpected(rooms.error());
-    boost::asio::io_context loop{1};
-    boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
-    const auto server = listen_for_class(loop, rooms_service(*rooms, pages), listen);
-    if (!server) return unexpected(server.error());
-    fmt::print("Classes in {}: {}. Each is deleted when its wall has not been open for {} days.\n",
-               options.rooms, rooms->size(), options.limits.kept_days);
-    fmt::print("The teachers' password is in {}.\n", rooms->password_path().string());
-    fmt::print(
-        "The server listens at http://{}/, without encryption. Put a TLS proxy in front of it.\n",
-        to_text((*server)->addresses().front()));
-    std::fflush(stdout);
-    boost::asio::co_spawn(loop, tend_rooms(*rooms), boost::asio::detached);
-    signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });
-    loop.run();
-    return {};
-}
-
 Result<void> run_class_command(const ClassOptions& options) {
     const bool has_rooms = !options.rooms.empty();
     const std::string usual = fmt::format("{}:{}", has_rooms ? "127.0.0.1" : "0.0.0.0", class_port);
@@ -142,7 +96,8 @@ Result<void> run_class_command(const ClassOptions& options) {
     if (!listen) return unexpected(listen.error());
     const auto pages = ClassPages::read();
     if (!pages) return unexpected(pages.error());
-    return has_rooms ? serve_rooms(options, *listen, *pages) : hold_class(options, *listen, *pages);
+    return has_rooms ? serve_rooms(options.rooms, options.limits, *listen, *pages)
+                     : hold_class(options, *listen, *pages);
 }
 
 void add_rooms_flags(CLI::App& app, ClassOptions& options) {
@@ -161,6 +116,19 @@ void add_rooms_flags(CLI::App& app, ClassOptions& options) {
 }
 
 }  // namespace
+
+Result<std::unique_ptr<system::HttpServer>> listen_for_class(
+    boost::asio::io_context& loop, std::unique_ptr<system::HttpService> service,
+    const NetworkAddress& address) {
+    system::allow_open_files(2 * phone_connections_max);  // some systems begin with 256
+    auto server = system::HttpServer::start(loop, std::move(service),
+                                            {.addresses = {address},
+                                             .allow_remote = true,
+                                             .connections_max = phone_connections_max,
+                                             .body_bytes_max = room_request_bytes_max});
+    if (server) return server;
+    return unexpected(environment_error(server.error().what, "choose another port with --listen"));
+}
 
 Command add_class(CLI::App& program) {
     CLI::App* app = program.add_subcommand(

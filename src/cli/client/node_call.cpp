@@ -8,8 +8,8 @@
 #include <thread>
 
 #include "cli/common/flag_values.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "cli/network/known_network.hpp"
-#include "cli/node/node_options.hpp"
 #include "core/base/check.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
@@ -91,26 +91,6 @@ std::string folder_of_only_node(const NodeLocation& location, const ChosenNetwor
 }
 
 }  // namespace
-
-void add_node_location(CLI::App& app, NodeLocation& location) {
-    constexpr const char* group = "Which node";
-    const auto option = [&app](const char* name, auto& value, const char* type, const char* help) {
-        return app.add_option(name, value, help)->option_text(type)->group(group);
-    };
-    option("--network", location.network, "NAME|FILE",
-           "Network of the node: main, test, local, classroom, or its file (default: local or, if "
-           "that was never used, the only one that runs, except main)")
-        ->check(no_such_network);
-    option("--data", location.data, "FOLDER",
-           "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
-        ->envname(data_variable);
-    option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
-    option("--port", location.port, "PORT", "Port for calls (default: read from its folder)")
-        ->check(allow_port_or_nothing());
-    option("--wait", location.wait, "SECONDS",
-           "Time to wait for a node that is still starting (default: 0)")
-        ->check(allow_whole_number(0, 3'600));
-}
 
 Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
     const auto network = network_named(location.network.empty() ? "local" : location.network);

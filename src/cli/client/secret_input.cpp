@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/client/secret_input.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <termios.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -11,8 +9,9 @@
 #include <cstring>
 #include <optional>
 
-#include "cli/client/descriptor.hpp"
 #include "cli/client/saved_text.hpp"
+#include "system/os/file.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -24,43 +23,9 @@ constexpr Byte end_of_input = 4;  ///< Ctrl-D
 constexpr Byte backspace = 8;
 constexpr Byte erase = 127;
 
-/// Puts the terminal into the mode for typing a secret: no echo, no line buffer, and Ctrl-C as a
-/// character instead of a signal, so that the destructor always restores the old mode.
-class QuietTerminal {
-public:
-    explicit QuietTerminal(int file) : file_(file) {
-        is_quiet_ = ::tcgetattr(file_, &before_) == 0;
-        if (!is_quiet_) return;
-        termios quiet = before_;
-        quiet.c_lflag &= ~static_cast<tcflag_t>(ECHO | ICANON | ISIG);
-        quiet.c_cc[VMIN] = 1;
-        quiet.c_cc[VTIME] = 0;
-        is_quiet_ = ::tcsetattr(file_, TCSAFLUSH, &quiet) == 0;
-    }
-    QuietTerminal(const QuietTerminal&) = delete;
-    QuietTerminal& operator=(const QuietTerminal&) = delete;
-    ~QuietTerminal() {
-        if (is_quiet_) (void)::tcsetattr(file_, TCSAFLUSH, &before_);
-    }
-
-    [[nodiscard]] bool is_quiet() const { return is_quiet_; }
-
-private:
-    int file_;
-    bool is_quiet_ = false;
-    termios before_{};
-};
-
-void write_text(int file, std::string_view text) { (void)!::write(file, text.data(), text.size()); }
-
 std::optional<Byte> read_byte(int file) {
     Byte byte = 0;
-    for (;;) {
-        const auto count = ::read(file, &byte, 1);
-        if (count == 1) return byte;
-        if (count < 0 && errno == EINTR) continue;
-        return std::nullopt;
-    }
+    return system::read_some(file, {&byte, 1}) == 1U ? std::optional{byte} : std::nullopt;
 }
 
 /// Whether this is a byte after the first of a character in UTF-8.
@@ -71,31 +36,13 @@ void erase_last_character(SecretBuffer& line) {
     if (!line.empty()) line.pop_back();
 }
 
-/// Reads a line that is typed. Nothing after Ctrl-C or Ctrl-D.
-std::optional<SecretBuffer> read_typed_line(int terminal) {
-    SecretBuffer line;
-    while (line.size() < secret_bytes_max) {
-        const auto byte = read_byte(terminal);
-        if (!byte || *byte == end_of_text || *byte == end_of_input) return std::nullopt;
-        if (*byte == '\n' || *byte == '\r') break;
-        if (*byte == erase || *byte == backspace) {
-            erase_last_character(line);
-        } else {
-            line.push_back(*byte);
-        }
-    }
-    return line;
-}
-
-Descriptor open_terminal() { return Descriptor{::open("/dev/tty", O_RDWR | O_CLOEXEC)}; }
-
 /// Reads the bytes of the first line of a file, with its end.
 Result<SecretBuffer> read_first_line(const std::string& path) {
-    errno = 0;
-    const Descriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+    const auto file = system::File::to_read(path);
+    if (file.is_open()) errno = 0;
     SecretBuffer line;
     while (file.is_open() && line.size() < secret_bytes_max && !ends_first_line(line)) {
-        const auto byte = read_byte(file.number());
+        const auto byte = read_byte(file.descriptor());
         if (!byte) break;
         line.push_back(*byte);
     }
@@ -120,15 +67,21 @@ unexpected<Error> no_terminal() {
 }  // namespace
 
 Result<SecretBuffer> ask_secretly(std::string_view question) {
-    const Descriptor terminal = open_terminal();
-    if (!terminal.is_open()) return no_terminal();
-    const QuietTerminal quiet{terminal.number()};
-    if (!quiet.is_quiet()) return no_terminal();
-    write_text(terminal.number(), question);
-    auto line = read_typed_line(terminal.number());
-    write_text(terminal.number(), "\n");
-    if (!line) return unexpected{usage_error("cancelled", "nothing was changed")};
-    return std::move(*line);
+    SecretBuffer line;
+    bool is_whole = false;
+    const auto take = [&](Byte byte) {
+        is_whole = byte == '\n' || byte == '\r' || line.size() == secret_bytes_max;
+        if (is_whole || byte == end_of_text || byte == end_of_input) return false;
+        if (byte == erase || byte == backspace) {
+            erase_last_character(line);
+        } else {
+            line.push_back(byte);
+        }
+        return true;
+    };
+    if (!system::ask_at_terminal(question, system::Typing::secret, take)) return no_terminal();
+    if (!is_whole) return unexpected{usage_error("cancelled", "nothing was changed")};
+    return line;
 }
 
 Result<SecretBuffer> read_secret_file(const std::string& path) {
@@ -138,9 +91,9 @@ Result<SecretBuffer> read_secret_file(const std::string& path) {
 }
 
 Result<SecretBuffer> read_secret_input() {
-    const bool is_typed = ::isatty(STDIN_FILENO) == 1;
+    const bool is_typed = system::is_terminal(system::standard_input);
     SecretBuffer text;
-    while (const auto byte = read_byte(STDIN_FILENO)) {
+    while (const auto byte = read_byte(system::standard_input)) {
         if (is_typed && *byte == '\n') break;
         if (text.size() == secret_bytes_max) {
             return unexpected{input_error("the input is too long for a wallet's words",
@@ -178,25 +131,18 @@ Result<SecretBuffer> new_password_from(const std::string& file) {
 }
 
 bool confirm(std::string_view question) {
-    const Descriptor terminal = open_terminal();
-    if (!terminal.is_open()) return false;
-    write_text(terminal.number(), question);
     std::string answer;
-    while (const auto byte = read_byte(terminal.number())) {
-        if (*byte == '\n' || answer.size() > secret_bytes_max) break;
-        answer.push_back(static_cast<char>(*byte));
-    }
-    return answer == "y" || answer == "yes";
+    const auto take = [&](Byte byte) {
+        if (byte != '\n') answer.push_back(static_cast<char>(byte));
+        return byte != '\n' && answer.size() <= secret_bytes_max;
+    };
+    return system::ask_at_terminal(question, system::Typing::shown, take) &&
+           (answer == "y" || answer == "yes");
 }
 
 void print_secret(ByteView text) {
     std::fflush(stdout);
-    while (!text.empty()) {
-        const auto count = ::write(STDOUT_FILENO, text.data(), text.size());
-        if (count < 0 && errno == EINTR) continue;
-        if (count <= 0) return;
-        text = text.subspan(static_cast<std::size_t>(count));
-    }
+    (void)system::write_all(system::standard_output, text);
 }
 
 }  // namespace bezant::cli

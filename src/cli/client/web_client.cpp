@@ -17,6 +17,8 @@
 #include "node/peers/name_lookup.hpp"
 #include "system/http/as_result.hpp"
 #include "system/http/endpoint.hpp"
+#include "system/os/file.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -226,10 +228,31 @@ WebClient::WebClient(std::size_t reply_bytes_max) : state_(std::make_unique<Stat
 
 WebClient::~WebClient() = default;
 
+namespace {
+
+/// The OpenSSL of a release does not know where this system keeps them. SSL_CERT_FILE overrides
+/// them.
+void trust_authorities(SSL_CTX* tls) {
+    SSL_CTX_set_default_verify_paths(tls);
+    if (std::getenv(X509_get_default_cert_file_env()) != nullptr ||
+        system::is_taken(X509_get_default_cert_file()))
+        return;
+    const system::Authorities trusted = system::trusted_authorities();
+    if (!trusted.file.empty()) SSL_CTX_load_verify_file(tls, trusted.file.c_str());
+    for (const Bytes& bytes : trusted.certificates) {
+        const Byte* next = bytes.data();
+        X509* const certificate = d2i_X509(nullptr, &next, static_cast<long>(bytes.size()));
+        if (certificate != nullptr) X509_STORE_add_cert(SSL_CTX_get_cert_store(tls), certificate);
+        X509_free(certificate);
+    }
+}
+
+}  // namespace
+
 void WebClient::post(std::uint64_t number, const std::string& url, ByteView body) {
     // Reading the authorities takes longer than all else that a command does.
     if (url.starts_with("https") && !std::exchange(state_->has_authorities, true))
-        SSL_CTX_set_default_verify_paths(state_->tls.native_handle());
+        trust_authorities(state_->tls.native_handle());
     auto& line = state_->lines[url];
     if (line && line->is_open()) std::exchange(line, nullptr)->cancel();
     if (!line) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
-#include <unistd.h>
 
 #ifdef BEZANT_MIMALLOC
 #include <mimalloc.h>
@@ -26,6 +25,7 @@
 #include "cli/common/usage_error.hpp"
 #include "core/version/version.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "system/os/terminal.hpp"
 #include "system/program_path.hpp"
 
 namespace bezant::cli {
@@ -223,7 +223,7 @@ ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
 /// early.
 ExitCode with_output_checked(ExitCode code) {
     const bool has_failed = std::fflush(stdout) != 0 || std::ferror(stdout) != 0;
-    if (code != ExitCode::good || !has_failed || lseek(STDOUT_FILENO, 0, SEEK_CUR) < 0) return code;
+    if (code != ExitCode::good || !has_failed || !system::is_output_file()) return code;
     print_error("the output could not be written", "make room on the disk, or write it elsewhere");
     return ExitCode::environment;
 }
@@ -248,6 +248,7 @@ void exit_without_memory(const char* advice) {
 }
 
 int run_program(int argc, char** argv, std::span<const AddCommand> commands) {
+    system::prepare_standard_streams();
     handle_lack_of_memory();
     try {
         system::remember_program_name(argv[0]);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "system/os/terminal.hpp"
 #include "cli/common/terminal.hpp"
-
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -37,14 +35,14 @@ bool locale_is_utf8() {
 }
 
 std::size_t terminal_columns() {
-    winsize size{};
-    if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return columns_usual;
-    return std::clamp<std::size_t>(size.ws_col, columns_min, columns_max);
+    const std::size_t columns = system::terminal_columns();
+    return columns == 0 ? columns_usual : std::clamp(columns, columns_min, columns_max);
 }
 
 bool wants_colour(Colour colour) {
     if (colour != Colour::automatic) return colour == Colour::always;
-    return isatty(STDOUT_FILENO) == 1 && !is_set("NO_COLOR") && variable("TERM") != "dumb";
+    return system::is_terminal(system::standard_output) && !is_set("NO_COLOR") &&
+           variable("TERM") != "dumb";
 }
 
 }  // namespace
@@ -53,6 +51,6 @@ report::TextStyle output_style(Colour colour) {
     return {wants_colour(colour), locale_is_utf8(), terminal_columns()};
 }
 
-bool errors_go_to_terminal() { return isatty(STDERR_FILENO) == 1; }
+bool errors_go_to_terminal() { return system::is_terminal(system::standard_error); }
 
 }  // namespace bezant::cli

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/client/descriptor.hpp"
+#include "cli/lab/descriptor.hpp"
 #include "core/base/result.hpp"
 
 namespace bezant::cli {

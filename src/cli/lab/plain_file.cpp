@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/lab/plain_file.hpp"
+#include "system/os/file.hpp"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
@@ -25,15 +25,16 @@ Result<void> write_plain_file(const std::filesystem::path& path, ByteView bytes)
     std::error_code error;
     const std::uintmax_t old_size = std::filesystem::file_size(path, error);
     const bool overwrites =
-        !error && old_size < 2 * bytes.size() + 65'536 && access(path.c_str(), R_OK) == 0;
+        !error && old_size < 2 * bytes.size() + 65'536 && system::File::to_read(path).is_open();
     std::string text{bytes.begin(), bytes.end()};
     if (overwrites && old_size > text.size()) text.resize(old_size, ' ');
     std::ofstream file{path, std::ios::binary | (overwrites ? std::ios::in : std::ios::trunc)};
     file << text;
     file.close();
     if (!file) return unwritable_plain_file(path, errno);
-    if (overwrites && truncate(path.c_str(), std::ssize(bytes)) != 0)
-        return unwritable_plain_file(path, errno);
+    if (overwrites) std::filesystem::resize_file(path, bytes.size(), error);
+    if (overwrites && error)
+        return unwritable_plain_file(path, error.default_error_condition().value());
     return {};
 }
 
@@ -47,10 +48,10 @@ bool is_rewritable(const std::filesystem::path& path) {
 Result<void> check_plain_file(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) return unwritable_plain_file(path, EISDIR);
-    if (access(path.c_str(), W_OK) == 0) return {};
+    if (system::may_write(path)) return {};
     if (errno != ENOENT) return unwritable_plain_file(path, errno);
     const std::filesystem::path folder = path.parent_path() / ".";
-    if (access(folder.c_str(), W_OK | X_OK) != 0) return unwritable_plain_file(path, errno);
+    if (!system::may_write(folder)) return unwritable_plain_file(path, errno);
     return {};
 }
 

@@ -10,6 +10,7 @@
 #include "core/base/hex.hpp"
 #include "core/ledger/ledger_file.hpp"
 #include "system/files.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -58,10 +59,9 @@ std::uint16_t ChosenNetwork::peer_port() const {
 // Two networks of users may have the same name.
 std::filesystem::path ChosenNetwork::data_folder() const {
     constexpr std::size_t digits = 8;
-    const char* const home = std::getenv("HOME");
     std::string name = parameters.name;
     if (file) name += "-" + to_hex_reversed(parameters.genesis_hash.view()).substr(0, digits);
-    return std::filesystem::path{home != nullptr ? home : "."} / ".bezant" / name;
+    return system::home_folder() / ".bezant" / name;
 }
 
 Result<ChosenNetwork> network_named(const std::string& name) {

@@ -10,6 +10,9 @@
 
 namespace bezant::cli {
 
+/// The environment variable that names a node's folder if --data does not.
+inline constexpr const char* data_variable = "BEZANT_DATA";
+
 /// The network that a flag --network names.
 struct ChosenNetwork {
     Parameters parameters;

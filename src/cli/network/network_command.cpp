@@ -8,7 +8,6 @@
 #include <memory>
 
 #include <map>
-#include "cli/client/core_files.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
@@ -23,6 +22,7 @@
 #include "core/rules/bounded.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
+#include "system/os/machine.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
 
@@ -136,7 +136,7 @@ Result<std::string> address_of_owner(const std::string& name, NewWallets& wallet
     if (system::is_taken(name) || wallets.contains(name))
         return unexpected{input_error("the wallet " + name + " exists, or is named twice",
                                       "name a new file: a wallet is for one network")};
-    if (const auto forbidden = forbid_core_files(); !forbidden)
+    if (const auto forbidden = system::forbid_core_files(); !forbidden)
         return unexpected{forbidden.error()};
     const std::string prefix = built_in_parameters("test").value().address_prefix;
     NewWallet& wallet =

@@ -299,7 +299,7 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
 }
 
 Result<NetworkFile> read_network_file(const std::string& path) {
-    const auto text = read_text(system::read_file, path, toml_bytes_max);
+    const auto text = read_text(system::read_named_file, path, toml_bytes_max);
     if (!text) return unexpected{input_error(text.error().what)};
     return read_toml(*text, path,
                      [](const toml::table& table) { return NetworkFileReader{}.read(table); });

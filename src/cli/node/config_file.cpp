@@ -76,7 +76,7 @@ public:
     [[nodiscard]] const std::set<std::string>& empty_lists() const { return empty_lists_; }
 
     Result<void> read() {
-        const auto text = read_text(system::read_file, path_, toml_bytes_max);
+        const auto text = read_text(system::read_named_file, path_, toml_bytes_max);
         if (!text) return unexpected{input_error(text.error().what)};
         return read_toml(*text, path_, [this](const toml::table& table) { return apply(table); });
     }

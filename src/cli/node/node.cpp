@@ -12,7 +12,6 @@
 #include <memory>
 #include <optional>
 
-#include "cli/client/core_files.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/memory.hpp"
 #include "cli/network/known_network.hpp"
@@ -29,6 +28,7 @@
 #include "node/rpc/http/http_server.hpp"
 #include "node/stratum/stratum_server.hpp"
 #include "system/entropy.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -171,7 +171,7 @@ Result<ChosenNetwork> apply_settings(CLI::App& app, NodeFlags& flags) {
         flags.empty_lists = *empty_lists;
     }
     if (!flags.core_files) {
-        if (const auto forbidden = forbid_core_files(); !forbidden)
+        if (const auto forbidden = system::forbid_core_files(); !forbidden)
             return unexpected(forbidden.error());
     }
     const auto name =

@@ -78,7 +78,4 @@ void add_node_flags(CLI::App& app, NodeFlags& flags);
 [[nodiscard]] node::LogLevel log_level(const NodeFlags& flags);
 [[nodiscard]] std::optional<std::filesystem::path> log_file(const NodeFlags& flags);
 
-/// The environment variable that names a node's folder if --data does not.
-inline constexpr const char* data_variable = "BEZANT_DATA";
-
 }  // namespace bezant::cli

@@ -8,14 +8,14 @@
 #include <cstdio>
 
 #include "cli/class/own_addresses.hpp"
+#include "cli/client/qr_code.hpp"
 #include "cli/common/terminal.hpp"
-#include "cli/node/qr_code.hpp"
 #include "cli/node/wallet_page.hpp"
 #include "cli/view/flag_address.hpp"
 #include "core/light/link.hpp"
+#include "node/nonblocking_output.hpp"
 #include "system/files.hpp"
 #include "system/http/listen.hpp"
-#include "system/nonblocking_output.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::cli {
@@ -73,7 +73,7 @@ void print_wallet_invitation(const std::vector<std::string>& links, bool has_pag
     }
     for (std::size_t i = 1; i < links.size(); ++i)
         text += fmt::format("On another network of this machine: {}\n", links[i]);
-    system::NonblockingOutput{stdout}.write(text);
+    node::NonblockingOutput{stdout}.write(text);
 }
 
 }  // namespace

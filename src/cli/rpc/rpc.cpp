@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "cli/client/core_files.hpp"
 #include "cli/client/node_call.hpp"
 #include "cli/client/secret_input.hpp"
 #include "cli/common/bracketed_words.hpp"
@@ -16,6 +15,7 @@
 #include "node/rpc/http/rpc_user.hpp"
 #include "node/rpc/method_text.hpp"
 #include "system/entropy.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -38,7 +38,7 @@ ExitCode make_user(const CallOptions& options) {
                     "write only the name");
         return ExitCode::usage;
     }
-    if (const auto forbidden = forbid_core_files(); !forbidden)
+    if (const auto forbidden = system::forbid_core_files(); !forbidden)
         return print_failure(forbidden.error());
     const auto password = new_password_from(options.password_file);
     if (!password) return print_failure(password.error());
@@ -59,7 +59,7 @@ ExitCode call_method(CallOptions options) {
     if (!request) {
         return print_failure(request.error());
     }
-    if (const auto forbidden = forbid_core_files(); !forbidden)
+    if (const auto forbidden = system::forbid_core_files(); !forbidden)
         return print_failure(forbidden.error());
     auto node = connect_to_node(options.location);
     if (!node) return print_failure(node.error());

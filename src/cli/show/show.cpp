@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <filesystem>
 #include <iostream>
@@ -18,6 +17,7 @@
 #include "core/ledger/codec.hpp"
 #include "core/text/csv.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -54,7 +54,7 @@ ExitCode write_hashed_bytes(const show::Subject& subject, const show::IndexedLed
         return print_failure(usage_error("--bytes needs a block or a payment",
                                          "write its height or its hash after the ledger"));
     }
-    if (isatty(STDOUT_FILENO) == 1) {
+    if (system::is_terminal(system::standard_output)) {
         fmt::print("{}\n", to_hex(bytes));
     } else {
         fmt::print("{}", std::string{bytes.begin(), bytes.end()});

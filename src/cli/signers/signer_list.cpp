@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "cli/client/core_files.hpp"
 #include "cli/common/flag_values.hpp"
 #include "core/base/hex.hpp"
 #include "node/driver/signing_files.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -34,7 +34,7 @@ Result<NamedSigners> signers_named(const std::vector<std::string>& names, Missin
     for (const std::string& name : names) {
         auto key = fixed_from_hex<PublicKey>(name);
         if (!key) {
-            if (const auto forbidden = forbid_core_files(); !forbidden)
+            if (const auto forbidden = system::forbid_core_files(); !forbidden)
                 return unexpected{forbidden.error()};
             const auto seed = missing == MissingKey::make ? node::load_or_make_signing_key(name)
                                                           : node::load_signing_key(name);

@@ -22,7 +22,7 @@ Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
 
 Result<report::LineSink> RunOutput::open_file(const std::string& name) {
     std::ofstream& file = growing_[name];
-    file.open(folder_ / name, std::ios::trunc);
+    file.open(folder_ / name, std::ios::binary | std::ios::trunc);
     if (!file) {
         return unexpected(
             environment_error(fmt::format("cannot write to the folder {}", folder_.string())));

@@ -75,7 +75,7 @@ ExitCode simulate(const Options& options) {
     }
     if (options.view.on) return exit_code_of(view_simulation(options.choice, options.view));
     use_memory_freely();
-    auto loaded = sim::load_scenario(options.choice, {.files = system::read_file});
+    auto loaded = sim::load_scenario(options.choice, {.files = system::read_named_file});
     if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : sim::warnings_of(*loaded)) print_warning(warning);
     if (options.report.detail == report::Detail::full) warn_of_idle_verbose(loaded->scenario);

@@ -8,6 +8,7 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/site/static_site.hpp"
 #include "core/text/shell_word.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -25,7 +26,7 @@ Result<void> make_site(const std::string& destination) {
     if (auto done = site->write_to_folder(destination); !done) return done;
     fmt::print("The site is written to {}. Any web server can serve it, for example:\n",
                destination);
-    fmt::print("  python3 -m http.server --bind 127.0.0.1 --directory {}\n",
+    fmt::print("  {} -m http.server --bind 127.0.0.1 --directory {}\n", system::python_command(),
                shell_word(destination));
     return {};
 }

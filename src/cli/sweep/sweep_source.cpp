@@ -49,7 +49,7 @@ Result<PlanText> read_plan(const std::string& name) {
                         fmt::format("'bezant sweep --show {}' prints the results that it holds",
                                     shell_word(name))));
     }
-    auto text = read_text(system::read_file, name, toml_bytes_max);
+    auto text = read_text(system::read_named_file, name, toml_bytes_max);
     if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }
@@ -65,7 +65,7 @@ Result<sim::LoadedScenario> load_run(const sweep::Plan& plan, const std::filesys
                                      std::uint32_t cell, std::int64_t seed) {
     sim::ScenarioChoice choice = sweep::choice_of(plan, cell, seed);
     choice.scenario = scenario_of(plan, folder);
-    return sim::load_scenario(choice, {.files = system::read_file});
+    return sim::load_scenario(choice, {.files = system::read_named_file});
 }
 
 /// Reads a plan with the changes of the flags. A failure is blamed on the flags if the plan and its

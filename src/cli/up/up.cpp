@@ -284,7 +284,7 @@ private:
 ExitCode up(const UpFlags& flags) {
     sim::ScenarioChoice choice = flags.choice;
     choice.runner = sim::Runner::real_nodes;
-    const sim::LoaderAccess access{.files = KeptFiles{system::read_file}.reader()};
+    const sim::LoaderAccess access{.files = KeptFiles{system::read_named_file}.reader()};
     auto loaded = sim::load_scenario(choice, access);
     if (!loaded) return print_failure(loaded.error());
     const std::string& name = loaded->scenario.name;

@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-#include "system/peak_memory.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 

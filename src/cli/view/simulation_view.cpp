@@ -13,7 +13,7 @@ namespace bezant::cli {
 
 Result<void> view_simulation(const sim::ScenarioChoice& choice, const ViewOptions& options) {
     const web::Choice first = web::choice_of(choice);
-    const KeptFiles files{system::read_file};
+    const KeptFiles files{system::read_named_file};
     auto setup = web::load_run(first, {.files = files.reader()});
     if (!setup) {
         // This failure names the flags as they were typed.

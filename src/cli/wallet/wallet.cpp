@@ -3,8 +3,8 @@
 // wallets.
 #include <array>
 
-#include "cli/client/core_files.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -28,7 +28,7 @@ Command add_wallet(CLI::App& program) {
         add_wallet_password(*app),      add_wallet_sign(*app),     add_wallet_sign_message(*app),
         add_wallet_verify_message(*app)};
     return {app, [commands] {
-                if (const auto forbidden = forbid_core_files(); !forbidden)
+                if (const auto forbidden = system::forbid_core_files(); !forbidden)
                     return print_failure(forbidden.error());
                 for (const Command& command : commands)
                     if (command.app->parsed()) return command.run();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `bezant wallet create` and `restore`.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <cstdio>
 #include <memory>
@@ -19,6 +18,7 @@
 #include "core/crypto/key_derivation.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "node/wallet/light_store.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -128,7 +128,7 @@ Error bad_words(const MnemonicError& error, bool typed) {
 Result<void> restore(const MakingFlags& flags) {
     const auto home = home_of(flags);
     if (!home) return unexpected{home.error()};
-    const bool typed = ::isatty(STDIN_FILENO) == 1;
+    const bool typed = system::is_terminal(system::standard_input);
     if (typed) fmt::print(stderr, "Words: ");
     const auto words = read_secret_input();
     if (!words) return unexpected{words.error()};

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "cli/client/node_answer.hpp"
-#include "cli/node/node_options.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_location.hpp"

@@ -8,10 +8,7 @@
 
 #include "core/base/check.hpp"
 #include "core/crypto/mining/kernels.hpp"
-
-#if defined(__x86_64__)
-#include <cpuid.h>
-#endif
+#include "core/crypto/processor.hpp"
 
 namespace bezant {
 
@@ -27,19 +24,9 @@ struct Implementation {
 bool always() { return true; }
 
 #if defined(__x86_64__)
-bool has_avx2() { return __builtin_cpu_supports("avx2") != 0; }
-bool has_avx512() { return __builtin_cpu_supports("avx512f") != 0; }
-
-/// GCC 12 has no name for the SHA extensions, so this reads CPUID leaf 7, EBX bit 29 (Intel's
-/// manual, volume 2, CPUID).
-bool has_sha_ni() {
-    unsigned eax = 0;
-    unsigned ebx = 0;
-    unsigned ecx = 0;
-    unsigned edx = 0;
-    return __get_cpuid_count(7, 0, &eax, &ebx, &ecx, &edx) != 0 && (ebx >> 29U & 1U) != 0 &&
-           __builtin_cpu_supports("sse4.1") != 0;
-}
+bool has_avx2() { return processor_features().avx2; }
+bool has_avx512() { return processor_features().avx512; }
+bool has_sha_ni() { return processor_features().sha; }
 #endif
 
 /// All kernels, slowest first.

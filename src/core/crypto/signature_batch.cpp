@@ -7,6 +7,7 @@
 
 #include "core/base/check.hpp"
 #include "core/crypto/ed25519_encoding.hpp"
+#include "core/crypto/processor.hpp"
 #include "core/crypto/signatures/equations.hpp"
 #include "core/crypto/signatures/multiples.hpp"
 
@@ -23,13 +24,8 @@ struct SignatureImplementation {
 bool anywhere() { return true; }
 
 #if defined(__x86_64__)
-bool has_avx2_and_fma() {
-    return __builtin_cpu_supports("avx2") != 0 && __builtin_cpu_supports("fma") != 0;
-}
-bool has_avx512_ifma() {
-    return __builtin_cpu_supports("avx512f") != 0 && __builtin_cpu_supports("avx512dq") != 0 &&
-           __builtin_cpu_supports("avx512ifma") != 0;
-}
+bool has_avx2_and_fma() { return processor_features().avx2 && processor_features().fma; }
+bool has_avx512_ifma() { return processor_features().avx512_ifma; }
 #endif
 
 /// All kernels, slowest first.

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/driver/mining_threads.hpp"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 
 #include "core/ledger/mining_work.hpp"
 #include "node/spawn.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::node {
 
@@ -18,11 +17,6 @@ using Seconds = std::chrono::duration<double>;
 constexpr std::uint64_t nonces_end = std::uint64_t{1} << 32U;
 constexpr std::uint64_t first_slice = 4'096;
 constexpr std::uint64_t longest_slice = std::uint64_t{1} << 24U;
-constexpr int low_priority = 15;
-
-/// Lowers the priority of the calling thread only, as Linux defines it. Mining works without it,
-/// but disturbs other programs.
-void lower_priority() { (void)setpriority(PRIO_PROCESS, 0, low_priority); }
 
 }  // namespace
 
@@ -114,7 +108,7 @@ std::uint64_t MiningThreads::slice(const Search& search, double nonces_per_secon
 }
 
 void MiningThreads::work(const std::stop_token& stop) {
-    lower_priority();
+    system::lower_thread_priority();
     double speed = first_slice / Seconds{real(slice_length)}.count();
     while (const auto search = next_search(stop)) {
         const std::uint64_t count = slice(*search, speed);

@@ -58,7 +58,7 @@ NodeWallet::NodeWallet(const boost::asio::any_io_executor& executor, Driver& dri
 NodeWallet::~NodeWallet() {
     driver_.remove_listener(*this);
     if (!live_) return;
-    if (stamp_of(path_) != file_stamp_) read_file();
+    if (system::stamp_of(path_) != file_stamp_) read_file();
     std::ignore = live_->add({});
     update_store();
 }
@@ -141,7 +141,7 @@ void NodeWallet::noticed(const Notice& notice, Time /*now*/) {
 void NodeWallet::update() {
     const Time now = options_.clock();
     if (locks_at_ && now >= *locks_at_) lock();
-    if (stamp_of(path_) != file_stamp_) read_file();
+    if (system::stamp_of(path_) != file_stamp_) read_file();
     live_->update(now);
     if (std::exchange(told_audit_, live_->audit()) != live_->audit())
         if (const auto warning = audit_warning()) options_.warn(*warning);
@@ -256,7 +256,7 @@ void NodeWallet::lock() {
 
 /// Exchanges keys and counts with the file. After an error the wallet goes on with what it has.
 void NodeWallet::read_file() {
-    file_stamp_ = stamp_of(path_);
+    file_stamp_ = system::stamp_of(path_);
     [[maybe_unused]] const auto changed =
         change_wallet(path_, &*database_, keyring_, [&](const keys::WalletFile& file) {
             file_ = file;

@@ -156,8 +156,8 @@ private:
     WalletOptions options_;
     system::FileLock use_;  ///< no other node can use the wallet
     std::filesystem::path path_;
-    keys::WalletFile file_;   ///< as it was last read
-    FileStamp file_stamp_{};  ///< from before that
+    keys::WalletFile file_;           ///< as it was last read
+    system::FileStamp file_stamp_{};  ///< from before that
     keys::Keyring keyring_;
     PublicKeyHash id_;  ///< the owner of the first address
     std::filesystem::path database_path_;

@@ -2,11 +2,9 @@
 #include "node/wallet/shared_wallet_file.hpp"
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include <utility>
 
-#include <unistd.h>
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
 #include "system/file_lock.hpp"
@@ -30,12 +28,6 @@ Result<keys::WalletFile> read_wallet_file(const std::filesystem::path& path) {
         "wallet from its seed phrase")};
 }
 
-FileStamp stamp_of(const std::filesystem::path& path) {
-    struct stat about{};
-    if (stat(path.c_str(), &about) != 0) return {};
-    return {static_cast<std::int64_t>(about.st_ino), about.st_ctim.tv_sec, about.st_ctim.tv_nsec};
-}
-
 std::filesystem::path database_beside(const std::filesystem::path& wallet_file) {
     return system::resolve_links(wallet_file) += ".db";
 }
@@ -53,7 +45,7 @@ std::filesystem::path find_database(const std::filesystem::path& path, const key
     if (system::is_taken(beside) || spare_folder.empty() || file.keys.front().keys.empty())
         return beside;
     const std::filesystem::path spare = spare_database(file, spare_folder);
-    const bool is_writable = access((beside.parent_path() / ".").c_str(), W_OK) == 0;
+    const bool is_writable = system::may_write(beside.parent_path() / ".");
     return system::is_taken(spare) || !is_writable ? spare : beside;
 }
 

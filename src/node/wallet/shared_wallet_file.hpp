@@ -8,16 +8,13 @@
 
 #include "core/keys/wallet_file.hpp"
 #include "node/wallet/wallet_database.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::node {
 
 // A wallet's file, which a running node and `bezant wallet` may change at the same time.
 
 [[nodiscard]] Result<keys::WalletFile> read_wallet_file(const std::filesystem::path& path);
-
-/// Differs after a file was changed or replaced.
-using FileStamp = std::array<std::int64_t, 3>;
-[[nodiscard]] FileStamp stamp_of(const std::filesystem::path& path);
 
 /// Returns the path of the database beside a wallet's file.
 [[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);

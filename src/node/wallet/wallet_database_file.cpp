@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The file of a wallet's database: its tables, its log, and copies of it.
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "node/wallet/database_rows.hpp"
 #include "node/wallet/wallet_database.hpp"
@@ -135,10 +133,7 @@ Result<void> WalletDatabase::make_durable() {
     checkpoint();
     if (database_.failed()) return failure();
     const std::string log = system::resolve_links(path_).string() + "-wal";
-    const int file = ::open(log.c_str(), O_RDONLY | O_CLOEXEC);
-    const bool is_synced = file < 0 || ::fsync(file) == 0;
-    if (file >= 0) ::close(file);
-    if (is_synced) return {};
+    if (system::sync_file(log) || errno == ENOENT) return {};
     return unexpected{environment_error("cannot write " + log, "check the disk")};
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "study/sweep/message_port.hpp"
-
-#include <dlfcn.h>
+#include "system/os/machine.hpp"
 
 #include <array>
 #include <cstdlib>
@@ -43,11 +42,9 @@ Result<std::unique_ptr<MessagePort>> open_message_port(const std::filesystem::pa
     for (const std::filesystem::path& path : library_paths(program)) {
         std::error_code ignored;
         if (!std::filesystem::exists(path, ignored)) continue;
-        // The symbols must be global, because parts of Open MPI that are loaded later need them.
-        void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
-        void* symbol = library == nullptr ? nullptr : dlsym(library, open_message_port_name);
-        if (symbol == nullptr) return unexpected(environment_error(dlerror()));
-        auto port = std::unique_ptr<MessagePort>{reinterpret_cast<OpenMessagePort*>(symbol)()};
+        const auto symbol = system::load_function(path, open_message_port_name);
+        if (!symbol) return unexpected(symbol.error());
+        auto port = std::unique_ptr<MessagePort>{reinterpret_cast<OpenMessagePort*>(*symbol)()};
         if (port) return port;
         return unexpected(
             environment_error("this MPI does not support calls from several threads"));

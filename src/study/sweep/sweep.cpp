@@ -12,6 +12,7 @@
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/results/plan_copy.hpp"
 #include "study/sweep/several_processes.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::sweep {
 
@@ -89,7 +90,7 @@ Result<void> work(const Task& task, const SweepIdentity& identity, Coordinator& 
 
 Result<ResultFile> open_file(const Task& task, const SweepIdentity& identity) {
     std::error_code error;
-    std::filesystem::create_directories(task.folder, error);
+    std::filesystem::create_directories(system::path_from_utf8(task.folder), error);
     if (error) {
         return unexpected(environment_error(
             fmt::format("cannot make the folder {}: {}", task.folder, error.message()),

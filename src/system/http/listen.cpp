@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/http/listen.hpp"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <boost/asio/ip/v6_only.hpp>
 
@@ -18,7 +16,7 @@ Result<tcp::acceptor> open_acceptor(const boost::asio::any_io_executor& executor
     tcp::acceptor acceptor{executor};
     boost::system::error_code error;
     acceptor.open(endpoint.protocol(), error);
-    if (!error) acceptor.set_option(tcp::acceptor::reuse_address{true}, error);
+    if (!error) acceptor.set_option(tcp::acceptor::reuse_address{needs_address_reuse()}, error);
     if (!error && endpoint.address().is_v6() && dual_stack == DualStack::off)
         acceptor.set_option(boost::asio::ip::v6_only{true}, error);
     if (!error) acceptor.bind(endpoint, error);
@@ -38,15 +36,6 @@ Result<std::unique_ptr<tcp::acceptor>> listen_in_clear(boost::asio::io_context& 
     auto acceptor = open_acceptor(loop.get_executor(), address, DualStack::system_default);
     if (!acceptor) return unexpected{std::move(acceptor.error())};
     return std::make_unique<tcp::acceptor>(*std::move(acceptor));
-}
-
-std::size_t allow_open_files(std::size_t wanted) {
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return 0;
-    const rlim_t before = files.rlim_cur;
-    files.rlim_cur = std::max(before, std::min<rlim_t>(files.rlim_max, wanted));
-    return std::min<rlim_t>(setrlimit(RLIMIT_NOFILE, &files) == 0 ? files.rlim_cur : before,
-                            wanted);
 }
 
 bool has_ipv6() {

@@ -10,6 +10,7 @@
 
 #include "core/base/result.hpp"
 #include "core/participant/addresses/network_address.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::system {
 
@@ -29,10 +30,6 @@ enum class DualStack : std::uint8_t {
 /// reach is refused unless `allow_remote` is set. `[::]` alone serves IPv4 and IPv6.
 [[nodiscard]] Result<std::unique_ptr<boost::asio::ip::tcp::acceptor>> listen_in_clear(
     boost::asio::io_context& loop, const NetworkAddress& address, bool allow_remote);
-
-/// Raises this process's limit of open files to `wanted`, as far as the system allows it. Returns
-/// how many of these it may have.
-std::size_t allow_open_files(std::size_t wanted);
 
 /// Whether this machine can listen at addresses of IPv6.
 [[nodiscard]] bool has_ipv6();

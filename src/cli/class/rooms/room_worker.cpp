@@ -18,7 +18,7 @@
 #include "cli/class/rooms/parcel.hpp"
 #include "cli/view/run_worker.hpp"
 #include "system/http/as_result.hpp"
-#include "system/peak_memory.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 

@@ -9,16 +9,11 @@
 #include <string_view>
 
 #include "class/lease.hpp"
+#include "cli/class/class_command.hpp"
 #include "cli/class/rooms/room_process.hpp"
 #include "system/file_lock.hpp"
 
 namespace bezant::cli {
-
-struct RoomLimits {
-    std::uint32_t kept_days = 30;  ///< after its wall was last open
-    std::size_t kept_max = 500;
-    std::size_t running_max = 50;
-};
 
 /// The classes of a server, each in a folder that is named after its code. docs/rooms.md describes
 /// the files. One program at a time can use them.

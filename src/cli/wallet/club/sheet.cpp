@@ -2,8 +2,8 @@
 #include "cli/wallet/club/sheet.hpp"
 
 #include <fmt/format.h>
+#include "cli/client/qr_code.hpp"
 #include "cli/common/flag_values.hpp"
-#include "cli/node/qr_code.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/picture.hpp"
 #include "study/report/document/markup.hpp"

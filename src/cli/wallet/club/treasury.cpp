@@ -2,13 +2,13 @@
 #include "cli/wallet/club/treasury.hpp"
 
 #include <fmt/format.h>
-#include <unistd.h>
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
 #include "cli/wallet/light/light_paying.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/statement.hpp"
+#include "system/os/terminal.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -164,7 +164,8 @@ Error error_of_stuck(const json::value& row) {
 }
 
 Result<void> ask_to_go_on(std::string_view question) {
-    if (isatty(STDIN_FILENO) != 1 || confirm(fmt::format("{} [y/N] ", question))) return {};
+    if (!system::is_terminal(system::standard_input) || confirm(fmt::format("{} [y/N] ", question)))
+        return {};
     return unexpected{usage_error("nothing was done", "answer y to go on")};
 }
 

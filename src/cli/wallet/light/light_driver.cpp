@@ -2,7 +2,6 @@
 #include "cli/wallet/light/light_driver.hpp"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
 
@@ -11,6 +10,7 @@
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "node/wallet/light_store.hpp"
+#include "system/os/terminal.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -232,7 +232,7 @@ Result<void> LightDriver::forget_wrong_servers() {
 Result<void> LightDriver::refresh(Offers offers) {
     if (auto synced = sync(offers); !synced) return synced;
     if (auto right = forget_wrong_servers(); !right) return right;
-    const bool can_ask = ::isatty(STDIN_FILENO) == 1 && errors_go_to_terminal();
+    const bool can_ask = system::is_terminal(system::standard_input) && errors_go_to_terminal();
     if (wallet_.keyring().has_old_gap_limit() && has_secret() && !flags_.password_file.empty())
         return unlock(offers);
     if (!wallet_.keyring().lacks_keys() || !has_secret() ||

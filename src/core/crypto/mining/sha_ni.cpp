@@ -8,6 +8,7 @@
 
 #include "core/crypto/mining/kernels.hpp"
 #include "core/crypto/mining/sha256_words.hpp"
+#include "core/crypto/processor.hpp"
 
 #define BEZANT_KERNEL_TARGET [[gnu::target("sha,sse4.1")]]
 #define BEZANT_KERNEL_INLINE BEZANT_KERNEL_TARGET [[gnu::always_inline]] inline
@@ -144,8 +145,8 @@ std::uint32_t sha_ni_candidates_in_halves(const MiningWork& work, std::uint32_t 
 // Zen 5 needs eight hashes to keep its unit for rounds busy. Zen 3 is a third faster with four,
 // which it need not move to memory and back so often. AVX-512 tells such generations apart.
 std::uint32_t sha_ni_candidates(const MiningWork& work, std::uint32_t nonce) {
-    return __builtin_cpu_supports("avx512f") != 0 ? sha_ni_candidates_at_once(work, nonce)
-                                                  : sha_ni_candidates_in_halves(work, nonce);
+    return processor_features().avx512 ? sha_ni_candidates_at_once(work, nonce)
+                                       : sha_ni_candidates_in_halves(work, nonce);
 }
 
 }  // namespace bezant::mining

@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-#include "node/rpc/method.hpp"
+#include "core/text/json.hpp"
 #include "system/http/access.hpp"
 
 namespace bezant::rpc {

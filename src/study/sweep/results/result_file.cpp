@@ -12,6 +12,7 @@
 #include "study/report/measure_law.hpp"
 #include "study/report/population.hpp"
 #include "study/sweep/results/measure_words.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::sweep {
 
@@ -134,7 +135,7 @@ Result<void> ResultFile::check(const std::string& path, const SweepIdentity& ide
                     fmt::join(reasons, "\n  ")),
         fmt::format(
             "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
-            std::filesystem::path{path}.parent_path().string())));
+            system::utf8_of(system::path_from_utf8(path).parent_path()))));
 }
 
 void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {

@@ -13,6 +13,7 @@
 #include "study/report/population.hpp"
 #include "study/statistics/sample_mean.hpp"
 #include "study/sweep/results/measure_words.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::sweep {
 
@@ -33,7 +34,7 @@ using MoreFields = std::function<void(const sqlite::Statement&, Fields&)>;
 /// Writes the rows of a query to a CSV file, below a line with the names of the columns.
 Result<void> write_csv(ResultFile& file, const std::string& path, const Fields& columns,
                        const std::string& query, const MoreFields& add_more = {}) {
-    std::ofstream out{path, std::ios::binary | std::ios::trunc};
+    std::ofstream out{system::path_from_utf8(path), std::ios::binary | std::ios::trunc};
     out << csv_line(columns);
     auto rows = file.database().prepare(query);
     Fields fields;

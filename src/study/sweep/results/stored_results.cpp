@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "study/sweep/results/stored_results.hpp"
+#include "system/os/file.hpp"
 
 #include <fmt/format.h>
 
@@ -87,10 +88,10 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
 
 Result<StoredResults> read_results(const std::string& location) {
     std::error_code ignored;
-    const bool is_folder = std::filesystem::is_directory(location, ignored);
+    const bool is_folder = std::filesystem::is_directory(system::path_from_utf8(location), ignored);
     const std::string path =
-        is_folder ? (std::filesystem::path{location} / "results.sqlite").string() : location;
-    if (!std::filesystem::is_regular_file(path, ignored)) {
+        is_folder ? system::utf8_of(system::path_from_utf8(location) / "results.sqlite") : location;
+    if (!std::filesystem::is_regular_file(system::path_from_utf8(path), ignored)) {
         return unexpected(input_error(fmt::format("there is no file {}", path),
                                       "name the folder of a sweep's results"));
     }

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <thread>
 
-namespace bezant::system {
+namespace bezant::node {
 
 /// Writes lines for a reader that may stall: a terminal, a pipe or a socket. A thread does that, so
 /// the caller goes on. A regular file is written directly. One thread at a time may call it.
@@ -35,4 +35,4 @@ private:
     std::thread writer_;            ///< starts with the first line
 };
 
-}  // namespace bezant::system
+}  // namespace bezant::node

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "system/nonblocking_output.hpp"
+#include "node/nonblocking_output.hpp"
 
 #include <poll.h>
 #include <sys/stat.h>
@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-namespace bezant::system {
+namespace bezant::node {
 
 namespace {
 
@@ -101,4 +101,4 @@ void NonblockingOutput::write(std::string_view lines) {
                              [this] { return queue_->is_idle; });
 }
 
-}  // namespace bezant::system
+}  // namespace bezant::node

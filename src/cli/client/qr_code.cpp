@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/node/qr_code.hpp"
+#include "cli/client/qr_code.hpp"
 
 #include <fmt/format.h>
 

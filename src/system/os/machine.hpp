@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// What a process asks of its machine.
+
+#include <cstdint>
+#include <filesystem>
+#include <span>
+#include <string>
+#include <vector>
+#include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
+
+namespace bezant::system {
+
+/// Fills the bytes from the system's source of randomness.
+void fill_with_entropy(std::span<Byte> bytes);
+
+/// The most bytes that this process has had in memory at one time.
+[[nodiscard]] std::uint64_t peak_memory_bytes();
+
+/// A cluster gives a job only some of a machine's processors.
+[[nodiscard]] unsigned usable_processors();
+
+/// Lowers the priority of the calling thread, and of no other.
+void lower_thread_priority();
+
+/// Keeps the memory of this process, and so its secrets, out of the report of a crash.
+[[nodiscard]] Result<void> forbid_core_files();
+
+/// Raises the limit of open files and sockets as far as wanted and allowed, and returns that.
+std::size_t allow_open_files(std::size_t wanted);
+
+/// The file of the running program; empty if the system does not tell it.
+[[nodiscard]] std::filesystem::path own_program();
+
+[[nodiscard]] std::filesystem::path home_folder();
+
+/// The command that starts Python 3.
+[[nodiscard]] const char* python_command();
+
+/// Loads a shared library for good, and returns the address of a function in it.
+[[nodiscard]] Result<void*> load_function(const std::filesystem::path& library, const char* name);
+
+/// Whether a server needs SO_REUSEADDR to start again at once. On Windows that option would let two
+/// servers share a port.
+[[nodiscard]] bool needs_address_reuse();
+
+/// An IPv4 address of this machine, other than loopback.
+struct OwnAddress {
+    enum class Kind : std::uint8_t { wireless, wired, other };
+    Kind kind{};
+    std::string host;
+
+    friend auto operator<=>(const OwnAddress&, const OwnAddress&) = default;
+};
+[[nodiscard]] std::vector<OwnAddress> own_addresses();
+
+/// The authorities that the system trusts for TLS: a file in PEM, or certificates in DER.
+struct Authorities {
+    std::string file{};
+    std::vector<Bytes> certificates{};
+};
+[[nodiscard]] Authorities trusted_authorities();
+
+}  // namespace bezant::system

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "system/os/file.hpp"
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+
+namespace bezant::system {
+
+File::~File() {
+    const int error = errno;
+    if (is_open()) close(descriptor_);
+    errno = error;
+}
+
+File File::to_read(const std::filesystem::path& path) {
+    return File{open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+}
+
+File File::to_overwrite(const std::filesystem::path& path) {
+    return File{open(path.c_str(), O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC)};
+}
+
+File File::make_private(const std::filesystem::path& path) {
+    return File{
+        open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, S_IRUSR | S_IWUSR)};
+}
+
+File File::make_unique(std::filesystem::path& path) {
+    std::string name = path.string() + ".XXXXXX";
+    File file{mkostemp(name.data(), O_CLOEXEC)};  // mode 0600
+    if (file.is_open()) path = name;
+    return file;
+}
+
+File File::locked(const std::filesystem::path& path, bool may_create) {
+    File file{
+        open(path.c_str(), (may_create ? O_CREAT : 0) | O_RDONLY | O_CLOEXEC, S_IRUSR | S_IWUSR)};
+    if (!file.is_open()) return file;
+    if (flock(file.descriptor_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) return File{};
+    // The last holder of the lock may have replaced or removed the file.
+    struct stat held{};
+    struct stat named{};
+    if (fstat(file.descriptor_, &held) == 0 && stat(path.c_str(), &named) == 0 &&
+        held.st_dev == named.st_dev && held.st_ino == named.st_ino)
+        return file;
+    errno = EWOULDBLOCK;
+    return File{};
+}
+
+bool File::is_private() const {
+    struct stat about{};
+    return fstat(descriptor_, &about) == 0 && (about.st_mode & (S_IRWXG | S_IRWXO)) == 0;
+}
+
+bool File::take_owner_of(const std::filesystem::path& model) const {
+    struct stat about{};
+    if (geteuid() != 0 || stat(model.c_str(), &about) != 0) return true;
+    // Some file systems give all files one owner.
+    struct stat own{};
+    if (fstat(descriptor_, &own) == 0 && own.st_uid == about.st_uid) return true;
+    return fchown(descriptor_, about.st_uid, about.st_gid) == 0;
+}
+
+bool File::sync() const {
+#ifdef F_FULLFSYNC  // on macOS, fsync leaves the bytes in the drive's cache
+    if (fcntl(descriptor_, F_FULLFSYNC) == 0) return true;
+#endif
+    return fsync(descriptor_) == 0;
+}
+
+std::optional<std::size_t> read_some(int descriptor, std::span<Byte> buffer) {
+    for (;;) {
+        const ssize_t count = read(descriptor, buffer.data(), buffer.size());
+        if (count >= 0) return static_cast<std::size_t>(count);
+        if (errno != EINTR) return std::nullopt;
+    }
+}
+
+bool write_all(int descriptor, ByteView bytes) {
+    while (!bytes.empty()) {
+        const ssize_t count = write(descriptor, bytes.data(), bytes.size());
+        if (count < 0 && errno != EINTR) return false;
+        if (count > 0) bytes = bytes.subspan(static_cast<std::size_t>(count));
+    }
+    return true;
+}
+
+bool can_replace_open_files() { return true; }
+
+bool rename_file(const std::filesystem::path& from, const std::filesystem::path& to,
+                 Existing existing) {
+    if (existing == Existing::replace) return rename(from.c_str(), to.c_str()) == 0;
+#ifdef RENAME_NOREPLACE
+    if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0) return true;
+    if (errno != EINVAL && errno != ENOSYS) return false;
+#endif
+    // Only Linux can do this in one step, and not on NFS and some other file systems. A link does
+    // not replace an existing file either.
+    if (link(from.c_str(), to.c_str()) != 0) return false;
+    (void)unlink(from.c_str());
+    return true;
+}
+
+bool sync_file(const std::filesystem::path& path) {
+    const File file = File::to_read(path);
+    return file.is_open() && (file.sync() || errno == EINVAL);
+}
+
+bool sync_folder(const std::filesystem::path& path) {
+    const File folder = File::to_read(path);
+    return folder.is_open() && folder.sync();
+}
+
+bool make_own_folder(const std::filesystem::path& path) {
+    return mkdir(path.c_str(), S_IRWXU) == 0;
+}
+
+std::string command_to_make_private(const std::filesystem::path& path) {
+    return "chmod 600 " + path.string();
+}
+
+bool is_taken(const std::filesystem::path& path) {
+    return faccessat(AT_FDCWD, path.c_str(), F_OK, AT_SYMLINK_NOFOLLOW) == 0;
+}
+
+bool may_write(const std::filesystem::path& path) { return access(path.c_str(), W_OK) == 0; }
+
+FileStamp stamp_of(const std::filesystem::path& path) {
+    struct stat about{};
+    if (stat(path.c_str(), &about) != 0) return {};
+#ifdef __APPLE__
+    const timespec changed = about.st_ctimespec;
+#else
+    const timespec changed = about.st_ctim;
+#endif
+    return {static_cast<std::int64_t>(about.st_ino), changed.tv_sec, changed.tv_nsec};
+}
+
+}  // namespace bezant::system

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <io.h>
+#include <windows.h>
+
+namespace bezant::system {
+
+/// Returns the handle behind a descriptor of the C library, which stays its owner.
+[[nodiscard]] inline HANDLE handle_of(int descriptor) {
+    return reinterpret_cast<HANDLE>(_get_osfhandle(descriptor));
+}
+
+}  // namespace bezant::system

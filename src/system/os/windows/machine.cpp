@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "system/os/machine.hpp"
+
+// clang-format off
+#include <ws2tcpip.h>  // the others need it
+// clang-format on
+#include <bcrypt.h>
+#include <iphlpapi.h>
+#include <psapi.h>
+#include <wincrypt.h>
+#include <algorithm>
+#include <array>
+#include <thread>
+#include "core/base/check.hpp"
+#include "system/os/file.hpp"
+
+namespace bezant::system {
+
+void fill_with_entropy(std::span<Byte> bytes) {
+    if (bytes.empty()) return;
+    const NTSTATUS status = BCryptGenRandom(nullptr, bytes.data(), static_cast<ULONG>(bytes.size()),
+                                            BCRYPT_USE_SYSTEM_PREFERRED_RNG);
+    CHECK(status == 0 && bytes.size() <= MAXDWORD, "the operating system gives random bytes");
+}
+
+std::uint64_t peak_memory_bytes() {
+    PROCESS_MEMORY_COUNTERS used{};
+    GetProcessMemoryInfo(GetCurrentProcess(), &used, sizeof used);
+    return used.PeakWorkingSetSize;
+}
+
+unsigned usable_processors() { return std::max(1U, std::thread::hardware_concurrency()); }
+
+void lower_thread_priority() { SetThreadPriority(GetCurrentThread(), THREAD_PRIORITY_LOWEST); }
+
+Result<void> forbid_core_files() {
+    SetErrorMode(GetErrorMode() | SEM_NOGPFAULTERRORBOX);
+    _set_abort_behavior(0, _CALL_REPORTFAULT);
+    return {};
+}
+
+// Sockets are handles, of which a process may have millions.
+std::size_t allow_open_files(std::size_t wanted) { return wanted; }
+
+std::filesystem::path own_program() {
+    constexpr DWORD length_max = 32'768;
+    std::wstring path(length_max, L'\0');
+    path.resize(GetModuleFileNameW(nullptr, path.data(), length_max));
+    return path;
+}
+
+std::filesystem::path home_folder() {
+    const wchar_t* const home = _wgetenv(L"USERPROFILE");
+    return home != nullptr ? home : L".";
+}
+
+const char* python_command() { return "python"; }
+
+Result<void*> load_function(const std::filesystem::path& library, const char* name) {
+    HMODULE loaded = LoadLibraryW(library.c_str());
+    FARPROC function = loaded == nullptr ? nullptr : GetProcAddress(loaded, name);
+    if (function == nullptr)
+        return unexpected(environment_error("cannot load " + utf8_of(library)));
+    return reinterpret_cast<void*>(function);
+}
+
+bool needs_address_reuse() { return false; }
+
+// The adapters of WSL and of virtual machines are wired, but have no gateway.
+std::vector<OwnAddress> own_addresses() {
+    std::vector<IP_ADAPTER_ADDRESSES> buffer;
+    ULONG bytes = 16'384;
+    ULONG status = ERROR_BUFFER_OVERFLOW;
+    while (status == ERROR_BUFFER_OVERFLOW) {
+        buffer.resize(bytes / sizeof buffer.front() + 1);
+        status = GetAdaptersAddresses(AF_INET, GAA_FLAG_INCLUDE_GATEWAYS, nullptr, buffer.data(),
+                                      &bytes);
+    }
+    if (status != ERROR_SUCCESS) return {};
+    std::vector<OwnAddress> found;
+    for (const auto* adapter = buffer.data(); adapter != nullptr; adapter = adapter->Next) {
+        if (adapter->OperStatus != IfOperStatusUp || adapter->IfType == IF_TYPE_SOFTWARE_LOOPBACK)
+            continue;
+        auto kind = adapter->FirstGatewayAddress != nullptr ? OwnAddress::Kind::wired
+                                                            : OwnAddress::Kind::other;
+        if (adapter->IfType == IF_TYPE_IEEE80211) kind = OwnAddress::Kind::wireless;
+        for (const auto* each = adapter->FirstUnicastAddress; each != nullptr; each = each->Next) {
+            std::array<char, INET_ADDRSTRLEN> text{};
+            inet_ntop(AF_INET,
+                      &reinterpret_cast<const sockaddr_in*>(each->Address.lpSockaddr)->sin_addr,
+                      text.data(), text.size());
+            found.push_back({kind, text.data()});
+        }
+    }
+    return found;
+}
+
+Authorities trusted_authorities() {
+    Authorities found;
+    HCERTSTORE store = CertOpenSystemStoreW(0, L"ROOT");
+    if (store == nullptr) return found;
+    for (PCCERT_CONTEXT each = nullptr;
+         (each = CertEnumCertificatesInStore(store, each)) != nullptr;) {
+        found.certificates.emplace_back(each->pbCertEncoded,
+                                        each->pbCertEncoded + each->cbCertEncoded);
+    }
+    CertCloseStore(store, 0);
+    return found;
+}
+
+}  // namespace bezant::system

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "system/os/terminal.hpp"
+#include <fcntl.h>
+#include <algorithm>
+#include <cstdlib>
+#include "system/os/file.hpp"
+#include "system/os/windows/handle.hpp"
+
+namespace bezant::system {
+
+namespace {
+
+std::optional<DWORD> console_mode(int descriptor) {
+    DWORD mode = 0;
+    if (GetConsoleMode(handle_of(descriptor), &mode) == FALSE) return std::nullopt;
+    return mode;
+}
+
+/// Reads one character as UTF-16, because a console gives other scripts in no other form.
+bool pass_on_character(HANDLE keys, Typing typing, const std::function<bool(Byte)>& take) {
+    std::array<wchar_t, 2> units{};
+    const auto read = [keys](wchar_t& unit) {
+        DWORD count = 0;
+        return ReadConsoleW(keys, &unit, 1, &count, nullptr) != FALSE && count == 1;
+    };
+    if (!read(units[0]) || (IS_HIGH_SURROGATE(units[0]) && !read(units[1]))) return false;
+    if (typing == Typing::shown && units[0] == L'\r') return true;
+    std::array<char, 6> bytes{};
+    const int count = WideCharToMultiByte(CP_UTF8, 0, units.data(), units[1] == 0 ? 1 : 2,
+                                          bytes.data(), bytes.size(), nullptr, nullptr);
+    return std::all_of(bytes.begin(), bytes.begin() + count,
+                       [&](char byte) { return take(static_cast<Byte>(byte)); });
+}
+
+}  // namespace
+
+void prepare_standard_streams() {
+    for (const int stream : {standard_input, standard_output, standard_error}) {
+        (void)_setmode(stream, _O_BINARY);
+        if (const auto mode = console_mode(stream); mode && stream != standard_input) {
+            SetConsoleMode(handle_of(stream),
+                           *mode | ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
+        }
+    }
+    // The code page belongs to the console, which outlives this process.
+    static const UINT before = GetConsoleOutputCP();
+    if (before != CP_UTF8 && SetConsoleOutputCP(CP_UTF8) != FALSE)
+        std::atexit([] { SetConsoleOutputCP(before); });
+}
+
+// _isatty would also accept NUL.
+bool is_terminal(int descriptor) {
+    const auto mode = console_mode(descriptor);
+    return mode &&
+           (descriptor == standard_input || (*mode & ENABLE_VIRTUAL_TERMINAL_PROCESSING) != 0);
+}
+
+bool is_output_file() { return GetFileType(handle_of(standard_output)) == FILE_TYPE_DISK; }
+
+std::size_t terminal_columns() {
+    CONSOLE_SCREEN_BUFFER_INFO screen{};
+    if (GetConsoleScreenBufferInfo(handle_of(standard_output), &screen) == FALSE) return 0;
+    return static_cast<std::size_t>(screen.srWindow.Right - screen.srWindow.Left + 1);
+}
+
+bool ask_at_terminal(std::string_view question, Typing typing,
+                     const std::function<bool(Byte)>& take) {
+    const File input{_open("CONIN$", _O_RDWR | _O_BINARY | _O_NOINHERIT)};
+    const File screen{_open("CONOUT$", _O_RDWR | _O_BINARY | _O_NOINHERIT)};
+    const auto before =
+        input.is_open() && screen.is_open() ? console_mode(input.descriptor()) : std::nullopt;
+    if (!before) return false;
+    HANDLE keys = handle_of(input.descriptor());
+    constexpr DWORD line = ENABLE_ECHO_INPUT | ENABLE_LINE_INPUT | ENABLE_PROCESSED_INPUT;
+    if (SetConsoleMode(keys, typing == Typing::secret ? *before & ~line : *before | line) == FALSE)
+        return false;
+    if (typing == Typing::secret) FlushConsoleInputBuffer(keys);
+    (void)write_all(screen.descriptor(), as_bytes(question));
+    while (pass_on_character(keys, typing, take)) {
+    }
+    if (typing == Typing::secret) (void)write_all(screen.descriptor(), as_bytes("\r\n"));
+    SetConsoleMode(keys, *before);
+    return true;
+}
+
+}  // namespace bezant::system
