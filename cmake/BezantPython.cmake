@@ -19,6 +19,9 @@ endfunction()
 
 # For tools/wheel there is instead one module for each folder of headers, such as the target `python3.10`.
 if(BEZANT_PORTABLE)
+  if(BEZANT_NODES)
+    target_link_options(bezant_without_nodes PRIVATE -static-libstdc++ LINKER:--gc-sections)
+  endif()
   foreach(headers ${BEZANT_PYTHON_HEADERS})
     cmake_path(GET headers FILENAME target)
     add_library(${target} MODULE ${units})
@@ -47,9 +50,20 @@ set(package ${PROJECT_BINARY_DIR}/python/bezant)
 set_target_properties(python PROPERTIES OUTPUT_NAME _core LIBRARY_OUTPUT_DIRECTORY ${package} INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS python DESTINATION bezant COMPONENT python EXCLUDE_FROM_ALL)
 
+# The command `bezant` of the package.
+set(command bezant)
+if(BEZANT_NODES)
+  set(command bezant_without_nodes)
+else()
+  set_target_properties(bezant PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
+  install(TARGETS bezant DESTINATION bezant COMPONENT python EXCLUDE_FROM_ALL)
+endif()
+add_dependencies(python ${command})
+
 file(GLOB files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/python/bezant/*.py ${PROJECT_SOURCE_DIR}/python/bezant/*.pyi
      ${PROJECT_SOURCE_DIR}/python/bezant/py.typed)
 file(MAKE_DIRECTORY ${package})
+file(CREATE_LINK ${PROJECT_BINARY_DIR}/${command} ${package}/bezant SYMBOLIC)
 foreach(file ${files})
   cmake_path(GET file FILENAME name)
   file(CREATE_LINK ${file} ${package}/${name} SYMBOLIC)

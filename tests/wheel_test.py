@@ -43,6 +43,8 @@ class Installation(unittest.TestCase):
         printed = run(self.python, "-c", "import bezant; print(bezant.simulate(seed=7).digest, bezant.__file__)", cwd=self.folder)
         digest, file = printed.stdout.split()
         self.assertEqual(digest, digest_of_program())
+        command = run(self.python.with_name("bezant"), "simulate", "--seed", 7, "--json")
+        self.assertEqual(json.loads(command.stdout)["digest"], digest)
         self.assertTrue(Path(file).is_relative_to(self.folder))
         self.assertTrue(Path(file).with_name("py.typed").exists())
 
@@ -80,6 +82,7 @@ class Wheels(Installation):
                 has_pandas = version in (PYTHONS[0], PYTHONS[-1])
                 self.install("--find-links", self.wheels, "bezant", *([] if has_pandas else ["--no-deps"]))
                 self.assert_runs_with_glibc_2_28()
+                run(self.python.with_name("bezant"), "site", self.folder / "lessons.html")
                 if has_pandas:
                     run(self.python, "-c", "import bezant; assert len(bezant.simulate().blocks)", cwd=self.folder)
 

@@ -76,9 +76,16 @@ TRANSCENDENTAL = {"a transcendental function":
 # Layers below sim print nothing, except the CHECK that stops the program.
 STREAMS = {"a stream": r"<(ostream|istream|sstream|iosfwd|spdlog/[\w/.]+)>"}
 EVERYWHERE = {"assert, which release builds drop": r"<(cassert|assert\.h)>|(?<![\w.])assert\s*\("}
+# Only src/system/os and the parts that run on Linux alone may depend on the operating system.
+ONE_SYSTEM = {"an operating system":
+              r"<((sys|net|netinet|arpa|mach-o|linux)/\w+|unistd|fcntl|poll|spawn|termios|dlfcn|sched|ifaddrs|pthread|netdb|dirent"
+              r"|win\w+|io)\.h>|\b(_WIN32|_WIN64|__APPLE__|__linux__|__unix__)\b|\basio::(posix|local|windows)::"}
+MAY_NAME_SYSTEM = re.compile(r"src/(system/os/(posix|windows)|node/(?!wallet/|rpc/(client|json)/)"
+                             r"|cli/(node|up|bench|class/rooms)/)|(?!src/)")
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
+    ("src/core/text/shell_word.hpp", "an operating system"): "a report quotes its command for the shell of its system",
     ("src/wasm/libraries/compiled_parts.cpp", "a file or a standard stream"): "toml++ needs the name of one",
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
@@ -189,11 +196,13 @@ class Checker:
         if layer_of(path) not in ("core/text", "tests", "fuzz"):
             for match in OWN_JSON.finditer(code):
                 self.report(path, line_of(code, match.start()), f"names {match.group()}: use core/text/json.hpp")
-        for name, pattern in forbidden_in(layer_of(path)).items():
+        reported = set()
+        for name, pattern in forbidden_in(path).items():
             for match in re.finditer(pattern, code):
                 if (path, name) in self.exceptions:
                     self.needed_exceptions.add((path, name))
-                else:
+                elif match.start() not in reported:
+                    reported.add(match.start())
                     self.report(path, line_of(code, match.start()), f"names {name}: {match.group()}")
 
     def check_folders(self):
@@ -231,8 +240,8 @@ def layer_of(path):
     return inner if inner in MAY_INCLUDE else parts[1]
 
 
-def forbidden_in(layer):
-    forbidden = dict(EVERYWHERE)
+def forbidden_in(path):
+    layer, forbidden = layer_of(path), dict(EVERYWHERE)
     is_core = layer.startswith("core")
     if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "wasm", "class", "lab"):
         forbidden |= OUTSIDE_WORLD
@@ -240,7 +249,7 @@ def forbidden_in(layer):
         forbidden |= TRANSCENDENTAL
     if is_core or layer == "study/statistics":
         forbidden |= STREAMS
-    return forbidden
+    return forbidden if MAY_NAME_SYSTEM.match(path) else forbidden | ONE_SYSTEM
 
 
 def main():

@@ -47,6 +47,11 @@ class CheckLayers(unittest.TestCase):
     def test_a_good_tree_has_no_findings(self):
         self.assertEqual(findings({}), [])
 
+    def test_only_some_folders_depend_on_the_operating_system(self):
+        for code in ("#include <windows.h>\n", "#include <sys/wait.h>\n", "#ifdef _WIN32\n"):
+            self.assert_names("an operating system", code, "src/cli/wallet/send.cpp")
+            self.assertEqual(findings({"src/system/os/windows/file.cpp": LICENCE + code}), [])
+
     def test_a_layer_does_not_include_a_later_one(self):
         self.assert_finds("core/base may not include core/crypto", "src/core/base/hex.cpp",
                           LICENCE + '#include "core/crypto/hash.hpp"\n')

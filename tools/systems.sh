@@ -10,13 +10,15 @@
 #     conda      the same as a user without root and without Debian's libraries; needs micromamba
 #     arm        the simulator for 64-bit Arm, under qemu, gives the same digests
 #     libcxx     simulator, page and sweeps build with Clang 19 and libc++, and give the same digests
+#     windows    zip and wheel for Windows work under Wine; needs micromamba
+#     macos      the program for macOS on Arm compiles and links; needs micromamba
 #
 # Each works in a folder of its name in build/systems, or in $BEZANT_SYSTEMS_FOLDER, and empties it first.
 set -euo pipefail
-# shellcheck source=tools/environment.sh
-source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
+# shellcheck source=tools/wheel
+source "$(dirname "${BASH_SOURCE[0]}")/wheel"
 
-readonly all_systems=(debian12 image files debian13 conda arm libcxx)
+readonly all_systems=(debian12 image files debian13 conda arm libcxx windows macos)
 readonly first_steps='./run && bin/bezant up --rounds 2 && ./check release'
 # What an installed program must be able to do. A class runs until it is stopped.
 readonly first_uses='cd /tmp && bezant simulate | grep "10 of 10 agree" && bezant up --rounds 1 && bezant site bezant.html &&
@@ -177,6 +179,39 @@ try_libcxx() {
     compare_digests "$1/build/bezant"
 }
 
+try_macos() { require_packages package && build_macos; }
+
+try_windows() {
+    require_packages wine browser
+    build_pages "$1/build.log"
+    with_lock "$windows_build.lock" make_windows_zip "$1"
+    write_wheels "$1" windows
+    (cd "$root/page" && npm ci --prefer-offline --no-audit --no-fund)
+    use_under_wine "$1"
+}
+
+# use_under_wine FOLDER: tries the zip and the wheels in that folder. Wine gets no browser, and downloads nothing.
+use_under_wine() (
+    home="$1/Łódź 张" tests=$root/tests/systems
+    export WINEPREFIX=$1/wine WINEDEBUG=-all WINEDLLOVERRIDES=mscoree,mshtml,winebrowser.exe,winemenubuilder.exe= LC_ALL=C.UTF-8
+    export PATH=/usr/lib/wine:$PATH BEZANT=$1/bezant BEZANT_LINUX=$root/build/release/bezant DIGESTS=$1/digests.json
+    export BEZANT_PYTHON=Z:$home/python/python.exe
+    mkdir "$home" "$WINEPREFIX" && cd "$home" && cmake -E tar xf "$1"/*.zip
+    cp -rL "$environments/windows-python/python$tested_on_windows" python
+    # An installer on Linux puts the packages that are for every system where Linux has them.
+    cp -r python/lib/python*/site-packages python/Lib && rm -r python/lib
+    printf '#!/bin/bash\nexec wine64 %q "$@"\n' "$home"/bezant-*/bezant.exe | install /dev/stdin "$BEZANT"
+    wineserver --persistent >"$1/wine.log" 2>&1
+    trap 'wineserver --kill' EXIT
+    wine64 winecfg -v win10 >>"$1/wine.log" 2>&1
+    BEZANT=$BEZANT_LINUX python3 "$tests/foreign_test.py" --digests >"$DIGESTS"
+    python3 "$tests/foreign_test.py" --verbose
+    for test in browser/run class/lesson; do "$root/page/test/run" "$root/page/test/$test.test.ts"; done
+    wine64 "$BEZANT_PYTHON" -m pip install --no-index --no-deps --find-links .. bezant 2>&1 | cat
+    wine64 "$BEZANT_PYTHON" "$tests/installed_wheel.py" --verbose 2>&1 | cat
+    python3 "$tests/foreign_test.py" --speed
+)
+
 main() {
     local system work=${BEZANT_SYSTEMS_FOLDER:-$root/build/systems}
     if (($# == 0)); then set -- "${all_systems[@]}"; fi
@@ -185,7 +220,8 @@ main() {
     done
     ((EUID == 0)) || fail "This check makes other systems, which needs root."
     if [[ " $* " == *" conda "* ]]; then type -P micromamba >/dev/null || fail "The system conda needs micromamba on the PATH."; fi
-    require_packages run systems
+    require_packages run
+    if printf '%s\n' "$@" | grep -qvxE 'windows|macos'; then require_packages systems; fi
     mkdir -p "$work"
     work=$(cd "$work" && pwd)
     for system in "$@"; do

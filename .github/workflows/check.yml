@@ -6,6 +6,7 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  workflow_dispatch:
 permissions: {}
 concurrency:
   group: ${{ github.ref }}
@@ -64,18 +65,76 @@ jobs:
         with:
           name: logs
           path: build/logs/*.log
-      - if: startsWith(github.ref, 'refs/tags/v')
+      - run: BEZANT=bin/bezant python3 tests/systems/foreign_test.py --digests > digests.json
+      - uses: actions/upload-artifact@v7
+        with:
+          name: digests
+          path: digests.json
+      - if: github.event_name != 'pull_request'
         run: tools/release build/dist
-      - if: startsWith(github.ref, 'refs/tags/v')
+      - if: github.event_name != 'pull_request'
         uses: actions/upload-artifact@v7
         with:
           name: release
           path: build/dist
           if-no-files-found: error
 
+  windows:
+    if: github.event_name != 'pull_request'
+    needs: check
+    runs-on: windows-2025
+    permissions:
+      contents: read
+    defaults:
+      run:
+        shell: bash
+    env:
+      DIGESTS: digests/digests.json
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.14'
+      - run: |
+          python -m zipfile --extract release/*-windows-x86_64.zip 'Łódź 张'
+          BEZANT=$(cygpath -aw 'Łódź 张'/*/bezant.exe) python tests/systems/foreign_test.py --verbose
+          python -m pip install release/*-cp314-win_amd64.whl
+          python tests/systems/installed_wheel.py --verbose
+
+  # A release has no file for macOS, so it does not wait for this job.
+  macos:
+    needs: check
+    runs-on: macos-15
+    permissions:
+      contents: read
+    defaults:
+      run:
+        shell: bash -el {0}
+    env:
+      DIGESTS: digests.json
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: digests
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          environment-file: environment.yml
+          create-args: pip
+      - run: |
+          npm ci --prefix tools/react
+          MACOSX_DEPLOYMENT_TARGET=13.3 BEZANT_NODE_PATH="$PWD/tools/react/node_modules" python -m pip install .
+          BEZANT=bezant python tests/systems/foreign_test.py --verbose
+          python tests/systems/installed_wheel.py --verbose
+
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: check
+    needs: [check, windows]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -52,3 +52,36 @@ build_macos() {
         -DBEZANT_CROSS="$environments/macos" -DBEZANT_MIMALLOC=OFF -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_NAME_TOOL=false &&
         cmake --build "$root/build/macos" --target bezant
 }
+
+# build_pages LOG: builds the program for Debian, with the pages and the manual that every release takes from it.
+build_pages() {
+    require_packages run package site manual
+    has_command npm || require_packages page
+    echo "Building the program, the site and the manual; the first build takes some minutes." >&2
+    build_preset release "$1" "bezant site lab_site manual" || fail_with_log "$1" "The build failed."
+}
+
+# add_pages FOLDER: adds the pages for browsers and the manual beside a program. They come from the build for Debian.
+add_pages() { cp -r --no-preserve=mode "$root"/build/release/{site_files,manual} "$1"; }
+
+# add_windows_program FOLDER PATH...: adds the program, its libraries, and their licences with those of the paths. The licence of
+# vcruntime140.dll does not let us pass it on.
+add_windows_program() {
+    local libraries=("$windows"/bin/{libsodium,lib{crypto,ssl}-3-x64,libexpat,sqlite3,iconv,charset}.dll)
+    local runtime=$windows_build/licences
+    install -D -t "$1" "$windows_build/bezant.exe" "${libraries[@]}" && add_pages "$1" &&
+        install -D "$environments/zig/lib/zig/libcxx/LICENSE.TXT" "$runtime/libc++/LICENSE" &&
+        install -D "$environments/zig/lib/zig/libc/mingw/COPYING" "$runtime/mingw-w64/LICENSE" &&
+        "$root/tools/licences.sh" "$1/licences.txt" "${libraries[@]}" "${@:2}" "$runtime"/* "$zig" \
+            "$windows_build/libraries/mimalloc" "$portable"/include/{boost/version.hpp,fmt/format.h,toml++/toml.h,CLI/CLI.hpp} \
+            "$system_react"/{react,react-dom,scheduler}
+}
+
+# make_windows_zip FOLDER: the caller locks the build folder.
+make_windows_zip() {
+    local name
+    name=bezant-$("$root/build/release/bezant" --version | sed 's/^bezant //; s/+.*//')-windows-x86_64
+    build_windows bezant && rm -rf "${windows_build:?}/$name" && add_windows_program "$windows_build/$name" &&
+        cp -r "$root"/{scenarios,data} "$windows_build/$name" &&
+        (cd "$windows_build" && cmake -E tar cf "$1/$name.zip" --format=zip "$name")
+}
