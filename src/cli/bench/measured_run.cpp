@@ -13,12 +13,12 @@
 #include <iostream>
 
 #include <map>
-#include "cli/client/descriptor.hpp"
 #include "cli/common/signature_workers.hpp"
 #include "core/text/json.hpp"
 #include "study/report/models/model_run.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "system/files.hpp"
+#include "system/os/file.hpp"
 #include "system/os/machine.hpp"
 
 namespace bezant::cli {
@@ -181,17 +181,17 @@ json::object to_json(const Measured& measured) {
 Result<Measured> run_measured(const std::string& name, const sim::ScenarioChoice& choice) {
     std::array<int, 2> ends{};
     if (::pipe(ends.data()) != 0) return unexpected{failure_of_system("cannot make a pipe")};
-    const Descriptor reading{ends[0]};
-    Descriptor writing{ends[1]};
+    const system::File reading{ends[0]};
+    system::File writing{ends[1]};
     std::cout.flush();
     const pid_t child = ::fork();
     if (child < 0) return unexpected{failure_of_system("cannot start a process")};
     if (child == 0) {
-        write_all(writing.number(), encode_outcome(name, run_in_this_process(choice)));
+        write_all(writing.descriptor(), encode_outcome(name, run_in_this_process(choice)));
         ::_exit(0);
     }
-    writing = Descriptor{-1};
-    const std::string message = read_all(reading.number());
+    writing = system::File{-1};
+    const std::string message = read_all(reading.descriptor());
     int status = 0;
     while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
     }

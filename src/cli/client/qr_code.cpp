@@ -48,9 +48,9 @@ Result<std::string> qr_code_svg(const std::string& link) {
 #else
 
 Result<std::string> qr_code_svg(const std::string& /*link*/) {
-    return unexpected{
-        environment_error("this program was built without qrcodegen, so it draws no QR code",
-                          "install libqrcodegencpp-dev, and build it again")};
+    return unexpected{environment_error(
+        "this program was built without qrcodegen, so it draws no QR code",
+        "use a release for Linux, or install libqrcodegencpp-dev and build it again")};
 }
 
 std::string qr_code_text(const std::string& /*link*/, const report::TextStyle& /*style*/) {

@@ -18,8 +18,8 @@ using Words = std::vector<std::string>;
 
 std::string suggestion(const std::string& word, const Words& known, std::string otherwise) {
     const std::vector<std::string_view> candidates{known.begin(), known.end()};
-    const auto near = nearest(word, candidates);
-    return near ? fmt::format("did you mean {}?", *near) : std::move(otherwise);
+    const auto similar = nearest(word, candidates);
+    return similar ? fmt::format("did you mean {}?", *similar) : std::move(otherwise);
 }
 
 /// The first word that looks like a flag but is not one of the command; null if there is none.

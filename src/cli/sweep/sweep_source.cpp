@@ -27,8 +27,8 @@ Error no_such_plan(const std::string& name) {
         candidates.emplace_back(plan.name);
         advice += " " + plan.name;
     }
-    if (const auto near = nearest(name, candidates))
-        advice = fmt::format("did you mean {}?", *near);
+    if (const auto similar = nearest(name, candidates))
+        advice = fmt::format("did you mean {}?", *similar);
     return input_error(fmt::format("there is no plan or file '{}'", name), advice);
 }
 

@@ -23,9 +23,6 @@ namespace bezant::rpc {
 
 /// The path at which getwork waits until the tip changes. Its header X-Long-Polling names the path.
 inline constexpr std::string_view long_poll_path = "/longpoll";
-/// The HTTP header that repeats the first warning of a request.
-inline constexpr std::string_view warning_header = "X-Bezant-Warning";
-
 /// What the server does besides sending the answer.
 struct Afterwards {
     bool stop_node = false;                                           ///< after the answer was sent

@@ -8,6 +8,9 @@
 
 namespace bezant::rpc {
 
+/// The HTTP header that repeats the first warning of a request.
+inline constexpr std::string_view warning_header = "X-Bezant-Warning";
+
 /// Error codes: those of JSON-RPC 2.0, section 5.1, and those of bitcoind (rpc/protocol.h), which
 /// existing programs know.
 enum class ErrorCode : int {

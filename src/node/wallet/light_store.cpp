@@ -45,7 +45,7 @@ bool has_light_file(const std::filesystem::path& wallet) {
 
 Result<light::StoredState> read_light_file(const std::string& wallet,
                                            const keys::WalletFile& keys) {
-    const std::string path = light_file_of(wallet);
+    const std::string path = light_file_of(wallet).string();
     const auto bytes = system::read_file(path, std::size_t{256} << 20U);
     if (!bytes) return unexpected{bytes.error()};
     auto stored = light::stored_state_from_bytes(*bytes);

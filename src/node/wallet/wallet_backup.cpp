@@ -32,7 +32,7 @@ BackupSummary summary_of(const WalletContent& content) {
 Result<void> add_light_records(const Path& path, const keys::WalletFile& file,
                                WalletDatabase& database) {
     if (!has_light_file(path)) return {};
-    const auto stored = read_light_file(path, file);
+    const auto stored = read_light_file(path.string(), file);
     if (!stored) return unexpected{stored.error()};
     return import_light_records(*stored, database);
 }

@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/text/json.hpp"
+#include "node/rpc/rpc_error.hpp"
 #include "system/http/access.hpp"
 
 namespace bezant::rpc {
