@@ -21,7 +21,7 @@ require_environment() {
 # require_python VERSION [NAME TESTED]: makes an environment. Tests install the wheels with the oldest and the newest, or TESTED.
 require_python() {
     local recipe=$root/build/python-$1.yml packages="python=$1, pip"
-    if [[ $1 == "${3:-${pythons[0]}}" || $1 == "${3:-${pythons[-1]}}" ]]; then packages+=", pandas, tqdm"; fi
+    if [[ $1 == "${3:-${pythons[0]}}" || $1 == "${3:-${pythons[-1]}}" ]]; then packages+=", cloudpickle, pandas, tqdm"; fi
     mkdir -p "$root/build"
     printf '%s\n' "channels: [conda-forge, nodefaults]" "dependencies: [$packages]" >"$recipe"
     require_environment "${2:-$1}" "$recipe" "Python $1"

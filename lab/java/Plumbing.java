@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -213,6 +214,8 @@ abstract class Plumbing {
      * new node from private key and genesis block.
      */
     static void run(String[] arguments, BiFunction<byte[], Block, Plumbing> makeNode) {
+        System.setOut(new PrintStream(System.out, true, UTF_8)); // Windows would use a code page
+        System.setErr(new PrintStream(System.err, true, UTF_8));
         try (var source = arguments.length > 0 ? new FileInputStream(arguments[0]) : System.in) {
             answerAll(new BufferedReader(new InputStreamReader(source, UTF_8)), makeNode);
         } catch (IOException cause) {

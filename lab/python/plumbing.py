@@ -138,8 +138,9 @@ def answerer(make_node: Callable[[bytes, Block], object]) -> Callable[[str], str
 
 def run(make_node: Callable[[bytes, Block], object]) -> None:
     """Answers the events of standard input, or those of the file that the program's first argument names."""
-    if os.linesep != "\n" and isinstance(sys.stdout, io.TextIOWrapper):
-        sys.stdout.reconfigure(newline="\n")  # Windows would write \r\n
+    for stream in (sys.stdin, sys.stdout, sys.stderr):
+        if os.linesep != "\n" and isinstance(stream, io.TextIOWrapper):  # Windows has \r\n and a code page
+            stream.reconfigure(encoding="utf-8", errors=stream.errors, newline=None if stream is sys.stdin else "\n")
     answer_line = answerer(make_node)
     for line in _lines_of(sys.argv[1]) if len(sys.argv) > 1 else sys.stdin:
         print(answer_line(line), flush=True)

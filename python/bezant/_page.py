@@ -2,29 +2,29 @@
 """The page that shows a run in a browser."""
 from __future__ import annotations
 
-import gc
+import atexit
+import json
 import os
-import signal
-import socket
+import pickle
 import sys
+import time
 import uuid
-import warnings
 from collections.abc import Callable
-from typing import NoReturn
 
 from . import _core
 from ._behaviour import Behaviour, Callbacks
 from ._ledger import Roster
 from ._setup import Request
 from ._waiting import is_colab
-from .errors import InputError, ResourceError
+from .errors import InputError
 
-Repeats = Callable[[Callable[[float, int], None]], bool]
-"""Simulates again, with this function for its progress, and returns whether the run is the same."""
+Repeats = Callable[[Request, Behaviour], bool]
+"""Simulates again, and returns whether the run is the same."""
 
 _PAGES_MAX = 8
 _FRAME = 'title="Bezant" style="width:100%;height:48em;border:0"'
 _COLAB_NAME_ENDING = "-user-runtimes.internal"  # Colab's proxy sends the machine's internal name as the Host header
+_WORKER = "import sys; sys.path[:] = sys.argv[1:]; from bezant import _core, _page; _core.work_for_page(_page._unpack)"
 _open_pages: list[Page] = []
 
 
@@ -32,35 +32,27 @@ class Page:
     """A server of the page on this machine. It ends with `close`, with Python, or when eight newer ones are open."""
 
     def __init__(self, request: Request, behaviour: Behaviour, repeats: Repeats, port: int) -> None:
-        self._lifeline, other_end = socket.socketpair()
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore", DeprecationWarning)  # the child uses nothing of other threads
-            self._server = os.fork()  # so that it has the user's functions, which may not be picklable
-        if self._server == 0:
-            _serve(request, behaviour, repeats, port, other_end)
-        other_end.close()
+        setup = request.load()
+        folders = [os.path.abspath(folder) for folder in sys.path]
+        command = [os.fsencode(word) for word in (sys.executable, "-c", _WORKER, *folders)]
+        if behaviour and (failure := _core.try_page_worker(setup, command, _pack(request, behaviour, repeats))):
+            raise InputError(f"the page cannot repeat this run: {json.loads(failure)['what']}")
+        self._server = _core.PageServer(setup, command, _pack(request, behaviour, None), port,
+                                        _COLAB_NAME_ENDING if is_colab() else "")
+        self._process = os.getpid()
+        self._port = self._server.port()
+        self.url = f"http://127.0.0.1:{self._port}/"
+        """Where a browser on this machine finds the page."""
         _open_pages.append(self)
-        try:
-            self._port = self._read_port()
-            self.url = f"http://127.0.0.1:{self._port}/"
-            """Where a browser on this machine finds the page."""
-        except BaseException:
-            self.close()
-            raise
+        atexit.register(self.close)
         if len(_open_pages) > _PAGES_MAX:
             _open_pages[0].close()
-
-    def _read_port(self) -> int:
-        with self._lifeline.makefile(encoding="utf-8") as answers:
-            kind, _, text = answers.readline().rstrip("\n").partition(" ")
-        if kind == "port":
-            return int(text)
-        raise InputError(text) if kind == InputError.__name__ else ResourceError(text or "the server of the page did not start")
 
     def wait(self) -> None:
         """Blocks until Ctrl+C. A script needs this, because the page ends with it."""
         try:
-            self._lifeline.recv(1)
+            while self in _open_pages:
+                time.sleep(0.2)  # on Windows, Ctrl+C does not interrupt the wait for a lock
         except KeyboardInterrupt:
             self.close()
 
@@ -69,12 +61,8 @@ class Page:
         if self not in _open_pages:
             return
         _open_pages.remove(self)
-        self._lifeline.close()
-        try:
-            os.kill(self._server, signal.SIGKILL)
-            os.waitpid(self._server, 0)
-        except (ChildProcessError, ProcessLookupError):
-            pass  # the program reaps its children itself
+        if self._process == os.getpid():  # a fork does not have the server's thread
+            self._server.close()
 
     def __enter__(self) -> Page:
         return self
@@ -94,49 +82,43 @@ class Page:
                 f'<p><a href="{self.url}" target="_blank">Open the page in a tab of its own</a></p>')
 
 
-def _serve(request: Request, behaviour: Behaviour, repeats: Repeats, port: int, parent: socket.socket) -> NoReturn:
+def _pack(request: Request, behaviour: Behaviour, repeats: Repeats | None) -> bytes:
+    """Copies the user's functions for the process of a run. Those of a script or notebook travel with all that they name."""
+    if not behaviour:
+        return b""
+    import cloudpickle
+
+    try:
+        return bytes(cloudpickle.dumps((request, behaviour, repeats)))
+    except Exception as error:
+        raise InputError(f"the page cannot copy your functions to another process: {error}; "
+                         "let them name no open file, lock or generator") from error
+
+
+def _unpack(functions: bytes) -> Callable[[list[str], int, list[str]], Callbacks | None]:
+    """Is called in the process of a run. If `repeats` was packed, it only tests the functions."""
+    if not functions:
+        return lambda *_: None
+    try:
+        request, behaviour, repeats = pickle.loads(functions)
+    except Exception as error:
+        raise InputError(f"another process cannot load your functions: {error!r}; define them in your script") from error
+    if repeats is not None:
+        _check(request, behaviour, repeats)
+        return lambda *_: None
+
     def callbacks_of(settings: list[str], seed: int, names: list[str]) -> Callbacks | None:
         """Lessons and other scenarios of the page do without the user's functions."""
         is_same = all(setting in settings or setting.startswith("seed=") for setting in request.settings)
-        return Callbacks(behaviour, seed, Roster(names)) if behaviour and is_same else None
+        return Callbacks(behaviour, seed, Roster(names)) if is_same else None
 
+    return callbacks_of
+
+
+def _check(request: Request, behaviour: Behaviour, repeats: Repeats) -> None:
     try:
-        _leave_parent(parent.fileno())
-        if behaviour and not _holds_in_child(repeats):
-            raise InputError("the page cannot repeat this run: your functions now behave otherwise; simulate it again")
-        _core.serve_page(request.load(), callbacks_of, port, _COLAB_NAME_ENDING if is_colab() else "", parent.fileno(),
-                         lambda found: parent.sendall(b"port %d\n" % found))
+        is_same = repeats(request, behaviour)
     except Exception as error:
-        parent.sendall(f"{type(error).__name__} {' '.join(str(error).splitlines())}\n".encode())
-    finally:
-        os._exit(0)
-
-
-def _holds_in_child(repeats: Repeats) -> bool:
-    """Asks in a process of its own, so that functions with a state keep it."""
-    server = os.getpid()
-    if child := os.fork():
-        return os.waitpid(child, 0)[1] == 0
-    is_same = False
-    try:
-        is_same = repeats(lambda *_: None if os.getppid() == server else os._exit(1))
-    finally:
-        os._exit(0 if is_same else 1)
-
-
-def _leave_parent(kept: int) -> None:
-    """Gives up its files, its output and its signals. The objects that own the files must never close them again."""
-    gc.freeze()
-    os.setsid()
-    signal.set_wakeup_fd(-1)
-    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    os.closerange(3, kept)
-    os.closerange(kept + 1, os.sysconf("SC_OPEN_MAX"))
-    nowhere = os.open(os.devnull, os.O_RDWR)
-    os.dup2(nowhere, 0)
-    os.dup2(nowhere, 1)
-    _inherited_streams.extend((sys.stdout, sys.stderr))
-    sys.stdout = sys.stderr = open(1, "w", closefd=False)
-
-
-_inherited_streams: list[object] = []
+        raise InputError(f"your functions now behave otherwise, and raise {error!r}; simulate it again") from error
+    if not is_same:
+        raise InputError("your functions now behave otherwise; simulate it again, and change no variable of an imported module")

@@ -6,6 +6,7 @@ import json
 import os
 import sys
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from . import _core
@@ -91,24 +92,19 @@ class Run:
     def view(self, port: int | None = None) -> Page:
         """Shows the run in the page of `bezant simulate --view`: in the notebook, or else in a browser.
 
-        The page simulates the run again in another process, so your functions must still behave as they did.
+        The page simulates the run again in another process, with copies of your functions. They must still behave as they did.
         """
         if self._why_no_page:
             raise InputError(f"the page cannot repeat this run: {self._why_no_page}")
-        page = Page(self._request, self._behaviour, self._repeats, 0 if port is None else
+        page = Page(self._request, self._behaviour, partial(_repeats, self.digest), 0 if port is None else
                     whole_number("port", port, 1, 65_535))
         if not is_notebook():
             print(f"Bezant shows the run at {page.url}", file=sys.stderr)
-            if sys.platform == "darwin" or os.environ.keys() & {"DISPLAY", "WAYLAND_DISPLAY"}:
+            if sys.platform in ("darwin", "win32") or os.environ.keys() & {"DISPLAY", "WAYLAND_DISPLAY"}:
                 import webbrowser
 
                 webbrowser.open(page.url)
         return page
-
-    def _repeats(self, tick: Callable[[float, int], None]) -> bool:
-        running = Running(Prepared(self._request, self._behaviour), tables=False, messages=False)
-        running.simulation.finish(tick)
-        return bool(json.loads(running.simulation.summary_json()).get("digest", "") == self.digest)
 
     def __getstate__(self) -> dict[str, Any]:
         if not self._behaviour:
@@ -156,6 +152,12 @@ class Running:
             error.run = run
             raise error
         return run
+
+
+def _repeats(digest: str, request: Request, behaviour: Behaviour) -> bool:
+    running = Running(Prepared(request, behaviour), tables=False, messages=False)
+    running.simulation.finish(None)
+    return bool(json.loads(running.simulation.summary_json()).get("digest", "") == digest)
 
 
 def simulate(scenario: str | os.PathLike[str] = "classroom", *, seed: int | None = None, network: Any = None,

@@ -11,4 +11,6 @@ Result<void> view_simulation(const sim::ScenarioChoice& /*choice*/,
                                         "use ./run --view, which builds the page"));
 }
 
+Result<void> work_for_view() { return view_simulation({}, {}); }
+
 }  // namespace bezant::cli

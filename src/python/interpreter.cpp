@@ -2,7 +2,9 @@
 #include "python/interpreter.hpp"
 
 #include <fmt/format.h>
-#include <unistd.h>
+
+#include <chrono>
+#include <thread>
 
 #include "core/base/check.hpp"
 
@@ -31,7 +33,7 @@ template <class Action>
     struct Sleeper {
         bool is_unwound = true;
         ~Sleeper() {
-            while (is_unwound) pause();
+            while (is_unwound) std::this_thread::sleep_for(std::chrono::hours{1});
         }
     } sleeper;
     action();

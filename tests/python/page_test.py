@@ -4,10 +4,11 @@ import io
 import json
 import socket
 import sys
+import threading
 import time
 import urllib.error
 import urllib.request
-from contextlib import redirect_stderr
+from contextlib import redirect_stderr, redirect_stdout
 from unittest import mock
 
 import bezant
@@ -63,6 +64,24 @@ class Pages(TestCase):
             with self.refuses("behave otherwise"):
                 self.view(run)
 
+    def test_functions_keep_their_state_and_may_print(self):
+        calls = []
+
+        def strategy(race):
+            calls.append(print("thinking", flush=True))
+            return honest(race)
+
+        with redirect_stdout(io.StringIO()):
+            run = bezant.simulate("selfish", strategies={9: strategy}, settings={"workload.blocks": 9})
+        before, page = len(calls), self.view(run)
+        self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
+        self.assertEqual(len(calls), before)
+
+    def test_a_function_that_cannot_be_copied_is_refused(self):
+        lock = threading.Lock()
+        with self.refuses("cannot copy your functions"):
+            self.view(bezant.simulate(fork_choice=lambda fork: not lock.locked()))
+
     def test_a_notebook_may_frame_it(self):
         page = self.view(bezant.simulate())
         self.assertIn(f'<iframe src="{page.url}"', page._repr_html_())
@@ -88,8 +107,8 @@ class Pages(TestCase):
         with socket.create_server(("127.0.0.1", 0)) as taken, self.assertRaises(bezant.ResourceError):
             self.view(bezant.simulate(), port=taken.getsockname()[1])
 
-    def test_the_server_ends_with_a_python_that_is_killed(self):
+    def test_the_runs_end_with_a_python_that_is_killed(self):
         with python("import bezant, webbrowser; webbrowser.open = id; page = bezant.simulate().view(); page.wait()") as process:
-            self.assertIn("http://127.0.0.1:", process.stderr.readline())
+            ask(mock.Mock(url=process.stderr.readline().split()[-1]), "api/run", {"scenario": "classroom"})
             process.kill()
-            self.assertEqual(process.stderr.read(), "", "the server has this pipe too, so it has ended")
+            self.assertEqual(process.stderr.read(), "", "the run has this pipe too, so it has ended")

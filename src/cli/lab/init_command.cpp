@@ -13,6 +13,7 @@
 #include "cli/lab/plain_file.hpp"
 #include "cli/lab/starter_files.hpp"
 #include "core/text/shell_word.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -57,25 +58,43 @@ Result<void> write_starter(const std::filesystem::path& folder,
     return {};
 }
 
+const char* needs_of_starter(std::string_view language, Shell shell) {
+    if (language == "java") {
+        return shell == Shell::windows
+                   ? "The starter needs a JDK, version 17 or later."
+                   : "The starter needs a JDK, version 17 or later. On Debian 12 and Ubuntu:\n"
+                     "  sudo apt install openjdk-17-jdk-headless";
+    }
+    return shell == Shell::windows
+               ? "The starter needs g++, make, libsodium and nlohmann-json, as MSYS2 has them."
+               : "The starter needs these packages, as Debian and Ubuntu name them:\n"
+                 "  sudo apt install g++ make libsodium-dev nlohmann-json3-dev";
+}
+
+/// A shell on Windows expands no star, so javac finds the other files itself.
+std::string java_sources_in(const std::filesystem::path& folder, Shell shell) {
+    if (shell == Shell::posix) return shell_word((folder / "").string()) + "*.java";
+    return fmt::format("-sourcepath {} {}", shell_word(folder.string()),
+                       shell_word((folder / "Node.java").string()));
+}
+
 void print_first_steps(const std::filesystem::path& folder, const std::string& language) {
     const auto word = [&](const char* name) { return shell_word((folder / name).string()); };
     if (language == "python") {
         fmt::print("Read {}, write your code in {}, and test it:\n", word("handout.md"),
                    word("node.py"));
-        fmt::print("  bezant lab test -- python3 {}\n", word("node.py"));
+        fmt::print("  bezant lab test -- {} {}\n", system::python_command(), word("node.py"));
     } else if (language == "cpp") {
-        fmt::print("The starter needs these packages, as Debian and Ubuntu name them:\n");
-        fmt::print("  sudo apt install g++ make libsodium-dev nlohmann-json3-dev\n");
+        fmt::print("{}\n", needs_of_starter(language, own_shell));
         fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
                    word("node.cpp"));
         fmt::print("  make -C {}\n", shell_word(folder.string()));
         fmt::print("  bezant lab test -- {}\n", word("node"));
     } else if (language == "java") {
-        fmt::print("The starter needs a JDK, version 17 or later. On Debian 12 and Ubuntu:\n");
-        fmt::print("  sudo apt install openjdk-17-jdk-headless\n");
+        fmt::print("{}\n", needs_of_starter(language, own_shell));
         fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
                    word("Node.java"));
-        fmt::print("  javac -g -d {} {}*.java\n", word("classes"), word(""));
+        fmt::print("  javac -g -d {} {}\n", word("classes"), java_sources_in(folder, own_shell));
         fmt::print("  bezant lab test -- java -cp {} Node\n", word("classes"));
     } else {
         fmt::print("Read {}, write your node, and test the command that starts it:\n",

@@ -9,24 +9,25 @@
 #include <utility>
 
 #include "cli/lab/harmless_text.hpp"
-#include "cli/lab/kept_process.hpp"
-#include "cli/lab/process_mistakes.hpp"
 #include "cli/lab/start_error.hpp"
 #include "lab/running/answer_lines.hpp"
 #include "lab/running/log_tail.hpp"
+#include "lab/running/program_mistakes.hpp"
 #include "lab/stages.hpp"
+#include "system/os/process.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+namespace program_mistake = lab::program_mistake;
 
 /// How long a program that has not answered in time is watched after its input was closed.
 constexpr double seconds_after_input = 1;
 
 class PipedProgram final : public lab::Program {
 public:
-    PipedProgram(std::unique_ptr<KeptProcess> process, PipedProgramOptions options,
-                 std::string_view name)
+    PipedProgram(system::Process process, PipedProgramOptions options, std::string_view name)
         : process_(std::move(process)),
           options_(std::move(options)),
           lead_(name.empty() ? "" : std::string{name} + ' '),
@@ -40,7 +41,7 @@ public:
 
     Result<std::string, lab::Mistake> ask(std::string_view line) override {
         show("lab ", line);
-        process_->write(std::string{line} + '\n');
+        process_.write(std::string{line} + '\n');
         std::optional<std::string> answer = next_line(options_.answer_seconds);
         if (!answer) {
             const lab::Mistake found = diagnose();
@@ -74,7 +75,7 @@ private:
             if (auto line = lines_.take()) return line;
             if (end_ || seconds <= 0 || lines_.flood() || options_.is_out_of_time())
                 return std::nullopt;
-            process_->wait(interval);
+            process_.wait(interval);
             receive();
             const auto now = Clock::now();
             seconds -= std::min<std::chrono::duration<double>>(now - before, turn_max).count();
@@ -85,9 +86,9 @@ private:
     /// Reads a piece of the log and of the output. The program counts as ended only when all that
     /// it wrote before has been read.
     void receive() {
-        const std::optional<ProcessEnd> end = process_->end();
-        log_.add(process_->read_errors());
-        const std::string piece = process_->read_output();
+        const std::optional<system::ProcessEnd> end = process_.end();
+        log_.add(process_.read_errors());
+        const std::string piece = process_.read_output();
         lines_.add(piece);
         if (piece.empty()) end_ = end;
     }
@@ -96,7 +97,7 @@ private:
     void drain_log() {
         constexpr int pieces_max = 16;
         for (int count = 0; count < pieces_max; ++count) {
-            const std::string piece = process_->read_errors();
+            const std::string piece = process_.read_errors();
             if (piece.empty()) return;
             log_.add(piece);
         }
@@ -106,7 +107,8 @@ private:
     lab::Mistake diagnose() {
         if (auto flood = lines_.flood()) return *std::move(flood);
         if (!end_) return diagnose_silence();
-        if (end_->number != 0) return program_mistake::crashed(*end_, !log().empty());
+        if (end_->number != 0)
+            return program_mistake::crashed(system::explanation_of(*end_), !log().empty());
         if (!lab::is_blank_output(lines_.rest()))
             return program_mistake::no_line_end(lines_.rest(), false);
         return program_mistake::exited(!has_answered_);
@@ -116,9 +118,9 @@ private:
     lab::Mistake diagnose_silence() {
         const program_mistake::Silence silence{.seconds = options_.answer_seconds,
                                                .is_first_event = !has_answered_,
-                                               .is_event_unread = process_->has_unread_input()};
+                                               .is_event_unread = process_.has_unread_input()};
         log_at_timeout_ = log();
-        process_->close_input();
+        process_.close_input();
         if (next_line(seconds_after_input)) return program_mistake::not_flushed(silence);
         if (!lab::is_blank_output(lines_.rest()) && !lines_.flood())
             return program_mistake::no_line_end(lines_.rest(), true);
@@ -131,14 +133,14 @@ private:
         std::fputs(text.c_str(), stderr);
     }
 
-    std::unique_ptr<KeptProcess> process_;
+    system::Process process_;
     PipedProgramOptions options_;
     std::string lead_;  ///< of each line of --verbose
     lab::LogTail log_;
     /// What the program logs later, such as an error at the end of its input, would mislead.
     std::optional<std::string> log_at_timeout_;
     lab::AnswerLines lines_;
-    std::optional<ProcessEnd> end_;
+    std::optional<system::ProcessEnd> end_;
     bool has_answered_ = false;
 };
 
@@ -147,7 +149,7 @@ private:
 lab::Launcher launcher_of(PipedProgramOptions options) {
     return [kept = std::move(options)](
                std::string_view name) -> Result<std::unique_ptr<lab::Program>> {
-        auto process = KeptProcess::start(kept.command);
+        auto process = system::Process::start({.command = kept.command, .is_kept = true});
         if (!process) return unexpected(start_error_of(kept.command.front(), process.error()));
         return std::make_unique<PipedProgram>(*std::move(process), kept, name);
     };

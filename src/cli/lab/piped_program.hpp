@@ -22,7 +22,7 @@ struct PipedProgramOptions {
     std::function<bool()> is_out_of_time = [] { return false; };
 };
 
-/// Returns a launcher whose copies are child processes (KeptProcess). They need no thread.
+/// Returns a launcher whose copies are child processes. They need no thread.
 [[nodiscard]] lab::Launcher launcher_of(PipedProgramOptions options);
 
 }  // namespace bezant::cli

@@ -8,8 +8,11 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 
 #include "cli/lab/harmless_text.hpp"
+#include "core/text/shell_word.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -33,13 +36,41 @@ Error error_of_missing_program(const std::string& program, const std::string& sh
     return environment_error("there is no such program in PATH", "install it, or check its name");
 }
 
+std::optional<std::string> advice_for_source(const std::string& program, const std::string& shown) {
+    if (program.ends_with(".py"))
+        return fmt::format("name its interpreter: -- {} {}", system::python_command(), shown);
+    if (program.ends_with(".cpp")) return "build it, and name the program that you get";
+    return std::nullopt;
+}
+
+Error start_error_on_windows(const std::string& program, const std::string& shown, int number,
+                             bool is_file) {
+    if (number == EACCES)
+        return environment_error("Windows does not allow it",
+                                 "check its rights, and the virus scanner");
+    if (is_file || number == ENOEXEC) {
+        return environment_error(
+            "it is no program for this machine",
+            advice_for_source(program, shown)
+                .value_or("name its interpreter before it, or build it again"));
+    }
+    if (program.contains('='))
+        return environment_error("there is no such program",
+                                 "set variables before you start the lab");
+    if (program.contains(' '))
+        return environment_error("there is no such program",
+                                 "check the path, or leave out the quotes around the command");
+    if (std::filesystem::path{program}.has_parent_path())
+        return environment_error("there is no such file", "check the path, or build it first");
+    return environment_error(
+        "there is no such program in PATH",
+        "install it, or check its name; for a batch file write: -- cmd /c " + shown);
+}
+
 Error error_of_program_file(const std::string& program, const std::string& shown, int number) {
     const std::string line = first_line_of_program(program);
-    const std::string extension = std::filesystem::path{program}.extension().string();
     const auto advice = [&](const std::string& otherwise) {
-        if (extension == ".py") return "name its interpreter: -- python3 " + shown;
-        if (extension == ".cpp") return std::string{"build it, and name the program that you get"};
-        return otherwise;
+        return advice_for_source(program, shown).value_or(otherwise);
     };
     if (!program.contains('/'))
         return environment_error("it is a file here, but no program in PATH",
@@ -62,15 +93,17 @@ Error error_of_program_file(const std::string& program, const std::string& shown
     return environment_error(std::strerror(number));
 }
 
-Error cause_of_failed_start(const std::string& program, const std::string& shown, int number) {
+Error cause_of_failed_start(const std::string& program, const std::string& shown, int number,
+                            Shell shell) {
     if (number != ENOENT && number != EACCES && number != ENOEXEC)
         return environment_error(std::strerror(number));
     std::error_code error;
     const auto status = std::filesystem::status(program, error);
     if (std::filesystem::is_directory(status))
         return environment_error("it is a folder", "name the command that starts your node");
-    if (std::filesystem::is_regular_file(status))
-        return error_of_program_file(program, shown, number);
+    const bool is_file = std::filesystem::is_regular_file(status);
+    if (shell == Shell::windows) return start_error_on_windows(program, shown, number, is_file);
+    if (is_file) return error_of_program_file(program, shown, number);
     // The search in PATH reports EACCES if one of its folders may not be read.
     if (number == ENOENT || (number == EACCES && !program.contains('/')))
         return error_of_missing_program(program, shown);
@@ -81,7 +114,7 @@ Error cause_of_failed_start(const std::string& program, const std::string& shown
 
 Error start_error_of(const std::string& program, int number) {
     const std::string shown = harmless_command({&program, 1});
-    Error error = cause_of_failed_start(program, shown, number);
+    Error error = cause_of_failed_start(program, shown, number, own_shell);
     error.what = fmt::format("cannot start {}: {}", shown, error.what);
     return error;
 }

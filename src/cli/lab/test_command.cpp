@@ -17,11 +17,29 @@
 #include "cli/lab/test_results.hpp"
 #include "cli/view/simulation_site.hpp"
 #include "cli/view/view_server.hpp"
+#include "core/text/shell_word.hpp"
 #include "lab/viewed_run.hpp"
+#include "system/os/machine.hpp"
+#include "system/program_path.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+Briefing lab_briefing(lab::Stage stage, const LabOptions& options) {
+    Briefing briefing{std::to_string(std::to_underlying(stage)),
+                      fmt::to_string(options.timeout_seconds.value_or(answer_seconds_default)),
+                      options.is_verbose ? "verbose" : ""};
+    briefing.insert(briefing.end(), options.command.begin(), options.command.end());
+    return briefing;
+}
+
+web::Loader lab_loader(const Briefing& briefing) {
+    return lab::loader_of(static_cast<lab::Stage>(std::stoi(briefing.at(0))),
+                          launcher_of({.command = {briefing.begin() + 3, briefing.end()},
+                                       .answer_seconds = std::stod(briefing.at(1)),
+                                       .is_verbose = !briefing.at(2).empty()}));
+}
 
 /// One run of the command.
 class LabTest {
@@ -80,7 +98,8 @@ private:
             {.command = options_.command,
              .answer_seconds = options_.timeout_seconds.value_or(answer_seconds_default),
              .is_verbose = options_.is_verbose,
-             .on_crlf = [this] { results_.has_seen_crlf = true; },
+             // On Windows most languages write CRLF by themselves, so it deserves no note.
+             .on_crlf = [this] { results_.has_seen_crlf = own_shell != Shell::windows; },
              .is_out_of_time = [this] { return is_out_of_time(); }});
     }
 
@@ -166,11 +185,14 @@ private:
         return std::ranges::all_of(are_saved, std::identity{});
     }
 
-    Result<void> view() {
-        options_.time_limit_seconds.reset();
+    [[nodiscard]] Result<void> view() const {
+        const auto program = system::program_path();
+        if (!program) return unexpected(program.error());
         const lab::Stage stage = *std::ranges::find_if(options_.stages, lab::is_simulated);
+        RunOrder order{.command = {system::utf8_of(*program), "lab", "test", "--view-worker"},
+                       .briefing = lab_briefing(stage, options_)};
         return serve_page(std::make_unique<SimulationSite>(lab::choice_of(stage, options_.seed),
-                                                           lab::loader_of(stage, launcher())),
+                                                           std::move(order)),
                           options_.view, web::choice_bytes_max);
     }
 
@@ -186,10 +208,13 @@ Command add_lab_test(CLI::App& parent) {
     CLI::App* app = parent.add_subcommand("test", "Test your node, stage by stage");
     const auto options = std::make_shared<LabOptions>();
     add_lab_test_flags(*app, *options);
+    const CLI::Option* const worker = app->add_flag("--view-worker")->group("");  // hidden
     app->footer(
-        "The lab is no sandbox: the command runs with your rights.\n"
-        "Example: bezant lab test --stage 1-3 -- python3 mynode/node.py");
-    return {app, [options] {
+        fmt::format("The lab is no sandbox: the command runs with your rights.\n"
+                    "Example: bezant lab test --stage 1-3 -- {} mynode/node.py",
+                    system::python_command()));
+    return {app, [options, worker] {
+                if (worker->count() > 0) work_on_run(lab_loader);
                 auto checked = checked_lab_options(*options);
                 if (!checked) return print_failure(checked.error());
                 return LabTest{*std::move(checked)}.run();

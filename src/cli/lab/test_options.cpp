@@ -18,6 +18,7 @@
 #include "cli/lab/piped_program.hpp"
 #include "cli/lab/plain_file.hpp"
 #include "system/entropy.hpp"
+#include "system/os/machine.hpp"
 
 namespace bezant::cli {
 
@@ -100,7 +101,8 @@ Result<std::vector<std::string>> node_command_in(const std::vector<std::string>&
     if (parsed.empty()) {
         return unexpected(
             usage_error("the command that starts your node is missing",
-                        "write it after --, as in: bezant lab test -- python3 node.py"));
+                        fmt::format("write it after --, as in: bezant lab test -- {} node.py",
+                                    system::python_command())));
     }
     std::vector<std::string> command;
     for (const std::string& word : parsed)

@@ -62,6 +62,7 @@ std::vector<NamedCommand> all_commands(const CLI::App& program) {
 
 void print_manual_options(const CLI::App& app) {
     for (const CLI::Option* option : app.get_options()) {
+        if (option->get_group().empty()) continue;  // hidden
         fmt::print(".TP\n.B {}\n{}\n", roff(shown_name(*option)), roff(option->get_description()));
     }
 }

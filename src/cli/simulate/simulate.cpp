@@ -26,6 +26,7 @@ namespace {
 
 struct Options : ReportOptions {
     ViewOptions view;
+    bool is_view_worker = false;
     bool list = false;
     bool keys = false;
 };
@@ -73,6 +74,7 @@ ExitCode simulate(const Options& options) {
         print_keys();
         return ExitCode::good;
     }
+    if (options.is_view_worker) return exit_code_of(work_for_view());
     if (options.view.on) return exit_code_of(view_simulation(options.choice, options.view));
     use_memory_freely();
     auto loaded = sim::load_scenario(options.choice, {.files = system::read_named_file});
@@ -103,6 +105,7 @@ void add_flags(CLI::App& app, Options& options) {
         ->needs(out);
     add_figure_flags(app, options.figures);
     add_view_flags(app, options.view);
+    app.add_flag("--view-worker", options.is_view_worker)->group("");  // hidden
     app.add_flag("--json", options.json, "Print only the summary, as JSON");
     add_verbose_flag(app, options.report.detail);
     app.add_flag("--list", options.list, "List the built-in scenarios, networks and attacks");

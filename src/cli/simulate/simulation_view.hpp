@@ -10,4 +10,7 @@ namespace bezant::cli {
 [[nodiscard]] Result<void> view_simulation(const sim::ScenarioChoice& choice,
                                            const ViewOptions& options);
 
+/// Makes this process the worker of one of that page's runs. Returns only after a failure.
+[[nodiscard]] Result<void> work_for_view();
+
 }  // namespace bezant::cli

@@ -1,69 +1,90 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/view/run_worker.hpp"
 
-#include <poll.h>
-#include <sys/socket.h>
-
 #include <chrono>
+#include <condition_variable>
 #include <cstdlib>
+#include <deque>
+#include <mutex>
 #include <string>
-#include <string_view>
 #include <thread>
 #include <utility>
 
 #include "system/os/machine.hpp"
+#include "system/os/process.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
 namespace {
 
-/// Ends the process if the server is gone or the memory is used up, whatever other threads do.
-[[noreturn]] void watch_over_worker(int socket, std::size_t memory_bytes_max) {
-    constexpr int interval_milliseconds = 50;
-    pollfd hang_up{.fd = socket, .events = 0, .revents = 0};
-    while (system::peak_memory_bytes() <= memory_bytes_max) {
-        if (poll(&hang_up, 1, interval_milliseconds) > 0) std::_Exit(0);
-    }
+/// Ends the process if the memory is used up, whatever other threads do.
+[[noreturn]] void watch_worker_memory(std::size_t bytes_max) {
+    while (system::peak_memory_bytes() <= bytes_max)
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
     std::_Exit(web::host_out_of_memory);
 }
 
-// A worker handles no signal, so these two fail only if the server is gone.
-void receive_or_exit(int socket, void* buffer, std::size_t bytes) {
-    for (std::size_t done = 0; done < bytes;) {
-        const ssize_t count = recv(socket, static_cast<char*>(buffer) + done, bytes - done, 0);
-        if (count <= 0) std::_Exit(0);
-        done += static_cast<std::size_t>(count);
+/// The worker's connection to the server. It ends the process when the server is gone.
+class ServerLink {
+public:
+    /// Needs a thread of its own, which notices the end of the input during any work.
+    [[noreturn]] void receive_all() {
+        for (;;) {
+            std::vector<std::string> texts(receive_size());
+            for (std::string& text : texts) {
+                text.resize(receive_size());
+                receive(text.data(), text.size());
+            }
+            const std::scoped_lock lock{mutex_};
+            messages_.push_back(std::move(texts));
+            arrival_.notify_one();
+        }
     }
-}
 
-void send_or_exit(int socket, const void* buffer, std::size_t bytes) {
-    for (std::size_t done = 0; done < bytes;) {
-        const ssize_t count =
-            send(socket, static_cast<const char*>(buffer) + done, bytes - done, MSG_NOSIGNAL);
-        if (count <= 0) std::_Exit(0);
-        done += static_cast<std::size_t>(count);
+    bool has_message() {
+        const std::scoped_lock lock{mutex_};
+        return !messages_.empty();
     }
-}
 
-bool is_request_waiting(int socket) {
-    pollfd request{.fd = socket, .events = POLLIN, .revents = 0};
-    return poll(&request, 1, 0) != 0;
-}
+    std::vector<std::string> next_message() {
+        std::unique_lock lock{mutex_};
+        arrival_.wait(lock, [&] { return !messages_.empty(); });
+        std::vector<std::string> texts = std::move(messages_.front());
+        messages_.pop_front();
+        return texts;
+    }
 
-void answer_request(int socket, web::RunHost& host) {
-    RequestSizes sizes;
-    receive_or_exit(socket, &sizes, sizeof sizes);
-    std::string text(sizes.target + sizes.body, ' ');
-    receive_or_exit(socket, text.data(), text.size());
-    const std::string_view request = text;
-    const web::Reply reply =
-        host.answer(request.substr(0, sizes.target), request.substr(sizes.target));
-    const ReplyHead head{.status = reply.status,
-                         .form = std::to_underlying(reply.form),
-                         .body_bytes = reply.body.size()};
-    send_or_exit(socket, &head, sizeof head);
-    send_or_exit(socket, reply.body.data(), reply.body.size());
-}
+    void send(const web::Reply& reply) const {
+        const ReplyHead head{.status = reply.status,
+                             .form = std::to_underlying(reply.form),
+                             .body_bytes = reply.body.size()};
+        const ByteView head_bytes{reinterpret_cast<const Byte*>(&head), sizeof head};
+        for (const ByteView bytes : {head_bytes, as_bytes(reply.body)})
+            if (!system::write_all(output_.descriptor(), bytes)) std::_Exit(0);
+    }
+
+private:
+    void receive(void* buffer, std::size_t bytes) const {
+        for (std::span rest{static_cast<Byte*>(buffer), bytes}; !rest.empty();) {
+            const std::size_t count = system::read_some(input_.descriptor(), rest).value_or(0);
+            if (count == 0) std::_Exit(0);
+            rest = rest.subspan(count);
+        }
+    }
+
+    [[nodiscard]] std::size_t receive_size() const {
+        std::size_t size = 0;
+        receive(&size, sizeof size);
+        return size;
+    }
+
+    system::File input_ = system::take_standard_stream(system::standard_input);
+    system::File output_ = system::take_standard_stream(system::standard_output);
+    std::mutex mutex_;
+    std::condition_variable arrival_;
+    std::deque<std::vector<std::string>> messages_;
+};
 
 /// Simulates for a moment. Returns false if there is nothing more to simulate.
 bool simulate_briefly(web::RunHost& host) {
@@ -75,12 +96,29 @@ bool simulate_briefly(web::RunHost& host) {
 
 }  // namespace
 
-void work_on_run(int socket, const RunOrder& order) noexcept {
-    std::thread{watch_over_worker, socket, order.memory_bytes_max}.detach();
-    web::RunHost host{order.loader};
+std::string message_to_worker(std::span<const std::string> texts) {
+    std::string message;
+    const auto add_size = [&](std::size_t size) {
+        message.append(reinterpret_cast<const char*>(&size), sizeof size);
+    };
+    add_size(texts.size());
+    for (const std::string& text : texts) {
+        add_size(text.size());
+        message += text;
+    }
+    return message;
+}
+
+void work_on_run(const std::function<web::Loader(Briefing)>& make_loader,
+                 std::size_t memory_bytes_max) noexcept {
+    ServerLink server;
+    std::thread{&ServerLink::receive_all, &server}.detach();
+    std::thread{watch_worker_memory, memory_bytes_max}.detach();
+    web::RunHost host{make_loader(server.next_message())};
     for (;;) {
-        answer_request(socket, host);
-        while (!is_request_waiting(socket) && simulate_briefly(host)) {
+        const std::vector<std::string> request = server.next_message();
+        server.send(host.answer(request.front(), request.back()));
+        while (!server.has_message() && simulate_briefly(host)) {
         }
     }
 }

@@ -49,9 +49,8 @@ system::HttpResponse response_of(web::Reply reply) {
 
 }  // namespace
 
-SimulationSite::SimulationSite(web::Choice first, web::Loader loader, std::size_t memory_bytes_max)
-    : first_(std::move(first)),
-      order_{.loader = std::move(loader), .memory_bytes_max = memory_bytes_max} {}
+SimulationSite::SimulationSite(web::Choice first, RunOrder order)
+    : first_(std::move(first)), order_(std::move(order)) {}
 
 std::optional<system::HttpResponse> SimulationSite::refuse(const system::RequestHead& head) const {
     const std::string_view host = head.host.value_or("");

@@ -18,17 +18,12 @@
 
 namespace bezant::cli {
 
-/// The most memory that one run may use.
-inline constexpr std::size_t run_memory_bytes_max = 2'000'000'000;
-
 /// Serves the page and the runs that its visitors ask for; page/src/protocol.ts describes the
-/// requests. It keeps the runs that were used last, and cancels others. Each lives in a RunProcess,
-/// so the program must have no other thread.
+/// requests. It keeps the runs that were used last, and cancels others. Each lives in a RunProcess.
 class SimulationSite final : public system::HttpService {
 public:
-    /// The page begins with `first`. The loader is called in the process of each run.
-    SimulationSite(web::Choice first, web::Loader loader,
-                   std::size_t memory_bytes_max = run_memory_bytes_max);
+    /// The page begins with `first`.
+    SimulationSite(web::Choice first, RunOrder order);
 
     [[nodiscard]] std::optional<system::HttpResponse> refuse(
         const system::RequestHead& head) const override;

@@ -17,7 +17,7 @@
 
 #include "cli/class/rooms/parcel.hpp"
 #include "cli/class/rooms/room_worker.hpp"
-#include "cli/view/run_process.hpp"
+#include "cli/view/run_worker.hpp"
 #include "system/http/as_result.hpp"
 
 namespace bezant::cli {
@@ -30,6 +30,35 @@ constexpr unsigned wall_requests_max = 8;
 constexpr std::chrono::seconds wall_reply_wait_max{90};
 /// So that a class that fails at once is not started by each try of each phone.
 constexpr std::chrono::seconds room_restart_pause{3};
+
+/// Drops what a child has inherited from the server: its signal handlers, and its sockets but this
+/// one. Returns the socket's new number.
+int leave_server(int socket) {
+    constexpr int only_socket = STDERR_FILENO + 1;
+    std::signal(SIGINT, SIG_DFL);
+    std::signal(SIGTERM, SIG_DFL);
+    dup2(socket, only_socket);
+    // POSIX has no call that closes them all. The server's descriptors are the lowest ones.
+    constexpr int descriptors_max = 4'096;
+    for (int other = only_socket + 1; other < descriptors_max; ++other) close(other);
+    return only_socket;
+}
+
+/// Reads a ReplyHead and its body. Returns nothing if the stream ends before.
+template <class Stream>
+boost::asio::awaitable<std::optional<web::Reply>> read_reply(Stream& stream) {
+    ReplyHead head;
+    const auto begun = co_await boost::asio::async_read(
+        stream, boost::asio::buffer(&head, sizeof head), system::as_result);
+    if (std::get<0>(begun)) co_return std::nullopt;
+    web::Reply reply{.status = static_cast<unsigned>(head.status),
+                     .form = static_cast<web::Reply::Form>(head.form)};
+    reply.body.resize(head.body_bytes);
+    const auto ended = co_await boost::asio::async_read(stream, boost::asio::buffer(reply.body),
+                                                        system::as_result);
+    if (std::get<0>(ended)) co_return std::nullopt;
+    co_return reply;
+}
 
 }  // namespace
 

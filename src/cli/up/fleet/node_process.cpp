@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <cstring>
 #include <fstream>
 #include <string>
 
@@ -57,8 +58,12 @@ Result<NodeProcess> NodeProcess::start(const NodeLaunch& launch) {
         words.emplace_back("--hash-rate");
         words.push_back(fmt::format("{}", launch.hashes_per_second));
     }
-    auto process = ChildProcess::start(words, output_in(launch.folder));
-    if (!process) return unexpected{process.error()};
+    auto process =
+        system::Process::start({.command = words, .output_file = output_in(launch.folder)});
+    if (!process) {
+        return unexpected{environment_error(
+            fmt::format("cannot start {}: {}", words.front(), std::strerror(process.error())))};
+    }
     return NodeProcess{*std::move(process), launch.folder};
 }
 
@@ -107,7 +112,7 @@ Result<std::string> NodeProcess::call(std::string_view method, std::span<const s
 }
 
 std::optional<std::string> NodeProcess::end() {
-    if (!process_.has_ended()) return std::nullopt;
+    if (!has_ended()) return std::nullopt;
     return fmt::format("the process of {} has ended: {}", folder_.filename().string(),
                        last_line_of(output_in(folder_)));
 }

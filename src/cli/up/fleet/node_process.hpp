@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
-#include "cli/up/fleet/child_process.hpp"
 #include "core/base/result.hpp"
 #include "core/participant/addresses/network_address.hpp"
 #include "node/rpc/client/http_client.hpp"
+#include "system/os/process.hpp"
 
 namespace bezant::fleet {
 
@@ -40,7 +40,7 @@ public:
     [[nodiscard]] Result<std::string> call(std::string_view method,
                                            std::span<const std::string> words = {});
 
-    [[nodiscard]] pid_t process_id() const { return process_.id(); }
+    [[nodiscard]] int process_id() const { return process_.id(); }
     [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
     /// The address at which it answers calls.
     [[nodiscard]] const rpc::CallTarget& answers_at() const { return target_; }
@@ -49,15 +49,15 @@ public:
     /// with its last output.
     [[nodiscard]] std::optional<std::string> end();
     void ask_to_end() { process_.ask_to_end(); }
-    [[nodiscard]] bool has_ended() { return process_.has_ended(); }
+    [[nodiscard]] bool has_ended() const { return process_.end().has_value(); }
 
 private:
-    NodeProcess(ChildProcess process, std::filesystem::path folder)
+    NodeProcess(system::Process process, std::filesystem::path folder)
         : process_(std::move(process)), folder_(std::move(folder)) {}
 
     [[nodiscard]] Result<rpc::CallReply> post(const std::string& request);
 
-    ChildProcess process_;
+    system::Process process_;
     std::filesystem::path folder_;
     rpc::CallTarget target_;
     std::optional<rpc::HttpClient> client_;

@@ -4,27 +4,21 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
-#include <csignal>
-#include <cstdint>
 #include <vector>
 
 #include "tests/support/awaited.hpp"
+#include "tests/unit/cli/view/test_worker.hpp"
 
 namespace bezant::cli {
 namespace {
 
 constexpr std::string_view choice_text = R"({"scenario": "classroom"})";
 
-Result<web::RunSetup> load_for_ever(const web::Choice& /*choice*/) {
-    for (;;) pause();
-}
-
 TEST(RunProcess, IsCancelledWhileItIsBuiltAndRefusesRequestsThatPileUp) {
-    RunProcess run{{.loader = load_for_ever, .memory_bytes_max = SIZE_MAX}};
+    RunProcess run{test_worker("endless")};
     boost::asio::io_context loop;
     std::vector<unsigned> statuses;
     for (int i = 0; i < 17; ++i) {
@@ -42,18 +36,14 @@ TEST(RunProcess, IsCancelledWhileItIsBuiltAndRefusesRequestsThatPileUp) {
 }
 
 TEST(RunProcess, IsEndedWhenItUsesTooMuchMemory) {
-    RunProcess run{{.loader = load_for_ever, .memory_bytes_max = 1}};
+    RunProcess run{test_worker("hungry")};
     const web::Reply reply = test::awaited(run.ask("/api/run", choice_text));
     EXPECT_EQ(reply.status, 400U);
     EXPECT_THAT(reply.body, testing::HasSubstr("of memory that the page allows"));
 }
 
 TEST(RunProcess, ReportsThatItsProcessHasDied) {
-    const auto die = [](const web::Choice& choice) {
-        std::raise(SIGKILL);
-        return load_for_ever(choice);
-    };
-    RunProcess run{{.loader = die, .memory_bytes_max = SIZE_MAX}};
+    RunProcess run{test_worker("dying")};
     EXPECT_EQ(test::awaited(run.ask("/api/run", choice_text)).status, 500U);
     EXPECT_THAT(test::awaited(run.ask("/api/run", "")).body, testing::HasSubstr("unexpectedly"));
 }

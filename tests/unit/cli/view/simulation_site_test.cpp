@@ -16,6 +16,7 @@
 
 #include "sim/scenario_file.hpp"
 #include "tests/support/awaited.hpp"
+#include "tests/unit/cli/view/test_worker.hpp"
 #include "tests/unit/sim/scenarios.hpp"
 
 namespace bezant::cli {
@@ -25,23 +26,6 @@ namespace json = boost::json;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
-
-Result<web::RunSetup> load(const web::Choice& choice) {
-    if (choice.scenario != "classroom") return unexpected(input_error("there is no such scenario"));
-    sim::Scenario scenario = sim::test::classroom(1);
-    for (const std::string& setting : choice.settings) {
-        const std::size_t sign = setting.find('=');
-        const auto set =
-            sim::set_scenario_key(scenario, setting.substr(0, sign), setting.substr(sign + 1));
-        if (!set) return unexpected(set.error());
-    }
-    scenario.faults = choice.faults;
-    scenario.actions = choice.actions;
-    return web::RunSetup{.scenario = std::move(scenario),
-                         .graph = sim::test::ten_participants(),
-                         .labels = {},
-                         .source = {}};
-}
 
 class Site : public testing::Test {
 protected:
@@ -73,7 +57,7 @@ protected:
     }
 
 private:
-    SimulationSite site_{{.scenario = "classroom"}, load};
+    SimulationSite site_{{.scenario = "classroom"}, test_worker("classroom")};
 };
 
 std::size_t index(const json::value& value) { return value.to_number<std::size_t>(); }
