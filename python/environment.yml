@@ -11,6 +11,7 @@ dependencies:
   - pybind11
   - scikit-build-core
   # The package, its tests and its notebooks
+  - cloudpickle
   - pandas
   - tqdm
   - networkx

@@ -104,9 +104,9 @@ class ReleaseTest(FolderTest):
             cls.programs.append(cls.archive / "bin/bezant")
 
     def test_its_files_with_checksums_replace_the_earlier_release(self):
-        files = (self.deb, self.zip, self.page, *self.release.glob("*.tar.gz"), *self.release.glob("*.whl"))
+        files = (self.deb, self.page, *self.release.glob("*.zip"), *self.release.glob("*.tar.gz"), *self.release.glob("*.whl"))
         names = sorted(file.name for file in files)
-        self.assertEqual((len(names), "no archive and no wheels" in self.said), (9, False) if portable.CAN_BUILD else (3, True))
+        self.assertEqual((len(names), "no archive and no wheels" in self.said), (15, False) if portable.CAN_BUILD else (3, True))
         self.assertEqual(sorted(os.listdir(self.release)), ["SHA256SUMS", *names])
         checked = run("sha256sum", "--check", "--strict", "SHA256SUMS", cwd=self.release)
         self.assertEqual(sorted(line.split(":")[0] for line in checked.splitlines()), names)

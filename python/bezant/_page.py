@@ -35,10 +35,15 @@ class Page:
         setup = request.load()
         folders = [os.path.abspath(folder) for folder in sys.path]
         command = [os.fsencode(word) for word in (sys.executable, "-c", _WORKER, *folders)]
-        if behaviour and (failure := _core.try_page_worker(setup, command, _pack(request, behaviour, repeats))):
-            raise InputError(f"the page cannot repeat this run: {json.loads(failure)['what']}")
-        self._server = _core.PageServer(setup, command, _pack(request, behaviour, None), port,
-                                        _COLAB_NAME_ENDING if is_colab() else "")
+        functions = b""
+        if behaviour:
+            for with_modules in (False, True):
+                if not (failure := _core.try_page_worker(setup, command, _pack((request, behaviour, repeats), with_modules))):
+                    break
+            else:
+                raise InputError(f"the page cannot repeat this run: {json.loads(failure)['what']}")
+            functions = _pack((request, behaviour, None), with_modules)
+        self._server = _core.PageServer(setup, command, functions, port, _COLAB_NAME_ENDING if is_colab() else "")
         self._process = os.getpid()
         self._port = self._server.port()
         self.url = f"http://127.0.0.1:{self._port}/"
@@ -82,17 +87,14 @@ class Page:
                 f'<p><a href="{self.url}" target="_blank">Open the page in a tab of its own</a></p>')
 
 
-def _pack(request: Request, behaviour: Behaviour, repeats: Repeats | None) -> bytes:
-    """Copies the user's functions for the process of a run. Those of a script or notebook travel with all that they name."""
-    if not behaviour:
-        return b""
-    import cloudpickle
+def _pack(parts: tuple[Request, Behaviour, Repeats | None], with_modules: bool) -> bytes:
+    from ._copying import copy_of
 
     try:
-        return bytes(cloudpickle.dumps((request, behaviour, repeats)))
+        return copy_of(parts, with_modules)
     except Exception as error:
         raise InputError(f"the page cannot copy your functions to another process: {error}; "
-                         "let them name no open file, lock or generator") from error
+                         "let them name no connection or generator") from error
 
 
 def _unpack(functions: bytes) -> Callable[[list[str], int, list[str]], Callbacks | None]:
@@ -121,4 +123,4 @@ def _check(request: Request, behaviour: Behaviour, repeats: Repeats) -> None:
     except Exception as error:
         raise InputError(f"your functions now behave otherwise, and raise {error!r}; simulate it again") from error
     if not is_same:
-        raise InputError("your functions now behave otherwise; simulate it again, and change no variable of an imported module")
+        raise InputError("your functions now behave otherwise; simulate it again")

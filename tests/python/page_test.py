@@ -4,11 +4,13 @@ import io
 import json
 import socket
 import sys
+import tempfile
 import threading
 import time
 import urllib.error
 import urllib.request
 from contextlib import redirect_stderr, redirect_stdout
+from pathlib import Path
 from unittest import mock
 
 import bezant
@@ -78,9 +80,26 @@ class Pages(TestCase):
         self.assertEqual(len(calls), before)
 
     def test_a_function_that_cannot_be_copied_is_refused(self):
-        lock = threading.Lock()
+        numbers = (number for number in range(9))
         with self.refuses("cannot copy your functions"):
-            self.view(bezant.simulate(fork_choice=lambda fork: not lock.locked()))
+            self.view(bezant.simulate(fork_choice=lambda fork: numbers is not None))
+
+    def test_a_function_may_name_a_log_a_lock_and_a_changed_module(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "own_rules.py").write_text("AMOUNT = 1\ndef pay(world): world.pay(0, 1, AMOUNT)\n")
+        self.enterContext(mock.patch("sys.path", [str(folder), *sys.path]))
+        rules, lock, log = __import__("own_rules"), threading.Lock(), self.enterContext(open(folder / "log", "w"))
+        rules.AMOUNT = 2
+
+        def workload(world):
+            with lock:
+                print("paying", file=log, flush=True)
+            rules.pay(world)
+
+        run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
+        page = self.view(run)
+        self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
+        self.assertEqual((folder / "log").read_text(), "paying\n")
 
     def test_a_notebook_may_frame_it(self):
         page = self.view(bezant.simulate())

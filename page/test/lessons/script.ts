@@ -11,7 +11,7 @@ import type { Seen } from "./screen";
 import type { Student } from "./student";
 
 const sha256 = (bytes: Buffer | string): Buffer => createHash("sha256").update(bytes).digest();
-const bzt = (amount: number): string => `${amount / 1e8}`.replace(/^(\d+)$/, "$1.00");
+const bzt = (amount: number): string => `${amount / 1e8}`.replace(/^(\d+)$/, "$1.00").replace(/^[1-9]\d*\.\d{3}$/, "$&0");
 const nameIn = (w: Witness, who: Owner): string => w.run.world.participants[participantNumber(Number(who))].name.replace("Judy", "You");
 const marked = ({ people }: Seen, meaning: string): string[] => people.filter((one) => one.includes(meaning)).map((one) => one.split(":")[0]);
 

@@ -49,6 +49,25 @@ Result<std::string> read_text(const FileReader& files, const std::string& path,
     return text;
 }
 
+namespace {
+
+#ifdef _WIN32
+constexpr std::string_view path_separators = "/\\:";
+#else
+constexpr std::string_view path_separators = "/";
+#endif
+
+}  // namespace
+
+std::string folder_part(const std::string& path) {
+    return path.substr(0, path.find_last_of(path_separators) + 1);
+}
+
+std::string path_from(const std::string& folder, const std::string& name) {
+    const std::size_t first = name.find_first_of(path_separators);
+    return first == 0 || (first == 1 && name[1] == ':') ? name : folder + name;
+}
+
 Error oversized_file(const std::string& path, std::size_t bytes_max) {
     return {.what = path + " is larger than " + std::to_string(bytes_max) + " bytes",
             .kind = ErrorKind::too_large};

@@ -37,14 +37,10 @@ private:
                                             std::size_t bytes_max);
 
 /// Returns the folder of a file with its last slash, or an empty text if the path names none.
-[[nodiscard]] inline std::string folder_part(const std::string& path) {
-    return path.substr(0, path.rfind('/') + 1);
-}
+[[nodiscard]] std::string folder_part(const std::string& path);
 
 /// Returns the path of a file whose name is absolute, or relative to what `folder_part` returned.
-[[nodiscard]] inline std::string path_from(const std::string& folder, const std::string& name) {
-    return name.starts_with('/') ? name : folder + name;
-}
+[[nodiscard]] std::string path_from(const std::string& folder, const std::string& name);
 
 /// The error of a file that has more than `bytes_max` bytes.
 [[nodiscard]] Error oversized_file(const std::string& path, std::size_t bytes_max);

@@ -53,6 +53,9 @@ std::string help_of(const Method& method) {
         text += fmt::format("  {}: {}\n", static_cast<int>(error.code), error.when);
     text += fmt::format("\nExample:\n  bezant rpc {}{}{}", method.name,
                         method.example.empty() ? "" : " ", method.example);
+    // The texts are those of docs/api.md. A link keeps its words, and names its page.
+    for (std::size_t at = text.find("]("); at != std::string::npos; at = text.find("](", at))
+        text.replace(at, 2, " (see ").erase(text.rfind('[', at), 1);
     return text;
 }
 
