@@ -28,17 +28,19 @@ Result<InputFile> InputFile::open(const std::filesystem::path& path) {
             environment_error(fmt::format("cannot read {}: it is a folder", utf8_of(path))));
     }
     InputFile file{path};
-    errno = 0;
-    file.stream_.open(path, std::ios::binary);
-    if (!file.stream_) return unexpected(system_error(path, "read"));
+    file.file_ = File::to_read(path);
+    if (!file.file_.is_open()) return unexpected(system_error(path, "read"));
     return file;
 }
 
 std::size_t InputFile::read(std::span<Byte> buffer) {
-    stream_.read(reinterpret_cast<char*>(buffer.data()),
-                 static_cast<std::streamsize>(buffer.size()));
-    if (stream_.bad() && !error_) error_ = system_error(path_, "read");
-    const auto count = static_cast<std::size_t>(stream_.gcount());
+    std::size_t count = 0;
+    while (count < buffer.size() && !error_) {
+        const auto piece = read_some(file_.descriptor(), buffer.subspan(count));
+        if (!piece) error_ = system_error(path_, "read");
+        if (piece.value_or(0) == 0) break;
+        count += piece.value_or(0);
+    }
     bytes_read_ += count;
     return count;
 }

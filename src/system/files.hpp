@@ -13,6 +13,7 @@
 #include "core/base/file_reader.hpp"
 #include "core/base/result.hpp"
 #include "core/ledger/ledger_file.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::system {
 
@@ -39,7 +40,7 @@ private:
     explicit InputFile(std::filesystem::path path) : path_(std::move(path)) {}
 
     std::filesystem::path path_;
-    std::ifstream stream_;
+    File file_;
     std::uint64_t bytes_read_ = 0;
     std::optional<Error> error_;
 };

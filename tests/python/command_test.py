@@ -19,7 +19,7 @@ class Command(unittest.TestCase):
     def test_it_simulates_as_the_package_does_and_verifies_the_ledger(self):
         printed = self.command("simulate", "--seed", "7", "--json", "--out", "Łódź 张").stdout
         self.assertEqual(json.loads(printed)["digest"], bezant.simulate(seed=7).digest)
-        self.assertEqual(self.command("verify", "Łódź 张/ledger.bzl").returncode, 0)
+        self.assertEqual(self.command("verify", "Łódź 张/ledger.bzt").returncode, 0)
 
     def test_what_needs_a_full_node_says_where_to_get_one(self):
         for words in (["node", "--mine", "1"], ["up"], ["rpc", "--help"], ["verify", "."], ["wallet", "balance"]):

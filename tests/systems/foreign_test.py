@@ -73,8 +73,8 @@ class Foreign(unittest.TestCase):
             printed = self.bezant("simulate", "课 1.toml", "--out", "żó 张")
         self.assertIn("10 of 10 agree", printed)
         self.assertNotRegex(printed + (self.folder / "żó 张/events.jsonl").read_bytes().decode(), "[\r\x1b]")
-        self.bezant("verify", "żó 张/ledger.bzl")
-        self.assertEqual(json.loads(self.bezant("show", "żó 张/ledger.bzl", 1, "--json"))["height"], 1)
+        self.bezant("verify", "żó 张/ledger.bzt")
+        self.assertEqual(json.loads(self.bezant("show", "żó 张/ledger.bzt", 1, "--json"))["height"], 1)
         self.bezant("sweep", "课 1.toml", "--seeds", 2, "--out", "结果")
         self.assertTrue((self.folder / "结果/results.sqlite").exists())
 

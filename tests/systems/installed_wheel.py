@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import sys
 import sysconfig
 import tempfile
 import unittest
@@ -20,6 +21,13 @@ class InstalledWheel(unittest.TestCase):
         self.assertEqual(bezant.simulate(seed=1).digest, DIGEST)
         command = Path(sysconfig.get_path("scripts"), "bezant")
         self.assertEqual(json.loads(subprocess.check_output([command, "simulate", "--seed", "1", "--json"]))["digest"], DIGEST)
+
+    def test_the_program_ends_with_a_command_that_is_killed(self):
+        words = [sys.executable, "-m", "bezant", "simulate", "--view", "--view-port", "0"]
+        command = subprocess.Popen(words, stdout=subprocess.PIPE)
+        self.assertIn(b"http://", command.stdout.readline())
+        command.kill()
+        command.communicate(timeout=60)  # the program has this pipe, too
 
     def test_a_sweep_reads_and_writes_files_of_any_name(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory(suffix=" Łódź 张", ignore_cleanup_errors=True)))

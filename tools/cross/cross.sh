@@ -67,12 +67,12 @@ add_pages() { cp -r --no-preserve=mode "$root"/build/release/{site_files,manual}
 # add_windows_program FOLDER PATH...: adds the program, its libraries, and their licences with those of the paths. The licence of
 # vcruntime140.dll does not let us pass it on.
 add_windows_program() {
-    local libraries=("$windows"/bin/{libsodium,lib{crypto,ssl}-3-x64,libexpat,sqlite3,iconv,charset}.dll)
+    local dlls=("$windows"/bin/{libsodium,lib{crypto,ssl}-3-x64,libexpat,sqlite3,iconv,charset}.dll)
     local runtime=$windows_build/licences
-    install -D -t "$1" "$windows_build/bezant.exe" "${libraries[@]}" && add_pages "$1" &&
+    install -D -t "$1" "$windows_build/bezant.exe" "${dlls[@]}" && add_pages "$1" &&
         install -D "$environments/zig/lib/zig/libcxx/LICENSE.TXT" "$runtime/libc++/LICENSE" &&
         install -D "$environments/zig/lib/zig/libc/mingw/COPYING" "$runtime/mingw-w64/LICENSE" &&
-        "$root/tools/licences.sh" "$1/licences.txt" "${libraries[@]}" "${@:2}" "$runtime"/* "$zig" \
+        "$root/tools/licences.sh" "$1/licences.txt" "${dlls[@]}" "${@:2}" "$runtime"/* "$zig" \
             "$windows_build/libraries/mimalloc" "$portable"/include/{boost/version.hpp,fmt/format.h,toml++/toml.h,CLI/CLI.hpp} \
             "$system_react"/{react,react-dom,scheduler}
 }

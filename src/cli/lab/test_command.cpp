@@ -20,7 +20,6 @@
 #include "core/text/shell_word.hpp"
 #include "lab/viewed_run.hpp"
 #include "system/os/machine.hpp"
-#include "system/program_path.hpp"
 
 namespace bezant::cli {
 
@@ -186,11 +185,10 @@ private:
     }
 
     [[nodiscard]] Result<void> view() const {
-        const auto program = system::program_path();
-        if (!program) return unexpected(program.error());
         const lab::Stage stage = *std::ranges::find_if(options_.stages, lab::is_simulated);
-        RunOrder order{.command = {system::utf8_of(*program), "lab", "test", "--view-worker"},
-                       .briefing = lab_briefing(stage, options_)};
+        RunOrder order{
+            .command = {system::utf8_of(system::own_program()), "lab", "test", "--view-worker"},
+            .briefing = lab_briefing(stage, options_)};
         return serve_page(std::make_unique<SimulationSite>(lab::choice_of(stage, options_.seed),
                                                            std::move(order)),
                           options_.view, web::choice_bytes_max);

@@ -48,7 +48,8 @@ Result<std::string> network_of_wallet(const std::filesystem::path& path) {
         if (std::string name = noted_network(folder); fits(name)) return name;
     std::vector<std::string> beside;
     for (const auto& file : sorted_entries(path.parent_path() / "."))
-        if (file.extension() == ".toml" && fits(file)) beside.push_back(file.lexically_normal());
+        if (file.extension() == ".toml" && fits(file.string()))
+            beside.push_back(file.lexically_normal().string());
     if (beside.size() == 1) return beside.front();
     return unexpected{input_error(
         fmt::format("the wallet {} is for another network than the built-in ones, and {} beside it",

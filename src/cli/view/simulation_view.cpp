@@ -8,7 +8,7 @@
 #include "cli/view/simulation_site.hpp"
 #include "cli/view/view_server.hpp"
 #include "system/files.hpp"
-#include "system/program_path.hpp"
+#include "system/os/machine.hpp"
 #include "web/run_loader.hpp"
 
 namespace bezant::cli {
@@ -22,9 +22,7 @@ Result<void> view_simulation(const sim::ScenarioChoice& choice, const ViewOption
         const auto loaded = sim::load_scenario(choice, {.files = files.reader()});
         return unexpected(loaded ? briefing.error() : loaded.error());
     }
-    const auto program = system::program_path();
-    if (!program) return unexpected(program.error());
-    RunOrder order{.command = {system::utf8_of(*program), "simulate", "--view-worker"},
+    RunOrder order{.command = {system::utf8_of(system::own_program()), "simulate", "--view-worker"},
                    .briefing = *std::move(briefing)};
     return serve_page(std::make_unique<SimulationSite>(first, std::move(order)), options,
                       web::choice_bytes_max);

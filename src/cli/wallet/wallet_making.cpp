@@ -17,6 +17,7 @@
 #include "core/base/check.hpp"
 #include "core/crypto/key_derivation.hpp"
 #include "core/crypto/mnemonic.hpp"
+#include "core/text/shell_word.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/os/terminal.hpp"
 
@@ -90,8 +91,8 @@ Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewW
     if (auto synced = (*driver)->sync(); !synced) return synced;
     (*driver)->warn();
     if (age == light::KeyAge::fresh) return {};
-    return (*driver)->check_synced(
-        fmt::format("so run 'bezant wallet balance --wallet {}' to read the rest", flags.path));
+    return (*driver)->check_synced(fmt::format(
+        "so run 'bezant wallet balance --wallet {}' to read the rest", shell_word(flags.path)));
 }
 
 Result<void> create(const MakingFlags& flags) {

@@ -52,6 +52,7 @@ std::string name_for_sqlite(const std::filesystem::path& path) {
 WalletDatabase WalletDatabase::at(const std::filesystem::path& path) {
     WalletDatabase opened{sqlite::Database::open_existing(name_for_sqlite(path)), path};
     opened.database_.run("PRAGMA busy_timeout = 10000");
+    opened.database_.run("PRAGMA fullfsync = ON");  // on macOS, fsync does not reach the disk
     return opened;
 }
 

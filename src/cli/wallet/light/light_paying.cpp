@@ -7,6 +7,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
+#include "core/text/shell_word.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -70,7 +71,7 @@ unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder
         error.advice = fmt::format(
             "if you want a second one, first note what that one was for: bezant wallet comment {} "
             "TEXT --wallet {}",
-            to_hex_reversed(wallet.may_have_paid(order)->id.view()), driver.path());
+            to_hex_reversed(wallet.may_have_paid(order)->id.view()), shell_word(driver.path()));
     }
     const std::array too_much{insufficient_funds, chain_too_long, change_not_held, too_many_coins};
     if (!order.outputs.empty() && std::ranges::count(too_much, why) > 0) {
@@ -101,7 +102,7 @@ Result<void> deliver(LightDriver& driver, const TransactionId& payment,
         "no server has said that it took the payment",
         fmt::format("the wallet keeps it, and offers it again whenever it asks its servers, so do "
                     "not pay again. To give it up: bezant wallet abandon {} --wallet {}{}",
-                    to_hex_reversed(payment.view()), driver.path(), repeating));
+                    to_hex_reversed(payment.view()), shell_word(driver.path()), repeating));
     return unexpected{is_refused ? as_kind(ErrorKind::check, failure) : failure};
 }
 

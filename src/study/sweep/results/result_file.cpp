@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "core/base/hex.hpp"
+#include "core/text/shell_word.hpp"
 #include "study/report/measure_law.hpp"
 #include "study/report/population.hpp"
 #include "study/sweep/results/measure_words.hpp"
@@ -135,7 +136,7 @@ Result<void> ResultFile::check(const std::string& path, const SweepIdentity& ide
                     fmt::join(reasons, "\n  ")),
         fmt::format(
             "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
-            system::utf8_of(system::path_from_utf8(path).parent_path()))));
+            shell_word(system::utf8_of(system::path_from_utf8(path).parent_path())))));
 }
 
 void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {

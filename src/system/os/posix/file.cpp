@@ -97,8 +97,11 @@ bool rename_file(const std::filesystem::path& from, const std::filesystem::path&
 #ifdef RENAME_NOREPLACE
     if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0) return true;
     if (errno != EINVAL && errno != ENOSYS) return false;
+#elif defined(RENAME_EXCL)
+    if (renamex_np(from.c_str(), to.c_str(), RENAME_EXCL) == 0) return true;
+    if (errno != ENOTSUP) return false;
 #endif
-    // Only Linux can do this in one step, and not on NFS and some other file systems. A link does
+    // NFS and some other file systems cannot do this in one step. A link does
     // not replace an existing file either.
     if (link(from.c_str(), to.c_str()) != 0) return false;
     (void)unlink(from.c_str());

@@ -84,10 +84,15 @@ SECURITY_ATTRIBUTES* only_for_user() {
 
 File open_file(const std::filesystem::path& path, DWORD access, DWORD disposition,
                DWORD flags = FILE_ATTRIBUTE_NORMAL) {
-    HANDLE handle = CreateFileW(path.c_str(), access, FILE_SHARE_READ | FILE_SHARE_WRITE,
-                                disposition == CREATE_NEW ? only_for_user() : nullptr, disposition,
-                                flags, nullptr);
-    if (!with_errno(handle != INVALID_HANDLE_VALUE)) return File{};
+    HANDLE handle = nullptr;
+    // Another command that replaces the file, or a virus scanner, holds it for a moment.
+    for (int tries = 1;; ++tries, Sleep(20)) {
+        handle = CreateFileW(path.c_str(), access, FILE_SHARE_READ | FILE_SHARE_WRITE,
+                             disposition == CREATE_NEW ? only_for_user() : nullptr, disposition,
+                             flags, nullptr);
+        if (with_errno(handle != INVALID_HANDLE_VALUE)) break;
+        if (errno != EBUSY || tries == 25) return File{};
+    }
     File file{_open_osfhandle(reinterpret_cast<std::intptr_t>(handle), _O_NOINHERIT)};
     if (!file.is_open()) CloseHandle(handle);
     return file;
@@ -209,7 +214,9 @@ bool make_own_folder(const std::filesystem::path& path) {
 }
 
 std::string command_to_make_private(const std::filesystem::path& path) {
-    return "icacls \"" + utf8_of(path) + "\" /inheritance:r /grant:r *" + own_sid() + ":F";
+    const std::string command = "icacls \"" + utf8_of(path) + '"';
+    return "on a drive with NTFS, run: " + command + " /reset; " + command +
+           " /inheritance:r /grant:r *" + own_sid() + ":F";
 }
 
 bool is_taken(const std::filesystem::path& path) {
@@ -227,8 +234,8 @@ FileStamp stamp_of(const std::filesystem::path& path) {
     if (!file.is_open() ||
         GetFileInformationByHandle(handle_of(file.descriptor()), &about) == FALSE)
         return {};
-    return {about.nFileIndexLow, about.ftLastWriteTime.dwHighDateTime,
-            about.ftLastWriteTime.dwLowDateTime};
+    return {std::int64_t{about.nFileIndexHigh} << 32U | about.nFileIndexLow,
+            about.ftLastWriteTime.dwHighDateTime, about.ftLastWriteTime.dwLowDateTime};
 }
 
 }  // namespace bezant::system

@@ -16,6 +16,18 @@ std::optional<DWORD> console_mode(int descriptor) {
     return mode;
 }
 
+/// Git Bash may give a program a pipe in place of a console. A person sits there, who must not be
+/// taken for a script, but whom we cannot ask.
+bool is_typed_into_pipe() {
+    alignas(FILE_NAME_INFO) std::array<wchar_t, MAX_PATH> about{};
+    HANDLE input = handle_of(standard_input);
+    if (GetFileType(input) != FILE_TYPE_PIPE ||
+        GetFileInformationByHandleEx(input, FileNameInfo, about.data(), sizeof about) == FALSE)
+        return false;
+    const std::wstring_view name{about.data(), about.size()};
+    return (name.contains(L"msys-") || name.contains(L"cygwin-")) && name.contains(L"-pty");
+}
+
 /// Reads one character as UTF-16, because a console gives other scripts in no other form.
 bool pass_on_character(HANDLE keys, Typing typing, const std::function<bool(Byte)>& take) {
     std::array<wchar_t, 2> units{};
@@ -42,17 +54,15 @@ void prepare_standard_streams() {
                            *mode | ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
         }
     }
-    // The code page belongs to the console, which outlives this process.
-    static const UINT before = GetConsoleOutputCP();
-    if (before != CP_UTF8 && SetConsoleOutputCP(CP_UTF8) != FALSE)
-        std::atexit([] { SetConsoleOutputCP(before); });
+    // This is not undone, because another command may still write to the console.
+    SetConsoleOutputCP(CP_UTF8);
 }
 
 // _isatty would also accept NUL.
 bool is_terminal(int descriptor) {
     const auto mode = console_mode(descriptor);
-    return mode &&
-           (descriptor == standard_input || (*mode & ENABLE_VIRTUAL_TERMINAL_PROCESSING) != 0);
+    if (descriptor == standard_input) return mode || is_typed_into_pipe();
+    return mode && (*mode & ENABLE_VIRTUAL_TERMINAL_PROCESSING) != 0;
 }
 
 bool is_output_file() { return GetFileType(handle_of(standard_output)) == FILE_TYPE_DISK; }
@@ -69,7 +79,7 @@ bool ask_at_terminal(std::string_view question, Typing typing,
     const File screen{_open("CONOUT$", _O_RDWR | _O_BINARY | _O_NOINHERIT)};
     const auto before =
         input.is_open() && screen.is_open() ? console_mode(input.descriptor()) : std::nullopt;
-    if (!before) return false;
+    if (!before || is_typed_into_pipe()) return false;
     HANDLE keys = handle_of(input.descriptor());
     constexpr DWORD line = ENABLE_ECHO_INPUT | ENABLE_LINE_INPUT | ENABLE_PROCESSED_INPUT;
     if (SetConsoleMode(keys, typing == Typing::secret ? *before & ~line : *before | line) == FALSE)
