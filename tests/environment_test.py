@@ -40,6 +40,7 @@ class System(unittest.TestCase):
         self.project, self.bin, self.react = self.folder / "a project", self.folder / "bin", self.folder / "nodejs"
         self.bin.mkdir()
         (self.react / "react-dom").mkdir(parents=True)
+        (self.react / "gettext-parser").mkdir()
         shutil.copytree(ROOT / "tools/react", self.project / "tools/react", ignore=shutil.ignore_patterns("node_modules"))
         script = (ROOT / "tools/environment.sh").read_text()
         script = script.replace("/usr/share/nodejs", str(self.react)).replace("/etc/os-release", f"{self.folder}/release")

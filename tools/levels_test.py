@@ -84,6 +84,8 @@ class Selection(unittest.TestCase):
         run = {name for name in sources if name.startswith("src/study/mpi/")}
         self.assert_gate_runs(r"functional\.sweep", run)
         self.assert_gate_runs(r"class\..*", {name for name in sources if re.match("src/(cli/class|system)/", name)})
+        # The step `systems` runs these under Wine, which the gate does not install.
+        run |= {name for name in sources if name.startswith("src/system/os/windows/")}
         # The lab's module runs only with Pyodide, which the gate does not fetch.
         run |= set(STEPS["labpage"].files_among({name for name in sources if name.startswith("src/wasm/lab")}))
         for tests, parts in self.PARTS.items():

@@ -204,12 +204,12 @@ use_under_wine() (
     wineserver --persistent >"$1/wine.log" 2>&1
     trap 'wineserver --kill' EXIT
     wine64 winecfg -v win10 >>"$1/wine.log" 2>&1
-    BEZANT=$BEZANT_LINUX python3 "$tests/foreign_test.py" --digests >"$DIGESTS"
-    python3 "$tests/foreign_test.py" --verbose
+    BEZANT=$BEZANT_LINUX python3 "$tests/foreign_program.py" --digests >"$DIGESTS"
+    python3 "$tests/foreign_program.py" --verbose
     for test in browser/run class/lesson; do "$root/page/test/run" "$root/page/test/$test.test.ts"; done
     wine64 "$BEZANT_PYTHON" -m pip install --no-index --no-deps --find-links .. bezant 2>&1 | cat
     wine64 "$BEZANT_PYTHON" "$tests/installed_wheel.py" --verbose 2>&1 | cat
-    python3 "$tests/foreign_test.py" --speed
+    python3 "$tests/foreign_program.py" --speed
 )
 
 main() {

@@ -65,7 +65,7 @@ jobs:
         with:
           name: logs
           path: build/logs/*.log
-      - run: BEZANT=bin/bezant python3 tests/systems/foreign_test.py --digests > digests.json
+      - run: BEZANT=bin/bezant python3 tests/systems/foreign_program.py --digests > digests.json
       - uses: actions/upload-artifact@v7
         with:
           name: digests
@@ -100,7 +100,7 @@ jobs:
           python-version: '3.14'
       - run: |
           python -m zipfile --extract release/*-windows-x86_64.zip 'Łódź 张'
-          BEZANT=$(cygpath -aw 'Łódź 张'/*/bezant.exe) python tests/systems/foreign_test.py --verbose
+          BEZANT=$(cygpath -aw 'Łódź 张'/*/bezant.exe) python tests/systems/foreign_program.py --verbose
           python -m pip install release/*-cp314-win_amd64.whl
           python tests/systems/installed_wheel.py --verbose
 
@@ -129,7 +129,7 @@ jobs:
       - run: |
           npm ci --prefix tools/react
           MACOSX_DEPLOYMENT_TARGET=13.3 BEZANT_NODE_PATH="$PWD/tools/react/node_modules" python -m pip install .
-          BEZANT=bezant python tests/systems/foreign_test.py --verbose
+          BEZANT=bezant python tests/systems/foreign_program.py --verbose
           python tests/systems/installed_wheel.py --verbose
 
   release:

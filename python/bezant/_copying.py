@@ -32,7 +32,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
 
 def _own_modules() -> list[ModuleType]:
     """Returns the imported modules that are not installed."""
-    installed = (sys.prefix, sys.base_prefix, site.getusersitepackages(), Path(__file__).parent)
+    installed = (sys.prefix, sys.base_prefix, site.getusersitepackages(), os.path.dirname(__file__))
     files = [(module, getattr(module, "__dict__", {}).get("__file__") or "") for module in list(sys.modules.values())]
     return [module for module, file in files
             if file.endswith(".py") and module.__name__ in sys.modules and not any(map(Path(file).is_relative_to, installed))]
@@ -47,4 +47,4 @@ def copy_of(value: object, with_modules: bool) -> bytes:
                 stack.callback(cloudpickle.unregister_pickle_by_value, module)
         file = io.BytesIO()
         _Copier(file).dump(value)
-        return file.getvalue()
+    return file.getvalue()

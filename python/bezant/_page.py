@@ -40,7 +40,7 @@ class Page:
             for with_modules in (False, True):
                 if not (failure := _core.try_page_worker(setup, command, _pack((request, behaviour, repeats), with_modules))):
                     break
-            else:
+            if failure:
                 raise InputError(f"the page cannot repeat this run: {json.loads(failure)['what']}")
             functions = _pack((request, behaviour, None), with_modules)
         self._server = _core.PageServer(setup, command, functions, port, _COLAB_NAME_ENDING if is_colab() else "")

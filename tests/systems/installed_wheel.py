@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Uses an installed wheel with the Python of Windows or macOS. DIGESTS is as for foreign_test.py."""
+"""Uses an installed wheel with the Python of Windows or macOS. DIGESTS is as for foreign_program.py."""
 import json
 import os
 import subprocess

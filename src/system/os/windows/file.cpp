@@ -72,7 +72,7 @@ std::string own_sid() {
 /// Gives all rights to this user alone, and inherits none. A folder passes that on.
 SECURITY_ATTRIBUTES* only_for_user() {
     static SECURITY_ATTRIBUTES attributes = [] {
-        const std::string rights = "D:P(A;OICI;FA;;;" + own_sid() + ")";
+        const std::string rights = "O:" + own_sid() + "D:P(A;OICI;FA;;;" + own_sid() + ")";
         SECURITY_ATTRIBUTES made{sizeof made, nullptr, FALSE};
         const BOOL is_made = ConvertStringSecurityDescriptorToSecurityDescriptorA(
             rights.c_str(), SDDL_REVISION_1, &made.lpSecurityDescriptor, nullptr);

@@ -53,7 +53,7 @@ std::uint64_t payments_with_fee(const AttackRun& run, Amount fee) {
 }
 
 bool verdict_says(const AttackRun& run, std::string_view words) {
-    return testing::PrintToString(run.outcome().detail).contains(words);
+    return run.outcome().detail.contains(words);
 }
 
 TEST(Withholding, CostsTheAttackerAllItsBlocksAndTheOthersOnlyTheTimeToAsk) {

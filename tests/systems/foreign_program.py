@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Uses the program for Windows or macOS, there or under Wine.
 
-BEZANT names it, and DIGESTS a file that `foreign_test.py --digests` has printed with the program for Linux. Under Wine,
-BEZANT_LINUX names that program, and BEZANT_PYTHON the Python of Windows. `foreign_test.py --speed` compares their times.
+BEZANT names it, and DIGESTS a file that `foreign_program.py --digests` has printed with the program for Linux. Under Wine,
+BEZANT_LINUX names that program, and BEZANT_PYTHON the Python of Windows. `foreign_program.py --speed` compares their times.
 """
 import json
 import os
@@ -21,7 +21,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM, LINUX = os.environ["BEZANT"], os.environ.get("BEZANT_LINUX")
 PYTHON = os.environ.get("BEZANT_PYTHON", sys.executable)
-SLOW = {"ten-thousand", "internet", "gervais", "iblock-30", "iblock-80"}
+SLOW = {"ten-thousand", "iblock-30", "iblock-80"}
 SCENARIOS = sorted({file.stem for file in ROOT.glob("scenarios/*.toml") if "." not in file.stem} - SLOW)
 PASSWORD = ("--password-file", "password")
 
@@ -42,7 +42,7 @@ def print_speed():
         output_of(program, "simulate", name, "--seed", 1, "--json")
         return time.monotonic() - start
 
-    for name in ("hundred", "selfish", "iblock-30"):
+    for name in ("hundred", "selfish", "compact"):
         ratio = statistics.median(seconds(PROGRAM, name) / seconds(LINUX, name) for _ in range(3))
         print(f"== {name} takes {ratio:.2f} times as long as on Linux; the target is 1.5")
 
@@ -75,7 +75,9 @@ class Foreign(unittest.TestCase):
         self.assertNotRegex(printed + (self.folder / "żó 张/events.jsonl").read_bytes().decode(), "[\r\x1b]")
         self.bezant("verify", "żó 张/ledger.bzt")
         self.assertEqual(json.loads(self.bezant("show", "żó 张/ledger.bzt", 1, "--json"))["height"], 1)
-        self.bezant("sweep", "课 1.toml", "--seeds", 2, "--out", "结果")
+        (self.folder / "plan.toml").write_bytes('scenario = "课 1.toml"\r\nmeasures = ["blocks.stale"]\r\n'.encode())
+        self.bezant("sweep", "./plan.toml" if sys.platform == "darwin" else f"..\\{self.folder.name}\\plan.toml",
+                    "--seeds", 2, "--out", "结果")
         self.assertTrue((self.folder / "结果/results.sqlite").exists())
 
     def test_the_page_opens_and_keeps_its_port_to_itself(self):
