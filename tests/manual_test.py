@@ -29,6 +29,9 @@ ANSWERS = {
     "--serve-wallets": "operations.html#serve-wallets",
     "Run.digest": "python-names.html#rundigest",
     "bezant wallet send": "commands.html#bezant-wallet-send",
+    "export excel": "troubleshooting.html#teaching",
+    "who can see my payments": "light.html#privacy",
+    "uninstall": "troubleshooting.html#installing",
     "gradesc": "lab.html#gradescope",
 }
 

@@ -46,7 +46,7 @@ Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path&
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): the full program changes its copy
 Result<rpc::HttpClient> connect_to_node(NodeLocation /*location*/) {
-    return only_on_linux("the wallet of a node");
+    return only_on_linux("without --wallet FILE this means the wallet of a node, which");
 }
 
 Result<std::string> call(rpc::HttpClient& /*node*/, std::string_view method,

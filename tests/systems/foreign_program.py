@@ -80,6 +80,13 @@ class Foreign(unittest.TestCase):
                     "--seeds", 2, "--out", "结果")
         self.assertTrue((self.folder / "结果/results.sqlite").exists())
 
+    @unittest.skipUnless(LINUX, "needs a terminal of Linux")
+    def test_a_terminal_gets_whole_characters(self):
+        at_terminal = "import pty, sys; pty.spawn(sys.argv[1:])"
+        shown = output_of(sys.executable, "-c", at_terminal, PROGRAM, "simulate", "--rounds", 1)
+        self.assertIn("──", shown)
+        self.assertNotIn("\ufffd", shown)
+
     def test_the_page_opens_and_keeps_its_port_to_itself(self):
         address = self.address_in(self.start("simulate", "--view", "--view-port", "0"), "shows the network")
         with urllib.request.urlopen(address + "api/run", b'{"scenario": "classroom", "settings": [], "actions": []}') as reply:

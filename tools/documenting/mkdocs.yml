@@ -9,7 +9,7 @@ nav:
   - Install: releases.md
   - Troubleshooting: troubleshooting.md
   - Teach and learn:
-      - Start in five minutes: start-teaching.md
+      - Teach in five minutes: start-teaching.md
       - tour.md
       - lessons.md
       - view.md
@@ -22,7 +22,7 @@ nav:
       - read-the-code.md
       - bitcoin.md
   - Do research:
-      - Start in five minutes: start-research.md
+      - Experiment in five minutes: start-research.md
       - scenarios.md
       - networks.md
       - attacks.md
@@ -31,7 +31,7 @@ nav:
       - python.md
       - extending.md
   - Run a network:
-      - Start in five minutes: start-network.md
+      - Start a coin in five minutes: start-network.md
       - club.md
       - phone.md
       - light.md

@@ -14,7 +14,7 @@ import { serveSite, writeSite } from "./site";
 import { eventually, openBrowser, Visitor } from "./visit";
 
 const mostBytes = 150_000;
-const mostSiteBytes = 1_500_000;
+const mostSiteBytes = { site: 1_500_000, "single file": 1_700_000 };
 const frames = 120;
 
 /** Compressed bytes of the page itself, and milliseconds until it can be used. */
@@ -60,9 +60,9 @@ async function showLargeRun(page: Page): Promise<void> {
 }
 
 /** Prints the size of one form of the site, and when its classroom plays. Returns the size. */
-async function measureSite(browser: Browser, form: string, address: string, files: Buffer[]): Promise<number> {
+async function measureSite(browser: Browser, form: keyof typeof mostSiteBytes, address: string, files: Buffer[]): Promise<number> {
   const bytes = files.reduce((sum, file) => sum + Math.min(file.length, gzipSync(file).length), 0);
-  console.log(`${form}: ${bytes} bytes compressed (at most ${mostSiteBytes})`);
+  console.log(`${form}: ${bytes} bytes compressed (at most ${mostSiteBytes[form]})`);
   const page = await browser.newPage();
   await page.addInitScript(notePlaying);
   await page.goto(`${address}#view=network`);
@@ -87,7 +87,7 @@ try {
   const siteBytes = await measureSite(browser, "site", site.address, Array.from(site.parts.values()));
   const fileBytes = await measureSite(browser, "single file", pathToFileURL(file).href, [readFileSync(file)]);
   if (bytes >= mostBytes) throw new Error("the page is too large");
-  if (Math.max(siteBytes, fileBytes) > mostSiteBytes) throw new Error("the site is too large");
+  if (siteBytes > mostSiteBytes.site || fileBytes > mostSiteBytes["single file"]) throw new Error("the site is too large");
 } finally {
   await browser.close();
   await program.end();

@@ -60,6 +60,9 @@ Error start_error_on_windows(const std::string& program, const std::string& show
     if (program.contains(' '))
         return environment_error("there is no such program",
                                  "check the path, or leave out the quotes around the command");
+    if (program == "python3")
+        return environment_error("there is no such program in PATH",
+                                 "on Windows it is called python");
     if (std::filesystem::path{program}.has_parent_path())
         return environment_error("there is no such file", "check the path, or build it first");
     return environment_error(

@@ -2,7 +2,8 @@
 #include "system/os/terminal.hpp"
 #include <fcntl.h>
 #include <algorithm>
-#include <cstdlib>
+#include <cstdio>
+#include <iostream>
 #include "system/os/file.hpp"
 #include "system/os/windows/handle.hpp"
 
@@ -15,6 +16,18 @@ std::optional<DWORD> console_mode(int descriptor) {
     if (GetConsoleMode(handle_of(descriptor), &mode) == FALSE) return std::nullopt;
     return mode;
 }
+
+/// libc++ writes std::cout byte by byte, and a console then garbles UTF-8 and escape sequences.
+class WholePieces final : public std::streambuf {
+    std::streamsize xsputn(const char* text, std::streamsize size) override {
+        return static_cast<std::streamsize>(
+            std::fwrite(text, 1, static_cast<std::size_t>(size), stdout));
+    }
+    int overflow(int character) override {
+        return character == EOF ? 0 : std::fputc(character, stdout);
+    }
+    int sync() override { return std::fflush(stdout); }
+};
 
 /// Git Bash may give a program a pipe in place of a console. A person sits there, who must not be
 /// taken for a script, but whom we cannot ask.
@@ -54,6 +67,7 @@ void prepare_standard_streams() {
                            *mode | ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
         }
     }
+    std::cout.rdbuf(new WholePieces);  // the stream uses it until the process has ended
     // This is not undone, because another command may still write to the console.
     SetConsoleOutputCP(CP_UTF8);
 }
