@@ -146,11 +146,12 @@ json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
 Result<PublicKeyHash> address_for_vouchers(const Call& call) {
     light::LightWallet& own = call.light();
     const WalletRecords& records = own.stored().records;
-    for (const auto& [subject, text] : records.labels)
+    for (const auto& [subject, text] : records.labels) {
         if (const PublicKeyHash owner{subject.second}; text == voucher_label &&
                                                        own.keyring().path_of(owner) &&
                                                        !records.requests.contains(owner))
             return owner;
+    }
     const auto path = call.decider().next_address(UserWallet::AddressUse::one_payer);
     if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const PublicKeyHash owner = public_key_hash(own.keyring().public_key(*path));

@@ -14,11 +14,12 @@ namespace {
 Result<void> set_number(std::uint32_t& setting, const json::value& command, std::string_view name,
                         std::uint32_t low, std::uint32_t high) {
     const auto number = number_in(command, name, high);
-    if (!number || *number < low)
+    if (!number || *number < low) {
         return unexpected(
             input_error(phrase("This number cannot be used"),
                         phrase("Choose a whole one from {low} to {high}",
                                {{"low", std::to_string(low)}, {"high", std::to_string(high)}})));
+    }
     setting = static_cast<std::uint32_t>(*number);
     return {};
 }

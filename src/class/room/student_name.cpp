@@ -84,11 +84,12 @@ Result<std::string> checked_name(std::string_view typed, const ClassState& state
     const std::u32string outline = outline_of(name);
     if (outline.empty() || report::display_width(name) == 0)
         return unexpected(input_error(phrase("The name is missing"), phrase("Type one")));
-    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max + tags)
+    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max + tags) {
         return unexpected(
             input_error(phrase("This name is too long"),
                         plural_phrase("Use at most {count} letter", "Use at most {count} letters",
                                       name_columns_max)));
+    }
     if (outline == U"you")
         return unexpected(input_error(phrase("Each phone calls its own student that"),
                                       phrase("Type another name")));

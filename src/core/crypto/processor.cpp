@@ -21,6 +21,7 @@ ProcessorFeatures ask_processor() {
     if (__get_cpuid(1, &eax, &extended, &basic, &edx) == 0 ||
         __get_cpuid_count(7, 0, &eax, &extended, &ecx, &edx) == 0)
         return {};
+    // NOLINTNEXTLINE(misc-const-correctness): the instruction writes it
     unsigned saved = 0;  // the registers that the system saves for a thread
     if (has(basic, bit_OSXSAVE)) __asm__ volatile("xgetbv" : "=a"(saved), "=d"(edx) : "c"(0));
     const bool avx = has(basic, bit_AVX) && has(saved, 0x06);

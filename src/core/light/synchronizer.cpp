@@ -156,11 +156,12 @@ Result<void> Synchronizer::add_server(const Link& link) {
         return unexpected{input_error(phrase("the link names no server"),
                                       phrase("give a URL such as http://ada:7434"))};
     if (std::ranges::count(stored_.servers, link.server, &KnownServer::url) > 0) return {};
-    if (stored_.servers.size() == servers_max)
+    if (stored_.servers.size() == servers_max) {
         return unexpected{
             input_error(plural_phrase("a wallet has at most {count} server",
                                       "a wallet has at most {count} servers", servers_max),
                         phrase("remove one first"))};
+    }
     stored_.servers.push_back({.url = link.server});
     sessions_.emplace_back();
     change();

@@ -130,11 +130,12 @@ Result<void> Rooms::read_all() {
 }
 
 Result<Rooms::Made> Rooms::make(Time now) {
-    if (rooms_.size() >= limits_.kept_max)
+    if (rooms_.size() >= limits_.kept_max) {
         return unexpected(input_error(
             plural_phrase("This server is full: it keeps {count} class",
                           "This server is full: it keeps {count} classes", limits_.kept_max),
             phrase("Delete one that is over")));
+    }
     web::ClassState state = web::new_class(system::random_bytes<Hash256>());
     state.code = fresh_letters(room_code_letters);
     Made made{.code = state.code,
@@ -198,11 +199,12 @@ Result<std::shared_ptr<RoomProcess>> Rooms::process_of(const std::string& code) 
     const auto running = std::ranges::count_if(rooms_, [](const auto& room) {
         return room.second.process && room.second.process->is_running();
     });
-    if (std::cmp_greater_equal(running, limits_.running_max))
+    if (std::cmp_greater_equal(running, limits_.running_max)) {
         return unexpected(environment_error(
             plural_phrase("This server is busy: {count} class runs already",
                           "This server is busy: {count} classes run already", limits_.running_max),
             phrase("Try again when another lesson is over")));
+    }
     process = std::make_shared<RoomProcess>(folder_ / code);
     return process;
 }

@@ -204,7 +204,7 @@ void Fleet::stop() {
     streams_.clear();
     for (NodeProcess& node : nodes_) node.ask_to_end();
     const auto end = std::chrono::steady_clock::now() + as_chrono(end_wait_max);
-    for (NodeProcess& node : nodes_) {
+    for (const NodeProcess& node : nodes_) {
         while (!node.has_ended() && std::chrono::steady_clock::now() < end)
             std::this_thread::sleep_for(look_interval);
     }
