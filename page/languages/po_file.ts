@@ -24,7 +24,7 @@ const marksIn = (text: string): string[] => text.split(marks).filter((_, index) 
 
 /** A form but the last may leave out {count}, as "one block" does. It must have every other mark, and close its tags. */
 function checkForm(form: string, { msgid, msgid_plural }: GetTextTranslation, isLast: boolean): void {
-  const [wanted, found] = [marksIn(msgid_plural ?? msgid), marksIn(form)];
+  const [wanted, found] = [marksIn(String(msgid_plural ?? msgid)), marksIn(form)];
   const fail = (what: string): never => {
     throw new Error(`the translation of "${msgid}" ${what}; copy the marks of the English text unchanged`);
   };

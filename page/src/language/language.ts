@@ -23,7 +23,7 @@ export function keepEnglish(isEnglish: boolean): void {
 }
 
 /** Mexico writes numbers otherwise than Spain. */
-const regionalTag = (chosenLanguage !== english && navigator.languages.find((tag) => new RegExp(`^${chosenTag}-[A-Z]{2}$|^${chosenTag}-\\d{3}$`).test(tag))) || chosenTag;
+const regionalTag = chosenLanguage === english ? "en" : (navigator.languages.find((tag) => new RegExp(`^${chosenTag}-[A-Z]{2}$|^${chosenTag}-\\d{3}$`).test(tag)) ?? chosenTag);
 
 /** For `Intl` and `toLocaleString`. */
 export const locale = (): string => (spoken === english ? "en" : regionalTag);
