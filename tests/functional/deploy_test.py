@@ -37,7 +37,7 @@ def kubernetes():
 
 class ImageTest(ProgramTest):
     def test_it_builds_the_package_as_a_release_does(self):
-        recipe, release = (DEPLOY / "container/Containerfile").read_text(), (SOURCE / "tools/release").read_text()
+        recipe, release = (DEPLOY / "container/Containerfile").read_text(), (SOURCE / "tools/cross/cross.sh").read_text()
         for step in (r"require_packages ([\w ]*\w)", r'build_preset release \S+ "(.+?)"'):
             self.assertEqual(re.search(step, recipe)[1], re.search(step, release)[1])
         self.assertNotIn("slim", re.search(r"FROM (\S+) AS build", recipe)[1], "the licences need the libraries' documents")
@@ -63,7 +63,7 @@ class WorkflowTest(ProgramTest):
     def test_everything_is_checked_before_a_release(self):
         self.assert_in_order("./check all", "tools/release build/dist")
         release = self.workflow["jobs"]["release"]
-        self.assertEqual((release["needs"], release["if"]), ("check", self.steps["./check all"]["if"]))
+        self.assertEqual((release["needs"], release["if"]), (["check", "windows"], self.steps["./check all"]["if"]))
 
 
 class ComposeTest(ProgramTest):
