@@ -186,7 +186,7 @@ try_windows() {
     build_pages "$1/build.log"
     with_lock "$windows_build.lock" make_windows_zip "$1"
     write_wheels "$1" windows
-    (cd "$root/page" && npm ci --prefer-offline --no-audit --no-fund)
+    (cd "$root/page" && npm ci --prefer-offline --ignore-scripts --no-audit --no-fund)
     use_under_wine "$1"
 }
 

@@ -118,7 +118,8 @@ class Foreign(unittest.TestCase):
         if sys.platform == "win32":
             self.assertEqual(subprocess.check_output(["icacls", "again.bzw"], cwd=self.folder).count(b":("), 1)
         else:
-            self.assertEqual((self.folder / "钱.bzw").stat().st_mode & 0o077, 0)
+            # Wine also gives the user's rights to the group, and takes only the last three bits for those of others.
+            self.assertEqual((self.folder / "钱.bzw").stat().st_mode & (0o007 if LINUX else 0o077), 0)
 
     @unittest.skipUnless(LINUX, "needs a node for Linux")
     def test_a_light_wallet_pays_once_wherever_it_is_killed(self):

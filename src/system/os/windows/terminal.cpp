@@ -17,11 +17,12 @@ std::optional<DWORD> console_mode(int descriptor) {
     return mode;
 }
 
-/// libc++ writes std::cout byte by byte, and a console then garbles UTF-8 and escape sequences.
+/// The C library may pass std::cout to a console byte by byte, which garbles UTF-8 and escape
+/// sequences.
 class WholePieces final : public std::streambuf {
     std::streamsize xsputn(const char* text, std::streamsize size) override {
-        return static_cast<std::streamsize>(
-            std::fwrite(text, 1, static_cast<std::size_t>(size), stdout));
+        std::fflush(stdout);
+        return write_all(standard_output, as_bytes(std::string_view{text, text + size})) ? size : 0;
     }
     int overflow(int character) override {
         return character == EOF ? 0 : std::fputc(character, stdout);
@@ -67,7 +68,8 @@ void prepare_standard_streams() {
                            *mode | ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
         }
     }
-    std::cout.rdbuf(new WholePieces);  // the stream uses it until the process has ended
+    // The stream uses it until the process has ended.
+    if (console_mode(standard_output)) std::cout.rdbuf(new WholePieces);
     // This is not undone, because another command may still write to the console.
     SetConsoleOutputCP(CP_UTF8);
 }
