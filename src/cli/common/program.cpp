@@ -198,6 +198,7 @@ ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     program.formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it
     program.set_version_flag("--version", fmt::format("bezant {}", program_version()));
     program.require_subcommand(1);
+    program.allow_windows_style_options(false);  // a word that begins with / is a path
     program.footer(footer);
     std::vector<Command> commands;
     for (const AddCommand add : known) commands.push_back(add(program));
