@@ -76,7 +76,7 @@ void on_document_type(void* user, const XML_Char* /*name*/, const XML_Char* /*sy
 
 /// Gives Expat the characters of an encoding that has one byte for each, such as windows-1252.
 int on_encoding(void* /*user*/, const XML_Char* name, XML_Encoding* encoding) {
-    void* const converter = iconv_open("UCS-4LE", name);
+    auto* const converter = iconv_open("UCS-4LE", name);
     if (std::bit_cast<std::intptr_t>(converter) == -1) return XML_STATUS_ERROR;
     for (unsigned byte = 0; byte < 256; ++byte) {
         char source = static_cast<char>(byte);
