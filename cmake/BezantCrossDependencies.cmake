@@ -16,6 +16,12 @@ foreach(target name IN ZIP_LISTS targets names)
   target_include_directories(${target} INTERFACE ${BEZANT_CROSS}/include)
   target_link_libraries(${target} INTERFACE ${library_${name}})
 endforeach()
+# zig finds the header iconv.h of macOS first, and the library of conda-forge has other names.
+if(APPLE)
+  foreach(name iconv iconv_open iconv_close)
+    target_compile_definitions(Iconv::Iconv INTERFACE $<$<STREQUAL:$<TARGET_PROPERTY:NAME>,bezant_sim>:${name}=lib${name}>)
+  endforeach()
+endif()
 
 # On Windows a static library cannot replace malloc, so mimalloc replaces only new and delete.
 file(CONFIGURE OUTPUT new_delete.cpp CONTENT "#include <mimalloc-new-delete.h>\n")
