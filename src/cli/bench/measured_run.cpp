@@ -96,14 +96,6 @@ Error failure_of_system(std::string_view what) {
     return environment_error(fmt::format("{}: {}", what, std::strerror(errno)));
 }
 
-void write_all(int descriptor, std::string_view text) {
-    while (!text.empty()) {
-        const ssize_t written = ::write(descriptor, text.data(), text.size());
-        if (written < 0 && errno != EINTR) return;
-        if (written > 0) text.remove_prefix(static_cast<std::size_t>(written));
-    }
-}
-
 std::string read_all(int descriptor) {
     std::string text;
     std::array<char, 4'096> part{};
@@ -187,7 +179,8 @@ Result<Measured> run_measured(const std::string& name, const sim::ScenarioChoice
     const pid_t child = ::fork();
     if (child < 0) return unexpected{failure_of_system("cannot start a process")};
     if (child == 0) {
-        write_all(writing.descriptor(), encode_outcome(name, run_in_this_process(choice)));
+        (void)system::write_all(writing.descriptor(),
+                                as_bytes(encode_outcome(name, run_in_this_process(choice))));
         ::_exit(0);
     }
     writing = system::File{-1};
