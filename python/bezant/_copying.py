@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copies a user's functions, with all that they name, for another process."""
+import functools
 import io
 import os
 import site
 import sys
+import tempfile
 import threading
+from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
-from types import ModuleType
-from typing import Any
+from types import FunctionType, ModuleType
+from typing import Any, NoReturn
 
 import cloudpickle
 
@@ -17,17 +20,61 @@ def _new_lock() -> object:
     return threading.Lock()
 
 
-class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
-    """The copy gets locks of its own, and writes to no file of the original."""
+def _new_cache(function: Callable[..., object], parameters: dict[str, Any]) -> object:
+    return functools.lru_cache(**parameters)(function)
 
-    def reducer_override(self, value: object) -> Any:
+
+class _Placeholder:
+    """Replaces what cannot be copied, such as a connection. It ignores writes, and raises if it is used as a value."""
+
+    def __init__(self, kind: str) -> None:
+        self._kind = kind
+
+    def _ignore(self, *_: object, **__: object) -> "_Placeholder":
+        return self
+
+    def _refuse(self, *_: object) -> NoReturn:
+        raise TypeError(f"a {self._kind} cannot be copied for the page, so read its values into a list first")
+
+    def __exit__(self, *_: object) -> None:
+        pass
+
+    def __getattr__(self, name: str) -> "_Placeholder":
+        if name.startswith(("fetch", "read", "recv")):
+            self._refuse()
+        return self
+
+    __hash__ = object.__hash__
+    __call__ = __enter__ = __next__ = __setitem__ = _ignore
+    __add__ = __radd__ = __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = __mod__ = _refuse
+    __bool__ = __eq__ = __lt__ = __le__ = __gt__ = __ge__ = __index__ = __iter__ = __getitem__ = __len__ = _refuse
+
+
+class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
+    """The copy gets locks of its own, and writes to no file or connection of the original."""
+
+    def __init__(self, file: io.BytesIO) -> None:
+        super().__init__(file)
+        self.left_out: set[str] = set()
+
+    def reducer_override(self, value: Any) -> Any:
         if isinstance(value, type(threading.Lock())):
             return _new_lock, ()
         if isinstance(value, type(threading.RLock())):
             return threading.RLock, ()
         if isinstance(value, (io.TextIOWrapper, io.BufferedWriter)) and (value.closed or value.writable()):
             return open, (os.devnull, "w", -1, "utf-8") if isinstance(value, io.TextIOWrapper) else (os.devnull, "wb")
-        return super().reducer_override(value)
+        if isinstance(value, (tempfile._TemporaryFileWrapper, getattr(sys.modules.get("tqdm"), "tqdm", ()))):
+            return _Placeholder, (type(value).__name__,)
+        if type(value) is functools._lru_cache_wrapper and value.__module__ == "__main__":
+            return _new_cache, (value.__wrapped__, vars(value)["cache_parameters"]())
+        if isinstance(value, (type, FunctionType)) or type(value) in self.dispatch_table:
+            return super().reducer_override(value)
+        try:
+            return value.__reduce_ex__(self.proto)
+        except (TypeError, RuntimeError):  # the queues of multiprocessing raise the second
+            self.left_out.add(type(value).__name__)
+            return _Placeholder, (type(value).__name__,)
 
 
 def _own_modules() -> list[ModuleType]:
@@ -38,13 +85,17 @@ def _own_modules() -> list[ModuleType]:
             if file.endswith(".py") and module.__name__ in sys.modules and not any(map(Path(file).is_relative_to, installed))]
 
 
-def copy_of(value: object, with_modules: bool) -> bytes:
-    """With modules, those of the user travel as they are now. Otherwise the other process imports them anew."""
+def copy_of(value: object, with_modules: bool) -> tuple[bytes, set[str]]:
+    """Returns the copy, and the names of the types that could not be copied.
+
+    With modules, those of the user travel as they are now. Otherwise the other process imports them anew.
+    """
     with ExitStack() as stack:
         for module in _own_modules() if with_modules else []:
             if module.__name__ not in cloudpickle.list_registry_pickle_by_value():
                 cloudpickle.register_pickle_by_value(module)
                 stack.callback(cloudpickle.unregister_pickle_by_value, module)
         file = io.BytesIO()
-        _Copier(file).dump(value)
-    return file.getvalue()
+        copier = _Copier(file)
+        copier.dump(value)
+    return file.getvalue(), copier.left_out

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import atexit
+import io
 import json
 import os
 import pickle
@@ -16,7 +17,7 @@ from ._behaviour import Behaviour, Callbacks
 from ._ledger import Roster
 from ._setup import Request
 from ._waiting import is_colab
-from .errors import InputError
+from .errors import InputError, warn
 
 Repeats = Callable[[Request, Behaviour], bool]
 """Simulates again, and returns whether the run is the same."""
@@ -26,6 +27,7 @@ _FRAME = 'title="Bezant" style="width:100%;height:48em;border:0"'
 _COLAB_NAME_ENDING = "-user-runtimes.internal"  # Colab's proxy sends the machine's internal name as the Host header
 _WORKER = "import sys; sys.path[:] = sys.argv[1:]; from bezant import _core, _page; _core.work_for_page(_page._unpack)"
 _open_pages: list[Page] = []
+_unpicklers: list[pickle.Unpickler] = []  # they keep the copies alive, whose `__del__` might delete the original's files
 
 
 class Page:
@@ -38,11 +40,14 @@ class Page:
         functions = b""
         if behaviour:
             for with_modules in (False, True):
-                if not (failure := _core.try_page_worker(setup, command, _pack((request, behaviour, repeats), with_modules))):
+                trial, _ = _pack((request, behaviour, repeats), with_modules)
+                if not (failure := _core.try_page_worker(setup, command, trial)):
                     break
             if failure:
                 raise InputError(f"the page cannot repeat this run: {json.loads(failure)['what']}")
-            functions = _pack((request, behaviour, None), with_modules)
+            functions, left_out = _pack((request, behaviour, None), with_modules)
+            warn(*(f"the page runs your functions without their {kind}; this run stays the same, "
+                   "but if they decide by it, another seed or action may show a wrong one" for kind in sorted(left_out)))
         self._server = _core.PageServer(setup, command, functions, port, _COLAB_NAME_ENDING if is_colab() else "")
         self._process = os.getpid()
         self._port = self._server.port()
@@ -87,22 +92,23 @@ class Page:
                 f'<p><a href="{self.url}" target="_blank">Open the page in a tab of its own</a></p>')
 
 
-def _pack(parts: tuple[Request, Behaviour, Repeats | None], with_modules: bool) -> bytes:
+def _pack(parts: tuple[Request, Behaviour, Repeats | None], with_modules: bool) -> tuple[bytes, set[str]]:
     from ._copying import copy_of
 
     try:
         return copy_of(parts, with_modules)
     except Exception as error:
         raise InputError(f"the page cannot copy your functions to another process: {error}; "
-                         "let them name no connection or generator") from error
+                         "let them name only plain data") from error
 
 
 def _unpack(functions: bytes) -> Callable[[list[str], int, list[str]], Callbacks | None]:
     """Is called in the process of a run. If `repeats` was packed, it only tests the functions."""
     if not functions:
         return lambda *_: None
+    _unpicklers.append(pickle.Unpickler(io.BytesIO(functions)))
     try:
-        request, behaviour, repeats = pickle.loads(functions)
+        request, behaviour, repeats = _unpicklers[-1].load()
     except Exception as error:
         raise InputError(f"another process cannot load your functions: {error!r}; define them in your script") from error
     if repeats is not None:

@@ -3,6 +3,7 @@
 import io
 import json
 import socket
+import sqlite3
 import sys
 import tempfile
 import threading
@@ -79,10 +80,26 @@ class Pages(TestCase):
         self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
         self.assertEqual(len(calls), before)
 
-    def test_a_function_that_cannot_be_copied_is_refused(self):
-        numbers = (number for number in range(9))
-        with self.refuses("cannot copy your functions"):
-            self.view(bezant.simulate(fork_choice=lambda fork: numbers is not None))
+    def test_a_function_may_write_to_a_connection_but_not_decide_by_it(self):
+        numbers, database = (number for number in range(9)), sqlite3.connect(":memory:", check_same_thread=False)
+        self.addCleanup(database.close)
+        database.execute("create table log (number)")
+
+        def writing(world):
+            with database:
+                database.execute("insert into log values (?)", [next(numbers)])
+            world.pay(0, 1, 1)
+
+        def reading(world):
+            if database.execute("select * from log").fetchone() is not None:
+                world.pay(0, 1, 1)
+
+        run = bezant.simulate(settings={"workload.blocks": 9}, workload=writing)
+        with self.warns("without their Connection"):
+            page = self.view(run)
+        self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
+        with self.refuses("Connection cannot be copied"):
+            self.view(bezant.simulate(settings={"workload.blocks": 9}, workload=reading))
 
     def test_a_function_may_name_a_log_a_lock_and_a_changed_module(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -100,6 +117,27 @@ class Pages(TestCase):
         page = self.view(run)
         self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
         self.assertEqual((folder / "log").read_text(), "paying\n")
+
+    def test_a_copy_deletes_no_file_of_the_original(self):
+        class Scratch:
+            path = self.folder / "scratch"
+
+            def __del__(self):
+                self.path.unlink(missing_ok=True)
+
+        scratch, log = Scratch(), self.enterContext(tempfile.NamedTemporaryFile("w"))
+        scratch.path.touch()
+        self.view(bezant.simulate(settings={"workload.blocks": 9}, workload=lambda world: print(scratch.path, file=log)))
+        self.assertEqual((scratch.path.exists(), Path(log.name).exists()), (True, True))
+
+    def test_a_script_may_have_a_progress_bar_and_a_cached_function(self):
+        script = """import bezant, functools, io, tqdm, webbrowser
+webbrowser.open, bar, amount = id, tqdm.tqdm(file=io.StringIO()), functools.cache(lambda: 1)
+def workload(world): bar.update(); world.pay(0, 1, amount())
+bezant.simulate(settings={"workload.blocks": 9}, workload=workload).view()"""
+        with python(script) as process:
+            printed = process.stderr.read()
+            self.assertEqual(process.wait(), 0, printed)
 
     def test_a_notebook_may_frame_it(self):
         page = self.view(bezant.simulate())
