@@ -56,7 +56,16 @@ def units_of(build: Path) -> list[Unit]:
             elif not word.startswith("-W"):
                 options.append(word)
         units.append(Unit(path, words[first], tuple(options)))
-    return units
+    return [*units, unit_for_windows(build, units[0].compiler)]
+
+
+def unit_for_windows(build: Path, compiler: str) -> Unit:
+    """Writes a unit of the sources that no build for Linux has. It takes the headers of MinGW."""
+    path, sources = build / "windows.cpp", sorted(ROOT.glob("src/system/os/windows/*.cpp"))
+    path.write_text("".join(f'#include "{source.relative_to(ROOT / "src")}"\n' for source in sources))
+    missing = ("-DERROR_ELEVATION_REQUIRED=740", "-DERROR_VIRUS_INFECTED=225")  # in the MinGW of Debian 12
+    return Unit(path, compiler, ("--target=x86_64-w64-mingw32", "-std=c++23", f"-I{ROOT}/src", "-DNOMINMAX", "-DNOGDI",
+                                 "-DWIN32_LEAN_AND_MEAN", *missing))
 
 
 def sources_of(unit: Path) -> list[Path]:

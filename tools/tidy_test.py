@@ -77,8 +77,7 @@ class FilesRead(unittest.TestCase):
         read = {source for unit in tidy.units_of(Path(os.environ["BEZANT"]).parent) for source in tidy.sources_of(unit.path)}
         sources = {file for file in tidy.files_in("src") | tidy.later_files() if file.suffix == ".cpp"}
         # This one only instantiates libraries, and compiles only with the standard library for WebAssembly.
-        of_windows = set(tidy.ROOT.glob("src/system/os/windows/*.cpp"))  # the gate installs no headers of Windows
-        self.assertEqual(sources - read, {tidy.ROOT / "src/wasm/libraries/compiled_parts.cpp", *of_windows})
+        self.assertEqual(sources - read, {tidy.ROOT / "src/wasm/libraries/compiled_parts.cpp"})
 
 
 if __name__ == "__main__":

@@ -71,7 +71,7 @@ std::wstring command_line_of(std::span<const std::string> command) {
 }
 
 OwnedHandle copy_of_handle(HANDLE original, BOOL is_inherited) {
-    const HANDLE self = GetCurrentProcess();
+    HANDLE self = GetCurrentProcess();
     HANDLE copy = nullptr;
     if (original != INVALID_HANDLE_VALUE)
         DuplicateHandle(self, original, self, &copy, 0, is_inherited, DUPLICATE_SAME_ACCESS);
@@ -106,8 +106,8 @@ Result<OwnedHandle, int> start_in_job(std::wstring line, std::array<HANDLE, 3> s
     if (InitializeProcThreadAttributeList(list, 2, 0, &size) == FALSE)
         return unexpected(errno_of_failed_start());
     const auto set = [&](DWORD_PTR name, auto& value) {
-        return UpdateProcThreadAttribute(list, 0, name, &value, sizeof value, nullptr, nullptr) !=
-               FALSE;
+        return UpdateProcThreadAttribute(list, 0, name, static_cast<void*>(&value), sizeof value,
+                                         nullptr, nullptr) != FALSE;
     };
     STARTUPINFOEXW startup{.StartupInfo = {}, .lpAttributeList = list};
     startup.StartupInfo.cb = sizeof startup;
@@ -155,7 +155,7 @@ std::string explanation_of(ProcessEnd end) {
     const auto code = static_cast<DWORD>(end.number);
     std::array<char, 16> digits{};
     std::snprintf(digits.data(), digits.size(), end.number < 0 ? "0x%lX" : "%lu", code);
-    const std::string text = std::string{"with exit code "} + digits.data();
+    std::string text = std::string{"with exit code "} + digits.data();
     for (const auto& [known, cause] : causes)
         if (known == code) return text + " (" + cause + ')';
     return text;

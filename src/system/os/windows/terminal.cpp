@@ -86,7 +86,8 @@ bool is_output_file() { return GetFileType(handle_of(standard_output)) == FILE_T
 std::size_t terminal_columns() {
     CONSOLE_SCREEN_BUFFER_INFO screen{};
     if (GetConsoleScreenBufferInfo(handle_of(standard_output), &screen) == FALSE) return 0;
-    return static_cast<std::size_t>(screen.srWindow.Right - screen.srWindow.Left + 1);
+    const int columns = screen.srWindow.Right - screen.srWindow.Left + 1;
+    return static_cast<std::size_t>(columns);
 }
 
 bool ask_at_terminal(std::string_view question, Typing typing,
