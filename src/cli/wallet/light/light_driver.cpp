@@ -85,8 +85,8 @@ Result<light::StoredState> state_for(const LightFlags& flags, const keys::Wallet
     if (links.empty()) {
         return unexpected{usage_error(
             flags.wallet + " has no server yet",
-            "name a server with --server, or the folder of its node with --data, or start 'bezant "
-            "node --wallet' with it")};
+            "name a server with --server; with the full program for Linux you can also name the "
+            "folder of its node with --data, or start 'bezant node --wallet' with it")};
     }
     if (file.keys.front().keys.empty())
         return unexpected{input_error(flags.wallet + " has no keys", "restore it from its words")};
