@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Tests the parts of tools/mutate on a small program. Usage: mutate_test.py [COMPILER]"""
+import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -10,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from mutation import trials  # noqa: E402
+from mutation import build, trials  # noqa: E402
 from mutation.sites import sites_of, with_switches  # noqa: E402
 
 COMPILER = sys.argv.pop(1) if len(sys.argv) > 1 and not sys.argv[1].startswith("-") else "c++"
@@ -70,6 +72,23 @@ class Mutants(unittest.TestCase):
             self.assertEqual(trials.try_mutant(7, reaches, 0), trials.Verdict(None, 0, 1))
             broken_since = trials.Reach(tests[2], 0.01, frozenset(SITES))
             self.assertIsNone(trials.try_mutant(3, [broken_since], 600).caught_by)
+
+
+class CopyTest(unittest.TestCase):
+    def test_every_mutant_is_compiled_without_warnings_whatever_its_target_is_called(self):
+        root, copy = Path(__file__).resolve().parents[1], Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        if not (root / ".git").exists():
+            self.skipTest("needs a clone")
+        sites = build.all_sites(root, ["node/wallet", "system/os", "cli/verify"])
+        build.write_copy(root, copy, sites)
+        options = (f"-DCMAKE_CXX_COMPILER={COMPILER}", "-DBUILD_TESTING=OFF")
+        subprocess.run(["cmake", "--preset", "release", *options], cwd=copy, stdout=subprocess.DEVNULL, check=True)
+        quiet = set()
+        for entry in json.loads((copy / "build/release/compile_commands.json").read_text()):
+            if "-w" in entry["command"].split() and (unit := Path(entry["file"])).exists():
+                quiet |= {unit, *(copy / "src" / name for name in re.findall(r'#include "(.+)"', unit.read_text()))}
+        self.assertEqual({copy / site.path for site in sites.values()} - quiet, set())
+        self.assertFalse(any(path.is_relative_to(copy / "src/sim") and path.suffix == ".cpp" for path in quiet))
 
 
 if __name__ == "__main__":

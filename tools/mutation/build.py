@@ -30,20 +30,9 @@ def project_files(root: Path) -> list[str]:
 
 def all_sites(root: Path, folders: list[str]) -> dict[int, Site]:
     """The mutants of the files .cpp in these folders of src, by their numbers."""
-    paths = {path for folder in folders for path in (root / "src" / folder).rglob("*.cpp")}
+    paths = {path for folder in folders for path in (root / "src" / folder).rglob("*.cpp") if path.parent.name != "windows"}
     found = [site for path in sorted(paths) for site in sites_of(path.relative_to(root).as_posix(), path.read_text())]
     return dict(enumerate(found, start=1))
-
-
-def layer_options(paths: list[str]) -> str:
-    """Mutants cause warnings, and the library checks its bounds, as in the step address of ./check.
-
-    All other targets keep their options, so the compiler cache has their objects.
-    """
-    folders = {folder for path in paths for folder in Path(path).parents[:-2]}
-    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w"
-                   f" -D_GLIBCXX_ASSERTIONS{' -O1' if folder.is_relative_to('src/node') else ''})\nendif()\n"
-                   for folder in sorted(folders))
 
 
 def write_copy(root: Path, copy: Path, sites: dict[int, Site]) -> None:
@@ -56,7 +45,7 @@ def write_copy(root: Path, copy: Path, sites: dict[int, Site]) -> None:
         if name in by_path:
             content = with_switches(content.decode(), by_path[name]).encode()
         elif name == "CMakeLists.txt":
-            content += layer_options(list(by_path)).encode()
+            content += f"set(mutated {' '.join(by_path)})\ninclude(tools/mutation/options.cmake)\n".encode()
         write_if_changed(copy / name, content)
         shutil.copymode(root / name, copy / name)
     for path in [*copy.glob("src/**/*.cpp"), *copy.glob("tests/**/*.cpp"), *copy.glob("tests/**/*.py")]:
