@@ -32,6 +32,8 @@ ANSWERS = {
     "export excel": "troubleshooting.html#teaching",
     "who can see my payments": "light.html#privacy",
     "uninstall": "troubleshooting.html#installing",
+    "start node on boot": "troubleshooting.html#nodes",
+    "how many students": "class.html#what-you-need",
     "gradesc": "lab.html#gradescope",
 }
 
