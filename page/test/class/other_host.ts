@@ -28,8 +28,8 @@ function makeHost(): OtherHost | null {
     return null;
   }
   process.once("exit", () => ip(`netns delete ${name}`));
-  // RFC 2544 keeps these addresses for tests.
-  const [host, phones] = [1, 2].map((last) => `198.19.${process.pid % 256}.${last}`);
+  // RFC 2544 keeps these addresses for tests. Tests that run side by side need different subnets, so this uses all 16,384.
+  const [host, phones] = [1, 2].map((last) => `198.19.${(process.pid >> 6) % 256}.${4 * (process.pid % 64) + last}`);
   ip(`link add ${name} type veth peer name room netns ${name}`);
   ip(`address add ${host}/30 dev ${name}`);
   ip(`link set ${name} up`);
