@@ -28,7 +28,8 @@ add_custom_command(
   COMMENT "Compiling the translations"
   VERBATIM)
 
-set(page_files ${page_folder}/index.html.gz ${page_folder}/main.js.gz ${page_folder}/main.css.gz)
+set(page_files index.html.gz main.js.gz main.css.gz index.html.br main.js.br main.css.br)
+list(TRANSFORM page_files PREPEND ${page_folder}/)
 add_custom_command(
   OUTPUT ${page_files} ${page_folder}/main.js ${page_folder}/main.css
   DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html
@@ -36,6 +37,8 @@ add_custom_command(
           --inject:${page_folder}/lessons_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/index.html ${page_folder}/index.html
   COMMAND ${GZIP} --best --no-name --keep --force index.html main.js main.css
+  COMMAND ${NODE} -e "process.argv.slice(1).map(name => fs.writeFileSync(name + '.br', zlib.brotliCompressSync(fs.readFileSync(name))))"
+          index.html main.js main.css
   WORKING_DIRECTORY ${page_folder}
   COMMENT "Bundling the page"
   VERBATIM)

@@ -35,6 +35,14 @@ class ExplorerTest(ProgramTest):
         start = json.loads(self.ask("/api/start")[1])
         self.assertEqual((start["kind"], start["network"]), ("node", "local"))
 
+    def test_only_a_client_that_names_brotli_gets_it(self):
+        sizes = {}
+        for accepted, coding in (("gzip, deflate, BR", "br"), ("br;q=0, gzip", "gzip"), ("*", "gzip"), ("identity", None)):
+            response, body = self.ask("/main.js", **{"Accept-Encoding": accepted})
+            self.assertEqual((response.headers["Content-Encoding"], response.headers["Vary"]), (coding, "Accept-Encoding"))
+            sizes[coding] = len(body)
+        self.assertLess(sizes["br"], 0.9 * sizes["gzip"])
+
     def test_a_refusal_tells_the_page_whether_an_index_would_help(self):
         for kind, needs in (("tx", "index"), ("block", None)):
             response, _ = self.ask(f"/rest/{kind}/{'1' * 64}.json")

@@ -4,23 +4,35 @@
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/rfc7230.hpp>
 #include <boost/beast/zlib/inflate_stream.hpp>
+#include <optional>
 
 #include "core/base/check.hpp"
 #include "core/ledger/codec.hpp"
 
 namespace bezant::system {
 
-bool accepts_gzip(std::string_view accepted) {
+namespace {
+
+/// Returns nothing if the header does not name this coding.
+std::optional<bool> wants_coding(std::string_view accepted, std::string_view sought) {
     using boost::beast::iequals;
-    bool accepts_any = false;
     for (const auto& [coding, parameters] : boost::beast::http::ext_list{accepted}) {
-        bool is_wanted = true;
+        if (!iequals(coding, sought)) continue;
         for (const auto& [name, value] : parameters)
-            if (iequals(name, "q")) is_wanted = value.find_first_not_of("0.") != value.npos;
-        if (iequals(coding, "gzip")) return is_wanted;
-        if (coding == "*") accepts_any = is_wanted;
+            if (iequals(name, "q")) return value.find_first_not_of("0.") != value.npos;
+        return true;
     }
-    return accepts_any;
+    return std::nullopt;
+}
+
+}  // namespace
+
+bool accepts_gzip(std::string_view accepted) {
+    return wants_coding(accepted, "gzip").value_or(wants_coding(accepted, "*").value_or(false));
+}
+
+bool asks_for_brotli(std::string_view accepted) {
+    return wants_coding(accepted, "br").value_or(false);
 }
 
 // RFC 1952: ten bytes of header, and the length in the last four.

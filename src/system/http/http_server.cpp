@@ -66,6 +66,7 @@ struct AnswerForm {
     bool keep_alive = false;
     bool has_body = true;  ///< false: only the headers are sent (RFC 9110, section 9.3.2)
     bool takes_gzip = false;
+    bool takes_brotli = false;
 };
 
 /// Turns "GET http://HOST/PATH" into "GET /PATH" for that host (RFC 9112, section 3.2.2).
@@ -102,7 +103,10 @@ Message message_of(HttpResponse response, const AnswerForm& form) {
     message.body() = std::move(response.body);
     if (message[http::field::content_encoding] == "gzip") {
         message.set(http::field::vary, "Accept-Encoding");
-        if (!form.takes_gzip) {
+        if (form.takes_brotli && !response.brotli.empty()) {
+            message.set(http::field::content_encoding, "br");
+            message.body() = response.brotli;
+        } else if (!form.takes_gzip) {
             message.erase(http::field::content_encoding);
             message.body() = unpacked(message.body());
         }
@@ -204,9 +208,11 @@ private:
             co_return false;
         }
         server_.connections.note_request(stream_);
+        const std::string_view accepted = parser.get()[http::field::accept_encoding];
         AnswerForm form{.version = parser.get().version(),
                         .has_body = !is_head(parser.get()),
-                        .takes_gzip = accepts_gzip(parser.get()[http::field::accept_encoding])};
+                        .takes_gzip = accepts_gzip(accepted),
+                        .takes_brotli = asks_for_brotli(accepted)};
         to_origin_form(parser.get());
         const bool may_be_guess = server_.service->may_be_guess(head_of(parser.get()));
         if (may_be_guess && !knows_password_) {

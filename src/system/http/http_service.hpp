@@ -37,6 +37,8 @@ struct HttpResponse {
     std::string_view allow{};  ///< the methods that are allowed, if another one was used
     bool asks_for_authorization = false;
     std::vector<std::pair<std::string_view, std::string>> more_headers{};
+    /// For a body in gzip: the same in Brotli, if there is one. It must never be freed.
+    std::string_view brotli{};
     /// Called once the answer has been sent, or could not be. May be empty.
     std::function<void()> afterwards{};
 };

@@ -42,10 +42,11 @@ std::optional<HttpResponse> page_file(std::string_view path, Framing framing) {
     std::string policy{content_policy};
     if (framing == Framing::none) policy += "; frame-ancestors 'none'";
     return HttpResponse{.content_type = file->content_type,
-                        .body = std::string{file->compressed},
+                        .body = std::string{file->gzip},
                         .more_headers = {{"Content-Encoding", "gzip"},
                                          {"Content-Security-Policy", policy},
-                                         {"Referrer-Policy", "no-referrer"}}};
+                                         {"Referrer-Policy", "no-referrer"}},
+                        .brotli = file->brotli};
 }
 
 }  // namespace bezant::system

@@ -10,7 +10,8 @@ namespace bezant::system {
 struct PageFile {
     std::string_view path;  ///< "/main.js"
     std::string_view content_type;
-    std::string_view compressed;  ///< with gzip
+    std::string_view gzip;
+    std::string_view brotli;  ///< 15 % smaller
 };
 
 /// Returns all files of the page. "/" is the page itself.
