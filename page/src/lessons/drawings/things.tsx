@@ -90,7 +90,7 @@ export function Actor({ caption, children }: { caption?: string; children: React
   return (
     <div className="actor">
       <div>{children}</div>
-      {caption && <p>{caption}</p>}
+      {caption && <p>{caption.replace(" %", "\u00a0%")}</p>}
     </div>
   );
 }
