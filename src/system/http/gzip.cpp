@@ -16,7 +16,9 @@ namespace {
 /// Returns nothing if the header does not name this coding.
 std::optional<bool> wants_coding(std::string_view accepted, std::string_view sought) {
     using boost::beast::iequals;
-    for (const auto& [coding, parameters] : boost::beast::http::ext_list{accepted}) {
+    // Without the comma, Boost 1.81 gives a bare last coding the parameters of the one before it.
+    const std::string list = std::string{accepted} + ',';
+    for (const auto& [coding, parameters] : boost::beast::http::ext_list{list}) {
         if (!iequals(coding, sought)) continue;
         for (const auto& [name, value] : parameters)
             if (iequals(name, "q")) return value.find_first_not_of("0.") != value.npos;

@@ -168,7 +168,7 @@ class HttpTest(WalletNodesTest):
         self.assertTrue(answer.startswith("HTTP/1.0 204") and "Content-Length" not in answer, answer)
 
     def test_the_page_is_packed_only_for_those_who_can_unpack_it(self):
-        for accepted, is_packed in [("identity", False), ("gzip;q=0, *", False), ("br, GZIP;q=0.5", True), ("*", True)]:
+        for accepted, is_packed in [("identity", False), ("gzip;q=0, *", False), ("zstd, GZIP;q=0.5", True), ("*", True)]:
             answer = self.exchange("GET /?x=1 HTTP/1.1", f"Accept-Encoding: {accepted}")
             self.assertEqual(("Content-Encoding: gzip" in answer, "</html>" not in answer), (is_packed, is_packed), accepted)
 
