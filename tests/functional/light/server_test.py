@@ -33,8 +33,8 @@ OWNER_OF_STRANGER = bytes.fromhex("fec841c5729d1240ffda2746ee7a78c16ebe3db28d8b8
 
 
 def has_pages():
-    version = Path(os.environ["BEZANT"]).parent / "site_files/version.txt"
-    return version.exists() and version.read_text() == bezant("--version").stdout
+    versions = (Path(os.environ["BEZANT"]).parent / folder / "version.txt" for folder in ("site_files", "../share/bezant/site"))
+    return any(version.exists() and version.read_text() == bezant("--version").stdout for version in versions)
 
 
 needs_pages = unittest.skipUnless(has_pages(), "the target `site` is not built")
