@@ -207,10 +207,11 @@ use_under_wine() (
     BEZANT=$BEZANT_LINUX python3 "$tests/foreign_program.py" --digests >"$DIGESTS"
     python3 "$tests/foreign_program.py" --verbose
     for test in browser/run class/lesson; do "$root/page/test/run" "$root/page/test/$test.test.ts"; done
-    wine64 "$BEZANT_PYTHON" -m pip install --no-index --no-deps --find-links .. bezant 2>&1 | cat
+    # Python needs a pipe for its output. Wine's desktop may inherit that pipe and stay, so nothing waits for its end.
+    wine64 "$BEZANT_PYTHON" -m pip install --no-index --no-deps --find-links .. bezant &> >(cat)
     # NumPy needs functions that Wine's C library lacks, and its MKL finds no threads outside an activated environment.
     WINEDLLOVERRIDES="$WINEDLLOVERRIDES;ucrtbase=n,b" MKL_THREADING_LAYER=SEQUENTIAL \
-        wine64 "$BEZANT_PYTHON" "$tests/installed_wheel.py" --verbose 2>&1 | cat
+        wine64 "$BEZANT_PYTHON" "$tests/installed_wheel.py" --verbose &> >(cat)
     python3 "$tests/foreign_program.py" --speed
 )
 
