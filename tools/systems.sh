@@ -187,7 +187,7 @@ try_windows() {
     with_lock "$windows_build.lock" make_windows_zip "$1"
     write_wheels "$1" windows
     (cd "$root/page" && npm ci --prefer-offline --ignore-scripts --no-audit --no-fund)
-    use_under_wine "$1"
+    isolated use_under_wine "$1"  # `wineserver --kill` does not always find the server
 }
 
 # use_under_wine FOLDER: tries the zip and the wheels in that folder. Wine gets no browser, and downloads nothing.
@@ -202,7 +202,6 @@ use_under_wine() (
     cp -r python/lib/python*/site-packages python/Lib && rm -r python/lib
     printf '#!/bin/bash\nexec wine64 %q "$@"\n' "$home"/bezant-*/bezant.exe | install /dev/stdin "$BEZANT"
     wineserver --persistent >"$1/wine.log" 2>&1
-    trap 'wineserver --kill' EXIT
     wine64 winecfg -v win10 >>"$1/wine.log" 2>&1
     BEZANT=$BEZANT_LINUX python3 "$tests/foreign_program.py" --digests >"$DIGESTS"
     python3 "$tests/foreign_program.py" --verbose
