@@ -44,8 +44,8 @@ def files_at_most(soft, hard):
     return {"preexec_fn": lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))}
 
 
-def is_closed(connection):
-    """Of a connection to which the server sends nothing else."""
+def is_readable(connection):
+    """Whether the server has answered, or has closed the connection."""
     watch = select.poll()
     watch.register(connection, select.POLLIN)
     return bool(watch.poll(0))
@@ -82,9 +82,8 @@ class ServerTest(WalletNodesTest):
                 self.genesis + NOTHING_WAITS)
 
     def metric(self, name):
-        connection = http.client.HTTPConnection((self.folder / "ada/data/rpc.address").read_text().strip())
-        self.addCleanup(connection.close)
-        page = self.fetch("GET", "/metrics", connection=connection).body.decode()
+        with closing(http.client.HTTPConnection((self.folder / "ada/data/rpc.address").read_text().strip())) as connection:
+            page = self.fetch("GET", "/metrics", connection=connection).body.decode()
         return int(re.search(rf"^bezant_light_{name} (\d+)", page, re.MULTILINE)[1])
 
     def test_wrong_flags_say_what_to_do(self):
@@ -185,7 +184,7 @@ class ServerTest(WalletNodesTest):
         slow = [self.connect().sock for _ in range(510)]
         for connection in slow:
             connection.sendall(b"POST /light HTTP/1.1\r\nHost: a\r\nContent-Length: 128000\r\n\r\n")
-        wait_until(lambda: sum(map(is_closed, slow)) >= 10, "some slow senders are closed", patience=15)
+        wait_until(lambda: sum(map(is_readable, slow)) >= 10, "some slow senders are closed", patience=15)
         self.ask(self.node, "generatetoaddress", 1, STRANGER)
         self.assertEqual(small.getresponse().read()[:2], STATUS)
 
@@ -197,7 +196,7 @@ class ServerTest(WalletNodesTest):
             idle += [self.connect().sock for _ in range(100)]
             self.assertEqual(self.fetch("POST", "/light", GET_NETWORK).body[:2], NETWORK)
             self.assertEqual(self.fetch("POST", "/light", GET_NETWORK, connection=wallet).body[:2], NETWORK)
-        self.assertTrue(is_closed(idle[0]))
+        self.assertTrue(is_readable(idle[0]))
         self.assertLessEqual(self.metric("connections"), room + 1)
         peer = Node(self.folder / "ben", "--connect", self.node.address)
         self.addCleanup(peer.stop, signal.SIGKILL)
@@ -217,7 +216,7 @@ class ServerTest(WalletNodesTest):
         in_head.sock.sendall(b"POST /light HTTP/1.1\r\n")
         in_body.sock.sendall(b"POST /light HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\nab")
         self.assertEqual(self.fetch("POST", "/light", self.news_request(), connection=waiting).body[:6], STATUS + bytes(4))
-        wait_until(lambda: all(is_closed(each.sock) for each in (silent, in_head, in_body)), "they are closed", poll=0.2)
+        wait_until(lambda: all(is_readable(each.sock) for each in (silent, in_head, in_body)), "they are closed", poll=0.2)
 
     def test_pipelined_requests_do_not_get_around_the_share_of_the_thread(self):
         self.serve()
@@ -231,15 +230,23 @@ class ServerTest(WalletNodesTest):
 
     def test_large_requests_stop_waiting_when_many_owners_are_watched(self):
         self.serve()
-        for count in range(25, 251, 25):
-            for _ in range(25):
-                self.connect().request("POST", "/light", self.news_request(1_000))
-            wait_until(lambda: self.metric("waiting") == count, "they wait", patience=15, poll=0.05)
-        large = self.connect()
-        large.sock.settimeout(10)
-        self.assertEqual(self.fetch("POST", "/light", self.news_request(1_000), connection=large).body[:2], STATUS)
-        self.connect().request("POST", "/light", self.news_request(40))
-        wait_until(lambda: self.metric("waiting") == 251, "a small one waits", patience=10, poll=0.05)
+        sent = []
+
+        def waits(owners):
+            sent.append(self.connect())
+            sent[-1].request("POST", "/light", self.news_request(owners))
+            wait_until(lambda: sum(is_readable(each.sock) for each in sent) + self.metric("waiting") == len(sent),
+                       "each request waits or has its answer")
+            return not is_readable(sent[-1].sock)
+
+        self.assertTrue(all(waits(1_000) for _ in range(250)))
+        if waits(1_000):
+            # On a slow machine the time of the first requests is over by now, which makes room.
+            self.assertLessEqual(self.metric("waiting"), 250)
+        else:
+            self.assertEqual(sent[-1].getresponse().read()[:2], STATUS)
+            sent.pop()
+        self.assertTrue(waits(40))
         self.assertEqual(self.node.stop(), 0)
 
     def test_a_flood_of_one_kind_gets_busy_and_holds_up_nothing_else(self):

@@ -2,6 +2,9 @@
 // What a server tells of its mempool, when it tells it, and what it takes into it.
 #include <gmock/gmock.h>
 
+#include <cstring>
+
+#include "node/serving/news_watch.hpp"
 #include "node/serving/pool_index.hpp"
 #include "tests/unit/node/serving/served_node.hpp"
 
@@ -126,6 +129,21 @@ TEST_F(PoolAnswers, APaymentIsAcceptedWhenItIsNewHeldOrConfirmed) {
     start();  // its coins are no longer in memory
     ask<light::Accepted>(light::Submit{payment});
     EXPECT_EQ(pool().size(), 0);
+}
+
+TEST_F(PoolAnswers, OnlySmallRequestsMayWaitBeyondTheLimitOfOwners) {
+    serving::NewsWatch watch{loop.get_executor(), *node};
+    std::vector<PublicKeyHash> owners(250'000);
+    for (std::size_t i = 0; i < owners.size(); ++i)
+        std::memcpy(owners[i].bytes.data(), &i, sizeof(i));
+    const serving::NewsWatch::Waiter most{watch, std::span{owners}.subspan(1'000), {}};
+    {
+        const serving::NewsWatch::Waiter rest{watch, std::span{owners}.first(1'000), {}};
+        EXPECT_TRUE(watch.has_room(125));
+        EXPECT_FALSE(watch.has_room(126));
+    }
+    EXPECT_TRUE(watch.has_room(1'000));
+    EXPECT_FALSE(watch.has_room(1'001));
 }
 
 TEST_F(PoolAnswers, ARefusedPaymentIsNotTakenLater) {
