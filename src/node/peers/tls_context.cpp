@@ -6,6 +6,7 @@
 #include <openssl/x509.h>
 
 #include <algorithm>
+#include <boost/asio/ssl/error.hpp>
 #include <memory>
 
 #include "core/base/check.hpp"
