@@ -3,6 +3,7 @@
 import functools
 import io
 import os
+import shelve
 import site
 import sys
 import tempfile
@@ -14,6 +15,8 @@ from types import FunctionType, ModuleType
 from typing import Any, NoReturn
 
 import cloudpickle
+
+_ITEMS_MAX = 1_000_000
 
 
 def _new_lock() -> object:
@@ -29,12 +32,23 @@ class _Placeholder:
 
     def __init__(self, kind: str) -> None:
         self._kind = kind
+        self._items = 0
 
     def _ignore(self, *_: object, **__: object) -> "_Placeholder":
         return self
 
     def _refuse(self, *_: object) -> NoReturn:
         raise TypeError(f"a {self._kind} cannot be copied for the page, so read its values into a list first")
+
+    def __next__(self) -> "_Placeholder":
+        """A function may pass items on to a log. One that waits for the last item must not wait for ever."""
+        self._items += 1
+        if self._items > _ITEMS_MAX:
+            self._refuse()
+        return self
+
+    def __format__(self, _: str) -> str:
+        return self._kind
 
     def __exit__(self, *_: object) -> None:
         pass
@@ -45,7 +59,7 @@ class _Placeholder:
         return self
 
     __hash__ = object.__hash__
-    __call__ = __enter__ = __next__ = __setitem__ = _ignore
+    __call__ = __enter__ = __setitem__ = _ignore
     __add__ = __radd__ = __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = __mod__ = _refuse
     __bool__ = __eq__ = __lt__ = __le__ = __gt__ = __ge__ = __index__ = __iter__ = __getitem__ = __len__ = _refuse
 
@@ -57,6 +71,10 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
         super().__init__(file)
         self.left_out: set[str] = set()
 
+    def _leave_out(self, value: object) -> object:
+        self.left_out.add(type(value).__name__)
+        return _Placeholder, (type(value).__name__,)
+
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, type(threading.Lock())):
             return _new_lock, ()
@@ -64,8 +82,12 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
             return threading.RLock, ()
         if isinstance(value, (io.TextIOWrapper, io.BufferedWriter)) and (value.closed or value.writable()):
             return open, (os.devnull, "w", -1, "utf-8") if isinstance(value, io.TextIOWrapper) else (os.devnull, "wb")
-        if isinstance(value, (tempfile._TemporaryFileWrapper, getattr(sys.modules.get("tqdm"), "tqdm", ()))):
+        if isinstance(value, tempfile._TemporaryFileWrapper):
             return _Placeholder, (type(value).__name__,)
+        if isinstance(value, shelve.Shelf):  # its copy would open the same file
+            return self._leave_out(value)
+        if (bar := getattr(sys.modules.get("tqdm"), "tqdm", None)) and isinstance(value, bar):
+            return functools.partial(bar, disable=True, total=value.total, initial=value.n), ()
         if type(value) is functools._lru_cache_wrapper and value.__module__ == "__main__":
             return _new_cache, (value.__wrapped__, vars(value)["cache_parameters"]())
         if isinstance(value, (type, FunctionType)) or type(value) in self.dispatch_table:
@@ -73,8 +95,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
         try:
             return value.__reduce_ex__(self.proto)
         except (TypeError, RuntimeError):  # the queues of multiprocessing raise the second
-            self.left_out.add(type(value).__name__)
-            return _Placeholder, (type(value).__name__,)
+            return self._leave_out(value)
 
 
 def _own_modules() -> list[ModuleType]:

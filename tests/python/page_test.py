@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The page of a run."""
+import dbm.dumb
 import io
 import json
+import shelve
 import socket
 import sqlite3
 import sys
@@ -87,7 +89,7 @@ class Pages(TestCase):
 
         def writing(world):
             with database:
-                database.execute("insert into log values (?)", [next(numbers)])
+                database.execute("insert into log values (?)", [f"{next(numbers):03d}"])
             world.pay(0, 1, 1)
 
         def reading(world):
@@ -118,6 +120,28 @@ class Pages(TestCase):
         self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
         self.assertEqual((folder / "log").read_text(), "paying\n")
 
+    def test_a_copy_does_not_wait_for_the_end_of_a_generator(self):
+        rows = (number for number in range(3))
+
+        def workload(world):
+            while next(rows, None) is not None:
+                pass
+
+        with self.refuses("generator cannot be copied"):
+            self.view(bezant.simulate(settings={"workload.blocks": 9}, workload=workload))
+
+    def test_a_copy_does_not_write_to_a_shelf(self):
+        shelf = self.enterContext(shelve.Shelf(dbm.dumb.open(self.folder / "results")))
+
+        def workload(world):
+            shelf["result"] = 1
+
+        run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
+        shelf["result"] = 2
+        with self.warns("without their Shelf"):
+            self.view(run)
+        self.assertEqual(shelf["result"], 2)
+
     def test_a_copy_deletes_no_file_of_the_original(self):
         class Scratch:
             path = self.folder / "scratch"
@@ -132,8 +156,8 @@ class Pages(TestCase):
 
     def test_a_script_may_have_a_progress_bar_and_a_cached_function(self):
         script = """import bezant, functools, io, tqdm, webbrowser
-webbrowser.open, bar, amount = id, tqdm.tqdm(file=io.StringIO()), functools.cache(lambda: 1)
-def workload(world): bar.update(); world.pay(0, 1, amount())
+webbrowser.open, bar, amount = id, tqdm.tqdm(total=9, file=io.StringIO()), functools.cache(lambda: 1)
+def workload(world): bar and bar.update(9 - bar.n); world.pay(0, 1, amount())
 bezant.simulate(settings={"workload.blocks": 9}, workload=workload).view()"""
         with python(script) as process:
             printed = process.stderr.read()
