@@ -2,6 +2,7 @@
 // Checks the store of a node.
 #include <fmt/format.h>
 #include <algorithm>
+#include "cli/common/failure.hpp"
 #include "cli/verify/checking_steps.hpp"
 #include "core/base/check.hpp"
 #include "core/rules/signer_files.hpp"

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 
+#include "core/base/result.hpp"
 #include "core/ledger/parameters.hpp"
 #include "core/rules/coin_view.hpp"
 #include "core/rules/reason.hpp"

@@ -3,6 +3,7 @@
 // failing history, whatever is still special about a payment or block is likely to be the cause.
 #include <algorithm>
 
+#include "core/ledger/codec.hpp"
 #include "lab/judge/examiner.hpp"
 
 namespace bezant::lab {

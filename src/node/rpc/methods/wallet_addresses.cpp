@@ -9,6 +9,7 @@
 
 #include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
+#include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_entries.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
