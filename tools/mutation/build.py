@@ -8,7 +8,7 @@ from pathlib import Path
 
 from mutation.sites import Site, sites_of, with_switches
 
-TARGETS = ("unit_tests", "bezant", "torture", "bezant_power_cut", "bezant_failing_disk")
+TARGETS = ("unit_tests", "bezant", "torture", "test_libraries")
 ERROR = re.compile(r"(src/[\w/]+\.cpp):(\d+):\d+: +(?:error|required from here)")
 
 
