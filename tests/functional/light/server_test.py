@@ -170,7 +170,8 @@ class ServerTest(WalletNodesTest):
         self.assertIn("script-src 'self' 'wasm-unsafe-eval';", plain.headers["Content-Security-Policy"])
         self.assertIn("frame-ancestors 'none'", plain.headers["Content-Security-Policy"])
         self.assertEqual(plain.headers["Cache-Control"], "no-cache")
-        self.assertEqual(gzip.decompress(self.fetch("GET", "/", None, {"Accept-Encoding": "gzip"}).body), plain.body)
+        packed = self.fetch("GET", "/", None, {"Accept-Encoding": "gzip"})
+        self.assertEqual((packed.headers["Content-Encoding"], gzip.decompress(packed.body)), ("gzip", plain.body))
         connection = self.connect()
         for path, status in ("/", 304), ("/wallet.js", 200):
             self.assertEqual(self.fetch("GET", path, None, {"If-None-Match": plain.headers["ETag"]}, connection).status, status)

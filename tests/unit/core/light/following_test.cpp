@@ -46,8 +46,10 @@ TEST(Following, ARestoredWalletFindsGenesisCoinsRewardsAndKeysBeyondTheGapLimit)
     world.watch = [&] {
         states.insert(world.state());
         if (world.state() == WalletState::up_to_date) world.expect_recount();
-        EXPECT_LE(world.wallet->source().progress().scanned,
-                  world.wallet->source().progress().target);
+        const Progress progress = world.wallet->source().progress();
+        EXPECT_LE(progress.scanned, progress.target);
+        EXPECT_TRUE(progress.checked == Height{0} ||
+                    progress.target.value == world.node().height());
     };
     world.settle();
     EXPECT_EQ(world.balance(), (WalletBalance{bezants(15), bezants(10), {}, bezants(2)}));

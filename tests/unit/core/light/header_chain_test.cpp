@@ -143,6 +143,23 @@ TEST(HeaderChain, EqualsAllHeadersThroughCutsLinksAndRestarts) {
     }
 }
 
+TEST(HeaderChain, ALongChainThatWasStoredWithoutWeightsOpensAgainWithThem) {
+    PlainHeaders plain{local_network()};
+    HeaderChain chain{plain.rules};
+    for (Random random{1}; plain.height().value <= HeaderChain::checkpoint_interval;)
+        grow_both(chain, plain, random);
+    Bytes headers;
+    Encoder headers_out{headers};
+    chain.encode(headers_out, {});
+    Decoder headers_in{headers};
+    Bytes weights;
+    Encoder weights_out{weights};
+    HeaderChain::decode(headers_in, plain.rules).encode_weights(weights_out);
+    Decoder weights_in{weights};
+    chain.decode_weights(weights_in);
+    EXPECT_TRUE(weights_in.finish());
+}
+
 TEST(HeaderChain, RefusesWhatTheRulesRefuseAndStaysAsItWas) {
     PlainHeaders plain{scheduled_network(TargetSchedule::realtime)};
     HeaderChain chain{plain.rules};

@@ -168,6 +168,9 @@ TEST_F(Lying, AValidChainWithLessWorkThanTheInvitation) {
     liar().node.cut(0);
     liar().node.pay(mine_at(0), bezants(99));
     liar().node.mine_to(14);
+    liar().lie = [](const Question& asked, const Reply&) {
+        EXPECT_FALSE(std::holds_alternative<GetPayments>(asked));
+    };
     expect_fault("weak_chain", false);
     EXPECT_TRUE(world.problems().contains("weaker_chain " + eve));
 }

@@ -83,6 +83,8 @@ TEST_F(Paying, ARepeatedPaymentExcludesTheOneThatWasGivenUp) {
         EXPECT_TRUE(std::holds_alternative<Refusal>(world.node().answer(old)));
         world.node().mine_to(world.node().height() + 100);
         world.run_for(seconds(3));
+        const WalletBooks& books = world.wallet->books();
+        EXPECT_FALSE(exclusion_of(*books.graph().find(first.payment), books).coin);
     }
 }
 

@@ -46,6 +46,11 @@ TEST(SavedTables, AQuotedCellKeepsSeparatorsAndAnOpenQuoteSwallowsNoRow) {
     EXPECT_EQ(read_table("name\n\"a\nb\n", {"name"}).error().line, 2U);
 }
 
+TEST(Likeness, ALetterWithAnAccentStillCounts) {
+    EXPECT_EQ(likeness_of("Zo\u00eb Li"), likeness_of("zoe\u0308li"));
+    EXPECT_NE(likeness_of("Ren\u00e9"), likeness_of("Ren"));
+}
+
 }  // namespace
 
 }  // namespace bezant

@@ -223,5 +223,17 @@ INSTANTIATE_TEST_SUITE_P(All, EachDevice,
                          testing::Values(Owner::Kind::node, Owner::Kind::terminal,
                                          Owner::Kind::phone, Owner::Kind::changing));
 
+TEST(ReleasedLightFile, KeepsItsLabelsAlsoBeforeItsFirstPayment) {
+    WalletHost host{{.coins = 0}};
+    host.close_wallet();
+    std::filesystem::remove(host.path() + ".db");
+    light::StoredState stored =
+        light::new_state({host.parameters(), light::Checkpoint::of_genesis(host.parameters())},
+                         WalletHost::all_keys(), light::KeyAge::used);
+    stored.records.labels[{LabelKind::address, WalletHost::address(1).bytes}] = "dues";
+    const auto store = LightStore::open(host.path(), host.file(), stored).value();
+    EXPECT_TRUE(store->wallet().stored().records == stored.records);
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -197,9 +197,11 @@ TEST_F(LiveWalletAlone, SeesAKnownRewardOfAStrangerInItsBlock) {
 TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived) {
     const BlockHash stale = host.grow(host.tip(), {}, WalletHost::address(1));
     start();
+    EXPECT_EQ(live->books().restorable_keys(keys::KeyBranch::receiving), 2U);
     host.replace(1);
     live->update(now);
     const WalletBooks& books = live->books();
+    EXPECT_EQ(books.restorable_keys(keys::KeyBranch::receiving), 1U);
     const PaymentFacts* const reward = known(host.branches().block(stale).transactions.front());
     EXPECT_THAT(books.since(Height{0}), ElementsAre(reward));
     EXPECT_THAT(books.since(Height{1}), IsEmpty());

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "node/wallet/shared_wallet_file.hpp"
+#include "node/wallet/wallet_backup.hpp"
 #include "system/private_file.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -66,6 +67,15 @@ protected:
     const Reported reported{PaymentStatus::abandoned, {{13}}};
     const WalletProgress progress{{{14}}, Height{15}, {16, 17}, 18, {{19}}, Uint256{21}, {{22}}};
 };
+
+TEST_F(WalletDatabaseOnDisk, AMergeKeepsTheMostWorkAndHasTheChainReadAgain) {
+    fill();
+    WalletDatabase merged = WalletDatabase::open(folder.file("new.db"), {}).value();
+    keys::Keyring keyring = keyring_with(3, 2);
+    ASSERT_TRUE(merge_database(path, merged, keyring));
+    EXPECT_EQ(merged.read().value().progress.work, progress.work);
+    EXPECT_EQ(merged.read().value().progress.tip, BlockHash{});
+}
 
 TEST_F(WalletDatabaseOnDisk, GivesBackAllThatWasCommitted) {
     fill();

@@ -208,6 +208,49 @@ TEST(SignedChains, AStrangersForcedHandoverChangesNothing) {
     EXPECT_EQ(world.blames, 0U);
 }
 
+/// The three peers of the first machine claim blocks that they lack.
+class BoastingPeers : public testing::Test {
+public:
+    BoastingPeers() { world.heal(); }
+
+    void boast() {
+        const SigningMessage claim{SigningStatus{.tip = Certificate{{{}, {Height{9}, {}}}}}};
+        for (const PeerId peer : {PeerId{0}, PeerId{1}, PeerId{3}})
+            world.give(world.machines[0], MessageArrived{peer, claim});
+    }
+    void record_senders_of(Byte signing_kind) {
+        world.tamper = [this, signing_kind](const Twins::Machine& from, const Bytes& bytes) {
+            if (MessageKind{bytes[0]} == MessageKind::signing && bytes[1] == signing_kind)
+                senders.push_back(from.key);
+        };
+    }
+
+    static constexpr Byte request_for_blocks = 1;
+    static constexpr Byte answer_with_blocks = 2;
+    Twins world{1, {0}, {1, 2, 3, 0}};
+    std::vector<std::size_t> senders;
+};
+
+TEST_F(BoastingPeers, NoneIsAskedTwiceBeforeAllAreAsked) {
+    record_senders_of(answer_with_blocks);
+    for (int step = 0; step < 100 && senders.size() < 3; ++step) {
+        boast();
+        world.machines[0].timers.clear();
+        world.run(1);
+    }
+    EXPECT_EQ(std::set(senders.begin(), senders.end()).size(), 3U);
+}
+
+TEST_F(BoastingPeers, ASecondSilentOneDoesNotStopTheFetching) {
+    record_senders_of(request_for_blocks);
+    boast();
+    for (std::size_t asked = 1; asked <= 3; ++asked) {
+        EXPECT_EQ(senders.size(), asked);
+        for (const Timer& timer : std::exchange(world.machines[0].timers, {}))
+            world.give(world.machines[0], TimerFired{timer});
+    }
+}
+
 TEST(SignedChains, OlderPeersThatOnlyClaimBlocksDoNotStarveAnHonestOne) {
     Twins world{1, {0}, {1, 2, 3, 0}};
     Twins::Machine& victim = world.machines[0];
