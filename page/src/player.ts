@@ -22,6 +22,8 @@ const pauseBetweenMoments = 150;
 const manyParticipants = 500;
 /** How far behind the newest moment real nodes are shown, in seconds, so that messages can be seen in time. */
 const delay = 0.6;
+/** Real nodes may stay quiet for good, and the story depends on time too. So a moment is renewed after so many seconds. */
+const oldestMoment = 2;
 
 export class Player implements Clock {
   private run: Run;
@@ -186,6 +188,7 @@ export class Player implements Clock {
 
   private isNewMomentDue(now: number): boolean {
     if (this.run.world.participants.length > manyParticipants && now - this.lastMoment < pauseBetweenMoments) return false;
+    if (this.isLive && this.at - this.playing.moment.at > oldestMoment) return true;
     return this.replay.eventsUntil(this.at) !== this.playing.moment.events;
   }
 
