@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copies a user's functions, with all that they name, for another process."""
+import dbm.dumb
 import functools
 import io
 import os
@@ -84,7 +85,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
             return open, (os.devnull, "w", -1, "utf-8") if isinstance(value, io.TextIOWrapper) else (os.devnull, "wb")
         if isinstance(value, tempfile._TemporaryFileWrapper):
             return _Placeholder, (type(value).__name__,)
-        if isinstance(value, shelve.Shelf):  # its copy would open the same file
+        if isinstance(value, (shelve.Shelf, dbm.dumb._Database)):  # its copy would open the same file
             return self._leave_out(value)
         if (bar := getattr(sys.modules.get("tqdm"), "tqdm", None)) and isinstance(value, bar):
             return functools.partial(bar, disable=True, total=value.total, initial=value.n), ()

@@ -142,6 +142,18 @@ class Pages(TestCase):
             self.view(run)
         self.assertEqual(shelf["result"], 2)
 
+    def test_a_copy_does_not_write_to_a_database_that_reopens_its_path(self):
+        database = self.enterContext(dbm.dumb.open(self.folder / "results"))
+
+        def workload(world):
+            database["result"] = "1"
+
+        run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
+        database["result"] = "2"
+        with self.warns("without their _Database"):
+            self.view(run)
+        self.assertEqual(database["result"], b"2")
+
     def test_a_copy_deletes_no_file_of_the_original(self):
         class Scratch:
             path = self.folder / "scratch"
