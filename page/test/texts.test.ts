@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { search } from "../src/chain/search";
 import { commonRange, intervalText } from "../src/estimates";
 import { deedsIn, withFault } from "../src/laboratory/faults";
+import { keepEnglish, localAmount } from "../src/language/language";
 import { changeText } from "../src/moment";
 import { blockNumber, genesis } from "../src/numbers";
 import { shareText } from "../src/texts";
@@ -12,6 +13,12 @@ import { alice, block, sceneOf } from "./world";
 
 void test("the sign of a change stands next to its digits, even if they are not exact", () => {
   assert.deepEqual([1.5e8, 0, -1.5e8, 9e15, -9e15].map(changeText), ["+1.50", "0.00", "−1.50", "about +90,000,000", "about −90,000,000"]);
+});
+
+void test("a page without a catalogue, as the lab's, writes amounts as the laboratory does", () => {
+  Object.assign(globalThis, { document: { documentElement: {} } });
+  keepEnglish(false);
+  assert.equal(localAmount("1.234"), "1.234");
 });
 
 void test("a small share does not read as none, nor a large one as all", () => {

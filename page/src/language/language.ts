@@ -13,11 +13,11 @@ const known = [...offeredLanguages, pseudo];
 const chosenTag = languages.length > 0 ? takeLanguage(known.map(({ tag }) => tag)) : "en";
 export const chosenLanguage = known.find(({ tag }) => tag === chosenTag) ?? english;
 let spoken = chosenLanguage;
-let isLaboratory = languages.length === 0;
+let isLaboratory = ids.length === 0;
 
 /** The laboratory is English, and so is what it shares with the translated pages. */
 export function keepEnglish(isEnglish: boolean): void {
-  isLaboratory = isEnglish;
+  isLaboratory = isEnglish || ids.length === 0;
   spoken = isEnglish ? english : chosenLanguage;
   document.documentElement.lang = spoken.tag;
 }
