@@ -122,7 +122,8 @@ step_views() { step_page; }
 step_phone() { build_with_pages && run_tests check; }
 step_signing() {
     build check test_participant "${with_python[@]}" && run_tests check &&
-        with_seeds 5000 logged build/check/tests/test_participant --gtest_filter='TwinSigners.*'
+        seq 0 "$((jobs - 1))" | with_seeds 5000 logged xargs -P "$jobs" -I '{}' env GTEST_TOTAL_SHARDS="$jobs" GTEST_SHARD_INDEX='{}' \
+            build/check/tests/test_participant --gtest_filter='TwinSigners.*'
 }
 step_class() { step_phone; }
 step_club() { step_phone; }
