@@ -153,14 +153,16 @@ private:
 
 TEST(OneWalletModel, AllDevicesDecideAlikeAndRightly) {
     using enum Owner::Kind;
-    std::set<std::string> all_done;
-    for (std::uint64_t seed = 0; seed < test::seeds_to_try(20); ++seed) {
+    std::set<std::string> unseen{"paid again", "paid before", "refused",
+                                 "abandoned",  "restored",    "received"};
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(20) || !unseen.empty(); ++seed) {
+        ASSERT_TRUE(unseen.empty() || seed < 4) << "no life has " << *unseen.begin();
         std::array<ModelLife, 4> lives{
             {{node, seed}, {terminal, seed}, {phone, seed}, {changing, seed}}};
         std::string story = "seed " + std::to_string(seed);
         for (int step = 0; step < 60; ++step) {
             const std::string done = lives[0].step();
-            all_done.insert(done);
+            unseen.erase(done);
             SCOPED_TRACE(story += ", " + done);
             const Shown shown = lives[0].check();
             for (std::size_t i = 1; i < lives.size(); ++i) {
@@ -170,9 +172,6 @@ TEST(OneWalletModel, AllDevicesDecideAlikeAndRightly) {
             ASSERT_FALSE(HasFailure());
         }
     }
-    for (const char* each :
-         {"paid again", "paid before", "refused", "abandoned", "restored", "received"})
-        EXPECT_TRUE(all_done.contains(each)) << each;
 }
 
 }  // namespace
