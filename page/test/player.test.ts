@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { blockNumber, genesis } from "../src/numbers";
 import { Player } from "../src/player";
-import type { Event } from "../src/protocol";
+import type { BlockNumber, Event } from "../src/protocol";
 import { tell } from "../src/story/tell";
 import { alice, block, bob, carol, sceneOf, tip } from "./world";
 
@@ -33,5 +33,18 @@ void test("an earlier event does not hide the last one of real nodes for ever", 
   for (let at = 3; at < 6; at += 0.25) {
     assert.equal(lastTitle([...reorganisation, { at, kind: "roundsOver" }]), "The rounds are over");
     assert.match(lastTitle([...reorganisation, { at, kind: "notPaid", who: bob, detail: "too few coins" }]), /^Bob /);
+  }
+});
+
+void test("a late report of an older block does not hide that all agree", () => {
+  const tips = [block1, block3].flatMap((reached) => [alice, bob, carol].map((who) => tip(1, who, reached)));
+  const mined = (found: BlockNumber): Event => ({ at: 1, kind: "mined", who: alice, block: found });
+  for (let older = 0; older <= tips.length; older += 1) {
+    for (let newer = 0; newer <= tips.length + 1; newer += 1) {
+      const events = [...tips];
+      events.splice(older, 0, mined(block1));
+      events.splice(newer, 0, mined(block3));
+      assert.match(lastTitle(events), /agree/);
+    }
   }
 });

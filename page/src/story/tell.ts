@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Chooses what to say about a moment.
+import { isAncestor } from "../moment";
 import { genesis } from "../numbers";
 import type { BlockNumber } from "../protocol";
 import { headsAt, isSecret } from "../standings";
@@ -79,6 +80,8 @@ function topical(scene: Scene, topic: Topic, heads: BlockNumber[]): Story | null
     case "fault":
       return (topic.fault === "partition" ? disagreement(scene, heads) : null) ?? stories.fault(scene, topic);
     case "mined":
+      // A real node's report of its block may come after the next block.
+      if (heads.some((head) => head !== topic.block && isAncestor(scene.run.blocks, topic.block, head))) return newest();
       return isKeptSecret(scene, topic.block) ? stories.keptSecret(scene, topic.block) : spread(scene, topic.block);
     case "agreed":
     case "tip":
