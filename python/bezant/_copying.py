@@ -73,8 +73,9 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
         self.left_out: set[str] = set()
 
     def _leave_out(self, value: object) -> object:
-        self.left_out.add(type(value).__name__)
-        return _Placeholder, (type(value).__name__,)
+        kind = "dbm database" if isinstance(value, dbm.dumb._Database) else type(value).__name__
+        self.left_out.add(kind)
+        return _Placeholder, (kind,)
 
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, type(threading.Lock())):

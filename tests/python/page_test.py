@@ -150,7 +150,7 @@ class Pages(TestCase):
 
         run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
         database["result"] = "2"
-        with self.warns("without their _Database"):
+        with self.warns("without their dbm database"):
             self.view(run)
         self.assertEqual(database["result"], b"2")
 
