@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copies a user's functions, with all that they name, for another process."""
-import dbm.dumb
 import functools
 import io
 import os
@@ -18,6 +17,7 @@ from typing import Any, NoReturn
 import cloudpickle
 
 _ITEMS_MAX = 1_000_000
+_DBM_MODULES = ("dbm.dumb", "dbm.sqlite3", "_dbm", "_gdbm")
 
 
 def _new_lock() -> object:
@@ -60,7 +60,7 @@ class _Placeholder:
         return self
 
     __hash__ = object.__hash__
-    __call__ = __enter__ = __setitem__ = _ignore
+    __call__ = __enter__ = __setitem__ = __delitem__ = _ignore
     __add__ = __radd__ = __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = __mod__ = _refuse
     __bool__ = __eq__ = __lt__ = __le__ = __gt__ = __ge__ = __index__ = __iter__ = __getitem__ = __len__ = _refuse
 
@@ -73,7 +73,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
         self.left_out: set[str] = set()
 
     def _leave_out(self, value: object) -> object:
-        kind = "dbm database" if isinstance(value, dbm.dumb._Database) else type(value).__name__
+        kind = "dbm database" if type(value).__module__ in _DBM_MODULES else type(value).__name__
         self.left_out.add(kind)
         return _Placeholder, (kind,)
 
@@ -86,7 +86,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
             return open, (os.devnull, "w", -1, "utf-8") if isinstance(value, io.TextIOWrapper) else (os.devnull, "wb")
         if isinstance(value, tempfile._TemporaryFileWrapper):
             return _Placeholder, (type(value).__name__,)
-        if isinstance(value, (shelve.Shelf, dbm.dumb._Database)):  # its copy would open the same file
+        if isinstance(value, shelve.Shelf) or type(value).__module__ in _DBM_MODULES:  # its copy would open the same file
             return self._leave_out(value)
         if (bar := getattr(sys.modules.get("tqdm"), "tqdm", None)) and isinstance(value, bar):
             return functools.partial(bar, disable=True, total=value.total, initial=value.n), ()
@@ -102,7 +102,7 @@ class _Copier(cloudpickle.CloudPickler):  # type: ignore[misc]
 
 def _own_modules() -> list[ModuleType]:
     """Returns the imported modules that are not installed."""
-    installed = (sys.prefix, sys.base_prefix, site.getusersitepackages(), os.path.dirname(__file__))
+    installed = (sys.prefix, sys.base_prefix, site.getusersitepackages(), os.path.dirname(__file__), *cloudpickle.__path__)
     files = [(module, getattr(module, "__dict__", {}).get("__file__") or "") for module in list(sys.modules.values())]
     return [module for module, file in files
             if file.endswith(".py") and module.__name__ in sys.modules and not any(map(Path(file).is_relative_to, installed))]

@@ -3,7 +3,9 @@
 import dbm.dumb
 import io
 import json
+import pkgutil
 import shelve
+import shutil
 import socket
 import sqlite3
 import sys
@@ -12,11 +14,13 @@ import threading
 import time
 import urllib.error
 import urllib.request
-from contextlib import redirect_stderr, redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout, suppress
+from importlib import import_module
 from pathlib import Path
 from unittest import mock
 
 import bezant
+import cloudpickle
 from common import TestCase, honest, python, selfish
 
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -120,6 +124,21 @@ class Pages(TestCase):
         self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
         self.assertEqual((folder / "log").read_text(), "paying\n")
 
+    def test_a_changed_module_is_copied_although_cloudpickle_is_installed_elsewhere(self):
+        """As after `pip install --target`, or with the modules of a cluster."""
+        shutil.copytree(Path(cloudpickle.__file__).parent, self.folder / "cloudpickle")
+        (self.folder / "own_rules.py").write_text("AMOUNT = 1\ndef pay(world): world.pay(0, 1, AMOUNT)\n")
+        with python(f"""
+                import sys
+                sys.path.insert(0, {str(self.folder)!r})
+                import bezant, own_rules, webbrowser
+                webbrowser.open = id
+                own_rules.AMOUNT = 2
+                bezant.simulate(settings={{"workload.blocks": 9}}, workload=own_rules.pay).view().close()
+                """) as script:
+            errors = script.communicate()[1]
+        self.assertEqual(script.returncode, 0, errors)
+
     def test_a_copy_does_not_wait_for_the_end_of_a_generator(self):
         rows = (number for number in range(3))
 
@@ -130,29 +149,24 @@ class Pages(TestCase):
         with self.refuses("generator cannot be copied"):
             self.view(bezant.simulate(settings={"workload.blocks": 9}, workload=workload))
 
-    def test_a_copy_does_not_write_to_a_shelf(self):
-        shelf = self.enterContext(shelve.Shelf(dbm.dumb.open(self.folder / "results")))
+    def test_a_copy_drops_its_writes_to_any_database_of_this_python(self):
+        databases = [("Shelf", shelve.Shelf(dbm.dumb.open(self.folder / "shelf")))]
+        for backend in pkgutil.iter_modules(dbm.__path__, "dbm."):
+            with suppress(ImportError):
+                databases.append(("dbm database", import_module(backend.name).open(str(self.folder / backend.name), "c")))
+        self.assertGreater(len(databases), 1)
 
         def workload(world):
-            shelf["result"] = 1
+            database["result"] = database["scratch"] = b"1"
+            del database["scratch"]
 
-        run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
-        shelf["result"] = 2
-        with self.warns("without their Shelf"):
-            self.view(run)
-        self.assertEqual(shelf["result"], 2)
-
-    def test_a_copy_does_not_write_to_a_database_that_reopens_its_path(self):
-        database = self.enterContext(dbm.dumb.open(self.folder / "results"))
-
-        def workload(world):
-            database["result"] = "1"
-
-        run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
-        database["result"] = "2"
-        with self.warns("without their dbm database"):
-            self.view(run)
-        self.assertEqual(database["result"], b"2")
+        for kind, database in databases:
+            with self.subTest(str(type(database))), database:
+                run = bezant.simulate(settings={"workload.blocks": 9}, workload=workload)
+                database["result"] = database["scratch"] = b"2"
+                with self.warns(f"without their {kind}"):
+                    self.view(run)
+                self.assertEqual((database["result"], database["scratch"]), (b"2", b"2"))
 
     def test_a_copy_deletes_no_file_of_the_original(self):
         class Scratch:
