@@ -14,7 +14,10 @@ function(bezant_embed target output script comment argument)
     DEPENDS ${inputs} ${script}
     COMMENT ${comment}
     VERBATIM)
-  target_sources(${target} PRIVATE ${output})
+  string(REPLACE bezant_ "" name ${target})
+  bezant_compile_alone(${output})
+  bezant_units(units ${name} ${CMAKE_CURRENT_BINARY_DIR} ${output})
+  target_sources(${target} PRIVATE ${units})
 endfunction()
 
 # bezant_embed_files(target): scenarios, networks and the table of rules.

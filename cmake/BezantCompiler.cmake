@@ -55,6 +55,9 @@ endif()
 # The standard library's own checks of indices and of empty containers, where speed matters less.
 add_compile_definitions($<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
 
+# For the target bezant_asio, and for the precompiled headers of those who use it.
+set(BEZANT_ASIO_DEFINITIONS BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED BOOST_BEAST_SEPARATE_COMPILATION)
+
 # What the sanitizers look for, as Clang names it: "address,undefined", "thread",
 # with "fuzzer" among them also where to search. The first finding ends the program.
 set(BEZANT_SANITIZE "" CACHE STRING "Sanitizers to build with")

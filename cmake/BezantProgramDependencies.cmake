@@ -45,6 +45,5 @@ endif()
 # Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/system/http) and not
 # with each file.
 add_library(bezant_asio INTERFACE)
-target_compile_definitions(bezant_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED
-                                                 BOOST_BEAST_SEPARATE_COMPILATION)
+target_compile_definitions(bezant_asio INTERFACE ${BEZANT_ASIO_DEFINITIONS})
 target_link_libraries(bezant_asio INTERFACE Boost::headers OpenSSL::SSL Threads::Threads)

@@ -50,6 +50,7 @@ bezant_script_tests(functional tests/functional/**_test.py ${python} FILE)
 # The tests below need what their step installs or builds, so only `ctest -C steps` knows them.
 set(in_steps CONFIGURATIONS steps)
 bezant_script_test(tools.levels ${python} ${tools}/levels_test.py ${in_steps})
+bezant_script_test(tools.precompiled ${python} ${here}/precompiled_test.py ${in_steps})
 bezant_script_test(model.signing ${python} ${here}/models/signing_test.py ${in_steps})
 bezant_script_test(tools.tidy_test ${python} ${tools}/tidy_test.py ${in_steps})
 bezant_script_test(doors ${python} ${here}/readme_test.py Doors ${in_steps})
