@@ -12,7 +12,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 BASH = os.environ.get("BEZANT_BASH") or shutil.which("bash")
-POSIX_TOOLS = "cat cmp cp date dirname env grep mkdir paste perl rm rmdir sh sleep tail".split()
+POSIX_TOOLS = "cat cmp cp date dirname env grep ln mkdir paste perl rm rmdir sh sleep tail".split()
 PACKAGES = "run compiler a compiler\nrun boost-new|boost-default headers\ncheck linter a linter\n"
 RUN = "require_packages run; build_program release program 'first build'"
 MOCKS = {
@@ -212,6 +212,10 @@ class WithoutApt(System):
         self.shell()
         self.assertEqual(self.calls("micromamba") + self.calls("npm") + self.calls("cmake"), [])
 
+    def test_react_is_installed_without_symbolic_links(self):
+        self.shell(HAS_LIBRARIES="yes")
+        self.assertIn("--no-bin-links", self.calls("npm")[0].split())
+
     def test_keeps_the_react_that_the_user_names(self):
         self.shell(HAS_LIBRARIES="yes", BEZANT_NODE_PATH="/mine")
         self.assertEqual((self.calls("npm"), self.configured_with()), ([], "/mine"))
@@ -266,6 +270,17 @@ class FirstRun(System):
         self.assertEqual(self.preset_for("simulate"), "release")
 
     def test_a_system_without_clang_takes_its_own_compiler(self):
+        self.assertEqual(self.preset_for("simulate"), "release")
+
+    def test_a_folder_without_symbolic_links_does_not_take_the_quick_build(self):
+        self.add("clang++-19", mock="ninja")
+        (self.bin / "ln").unlink()
+        (self.bin / "ln").symlink_to(shutil.which("false"))
+        self.assertEqual(self.preset_for("simulate"), "release")
+
+    def test_macos_with_clang_19_does_not_take_the_quick_build(self):
+        self.add("clang++-19", mock="ninja")
+        self.variables["OSTYPE"] = "darwin24"
         self.assertEqual(self.preset_for("simulate"), "release")
 
     def targets_for(self, words, status=127):

@@ -148,8 +148,13 @@ how_to_install() {
     fi
 }
 
-# has_clang: whether the preset `check` can be built.
-has_clang() { has_command clang++-19 && [[ ! -e $conda_folder/recipe ]]; }
+# allows_quick_build: whether Clang can build the preset `check` here. exFAT and some shared folders have no symbolic links.
+allows_quick_build() {
+    local link="$root/build/link-$$"
+    [[ $OSTYPE == linux* && ! -e $conda_folder/recipe ]] && ln -sf nowhere "$link" 2>/dev/null && rm "$link"
+}
+
+has_clang() { has_command clang++-19; }
 
 has_react() { [[ ${BEZANT_NODE_PATH:-} || -d $system_react/react-dom && -d $system_react/gettext-parser ]]; }
 
@@ -208,7 +213,7 @@ install_react() {
     if cmp -s "$list" "$react_folder/installed"; then return; fi
     mkdir -p "$react_folder"
     cp "$list" "$root/tools/react/package.json" "$react_folder"
-    (cd "$react_folder" && npm ci --ignore-scripts --no-audit --no-fund) >"$log" 2>&1 </dev/null ||
+    (cd "$react_folder" && npm ci --ignore-scripts --no-bin-links --no-audit --no-fund) >"$log" 2>&1 </dev/null ||
         fail_with_log "$log" "npm could not install React. Check the network."
     cp "$list" "$react_folder/installed"
 }
