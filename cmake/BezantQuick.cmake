@@ -4,7 +4,7 @@
 # Clang: GCC gains little from either.
 option(BEZANT_QUICK "Optimise only hot sources, and precompile the common headers" OFF)
 string(JOIN "|" BEZANT_HOT_SOURCES
-       "src/core/(base|crypto|ledger|rules|chain|mempool|participant)"
+       "src/core/(base|crypto|ledger|keys|rules|chain|mempool|participant)"
        "src/sim/(checkers|deviations|engine|links|mining|relay|results|workload)"
        "tests/unit/core/crypto/kernels")
 if(NOT BEZANT_QUICK)

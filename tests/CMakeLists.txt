@@ -131,3 +131,4 @@ include(Scripts.cmake)
 include(MainPaths.cmake)
 # These take minutes: begun first, they have all the others beside them.
 set_tests_properties(functional.bench functional.hosts statistics.fidelity unit.node unit.sim PROPERTIES COST 1000)
+set_tests_properties(unit.node PROPERTIES PROCESSORS 2)  # with a smaller share it would end long after the others

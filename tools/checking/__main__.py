@@ -3,7 +3,7 @@
 
   ./check quick      before each commit: only what has changed
   ./check            builds once, and runs the quick unit tests and the main path of everything else
-  ./check gate       what .ci/run does: also linters, and each step of the gate whose files have changed since it passed
+  ./check gate       what .ci/run does: also `tools`, linters, and each step of the gate whose files have changed since it passed
   ./check all        all steps that have a level; goes on with those that have not passed on these sources
   ./check STEP...    only these steps
 

@@ -52,13 +52,18 @@ run_tests() {
 # with_seeds PERCENT COMMAND...: tests over seeds and properties try this share of their usual inputs.
 with_seeds() { BEZANT_SEEDS=$1 RC_PARAMS="max_success=$1" "${@:2}"; }
 
-step_build() {
-    has_clang || fail "./check needs Clang 19 and the system's own libraries. Without them, run ./check release."
-    install_npm_packages page && build check all "${with_python[@]}" && build check site
+# build_with_pages [TARGET...]: the quick build of the program, its pages and these targets.
+build_with_pages() {
+    if ! has_clang || ! allows_quick_build; then
+        fail "./check needs Linux, Clang 19, the system's own libraries, and a folder that can hold symbolic links." \
+            "Without Clang or these libraries, run ./check release."
+    fi
+    install_npm_packages page && build check "bezant site $*" "${with_python[@]}"
 }
-build_with_pages() { install_npm_packages page && build check "bezant site" "${with_python[@]}"; }
+step_build() { build_with_pages bezant_simulate python test_libraries unit_tests; }
 step_tests() { step_build && with_seeds 20 run_tests check; }
 
+step_tools() { build_with_pages all && run_tests check; }
 step_format() {
     find . -path ./build -prune -o -name '*.[ch]pp' -print0 | logged xargs -0 -n 32 -P "$jobs" clang-format-19 --dry-run -Werror
 }
