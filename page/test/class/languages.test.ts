@@ -165,6 +165,27 @@ void test("a lesson in the pseudo-language shows no English and cuts nothing off
   assert.deepEqual([...faults], []);
 });
 
+void test("a code of wide letters does not cut off the address on the wall", async (context) => {
+  const teacher = await new Teacher().start();
+  context.after(() => teacher.end());
+  const { sees, faults } = new Inspector("W".repeat(teacher.code.length));
+  const wall = await open(context, teacher.wall, pseudoTag, projector);
+  const phones = await nodePhones(teacher, 2, (index) => ["Ben", "Cem"][index]);
+  context.after(() => phones.forEach((phone) => phone.end()));
+  await eventually(() => Promise.resolve(assert.ok(phones.every((phone) => phone.view().status))));
+  await press(wall, "Start the class");
+  // The program draws its code by chance, and has the address of this host.
+  await wall.locator(".entrance code").evaluate((box, length) => box.replaceChildren("W".repeat(length)), teacher.code.length);
+  for (const address of ["127.0.0.1:40503", "192.168.178.100:40503"]) {
+    await wall.locator(".entrance bdi").evaluate((box, text) => box.replaceChildren(text), address);
+    for (const width of [projector.width, 1024, 1280]) {
+      await wall.setViewportSize({ width, height: Math.round((width * 9) / 16) });
+      await sees(wall, wall.locator(".entrance"));
+    }
+  }
+  assert.deepEqual([...faults], []);
+});
+
 void test("a school's pages show no English, and its wall keeps its secret through a change of language", async (context) => {
   const school = await new School().start();
   context.after(school.end);

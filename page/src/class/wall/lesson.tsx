@@ -74,7 +74,10 @@ function Entrance({ wall: { addresses, state }, open }: WallProps & { open: () =
     <button type="button" className="plain entrance" title={t("Show the QR code")} onClick={open}>
       {state.isDoorOpen ? (
         <>
-          <bdi>{addressText(addresses.at(0) ?? "")}</bdi> <span className="soft">{t("code")}</span> <code>{state.code}</code>
+          <bdi>{addressText(addresses.at(0) ?? "")}</bdi>{" "}
+          <span>
+            <span className="soft">{t("code")}</span> <code>{state.code}</code>
+          </span>
         </>
       ) : (
         <span className="soft">{t("No new students may join")}</span>
