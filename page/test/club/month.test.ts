@@ -1,26 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club's month, by the commands of docs/club.md.
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
+import { statementOf } from "../samples/samples";
 import { freePort } from "../site/webkit";
 import { Club, drinkBeer, firstEvening, payByPasting } from "../wallet/bar";
-import { password, type ChromiumPhone } from "../wallet/phone";
+import { password } from "../wallet/phone";
 
 const units = (amount: string | number): number => Math.round(1e8 * Number(amount));
 /** No note of these tests has a comma. */
 const rowsOf = (statement: string): string[][] => statement.trim().split("\n").slice(1).map((line) => line.split(","));
-
-async function statementOf(phone: ChromiumPhone): Promise<string> {
-  await phone.press("Settings");
-  const download = phone.page.waitForEvent("download");
-  await phone.press("Save the statement");
-  const text = readFileSync(await (await download).path(), "utf8");
-  await phone.press("Close");
-  return text;
-}
 
 /** Each row must be an output of the chain, and all wallets together must have all money. */
 async function assertRecount({ founder }: Club, statements: string[]): Promise<void> {
