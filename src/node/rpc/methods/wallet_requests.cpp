@@ -8,11 +8,13 @@ namespace bezant::rpc {
 
 namespace {
 
-/// Returns the node's invitation or, if it serves no wallets, a link that names only the network.
+/// Returns the node's invitation or, if it serves no wallets, a link without a server.
 light::Link own_invitation(const Call& call) {
-    const light::Link bare{
-        .server = {},
-        .network = light::fingerprint_of(call.node.archive().parameters().genesis_hash)};
+    const BlockHash& genesis = call.node.archive().parameters().genesis_hash;
+    const SignedChain* const chain = call.node.participant().signed_chain();
+    const light::Link bare =
+        chain == nullptr ? light::Link{.server = {}, .network = light::fingerprint_of(genesis)}
+                         : light::invitation_to({}, genesis, chain->epochs());
     if (call.wallets == nullptr) return light::Link{bare};
     return light::link_from_text(call.wallets->invitations().front()).value_or(bare);
 }
