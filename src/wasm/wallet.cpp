@@ -112,6 +112,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/invite", invite},
     {"/receive", receive},
     {"/payee", read_payee},
+    {"/checkLink", check_link},
     {"/quote", quote},
     {"/pay", pay},
     {"/abandon", abandon},

@@ -60,6 +60,8 @@ using Answer = Result<json::value>;
 
 [[nodiscard]] Answer receive(const Call& call);
 [[nodiscard]] Answer read_payee(const Call& call);
+/// Returns null, or a `Failure` to be shown as a warning.
+[[nodiscard]] Answer check_link(const Call& call);
 [[nodiscard]] Answer quote(const Call& call);
 [[nodiscard]] Answer pay(const Call& call);
 [[nodiscard]] Answer abandon(const Call& call);

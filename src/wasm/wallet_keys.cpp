@@ -103,6 +103,7 @@ Answer read_link(const Call& call) {
                        {"amount", link->amount ? to_text(*link->amount) : ""},
                        {"note", link->note},
                        {"claimedName", link->name},
+                       {"epoch", link->epoch},
                        {"isVoucher", link->voucher.has_value()},
                        {"kind", to_text(link->kind)},
                        {"url", link->server + std::string{light::request_path}},

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "core/ledger/address.hpp"
+#include "core/light/link_epoch.hpp"
 #include "core/light/picture.hpp"
 #include "core/text/table.hpp"
 #include "wasm/wallet.hpp"
+#include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"
 
 namespace bezant::web::wallet {
@@ -205,6 +207,9 @@ Answer redeem(const Call& call) {
             return unexpected{input_error(phrase("this wallet has used this voucher already"))};
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
+    if (const auto warning = light::epoch_warning(link, own, call.now);
+        warning && !is_true_in(call.request, "isWarned"))
+        return unexpected{*warning};
     const auto owner = address_for_vouchers(call);
     if (!owner) return unexpected{owner.error()};
     const light::Submit offer{redemption_of(*link.voucher, *link.amount, *owner,
@@ -265,11 +270,16 @@ Answer read_payee(const Call& call) {
                                       phrase("ask the payee for an address"))};
     if (const auto owner = typed_owner(call, link->address); !owner)
         return unexpected{owner.error()};
-    return json::value{{"address", link->address},
-                       {"amount", link->amount ? to_text(*link->amount) : ""},
-                       {"note", link->note},
-                       {"claimedName", link->name},
-                       {"kind", to_text(link->kind)}};
+    return json::value{
+        {"address", link->address}, {"amount", link->amount ? to_text(*link->amount) : ""},
+        {"note", link->note},       {"claimedName", link->name},
+        {"epoch", link->epoch},     {"kind", to_text(link->kind)}};
+}
+
+Answer check_link(const Call& call) {
+    const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
+    const auto warning = light::epoch_warning(link, call.light(), call.now);
+    return warning ? json::value(failure_json(*warning)) : json::value();
 }
 
 Answer quote(const Call& call) {

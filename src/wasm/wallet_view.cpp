@@ -111,6 +111,7 @@ json::value request_of(const Call& call, const RequestReport& report) {
             {"amount", text_unless_zero(report.request.amount)},
             {"note", link.note},
             {"claimedName", link.name},
+            {"epoch", link.epoch},
             {"today", day_of(call, report)},
             {"kind", to_text(link.kind)},
             {"time", report.request.time},

@@ -71,7 +71,7 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
 }
 
 /** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
-function useUpLink({ address, amount, note, kind, claimedName, isVoucher, network }: Opened, isReady: boolean): void {
+function useUpLink({ address, amount, note, kind, claimedName, epoch, isVoucher, network }: Opened, isReady: boolean): void {
   const isUsed = useRef(false);
   // A later effect would undo a tap on the screen that is shown until then.
   useLayoutEffect(() => {
@@ -81,8 +81,8 @@ function useUpLink({ address, amount, note, kind, claimedName, isVoucher, networ
     if (invitation) void consider(invitation);
     const plain = `#network=${network}`;
     if (isVoucher) replace({ name: "voucher", link }, plain);
-    else if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind, claimedName }) : home, plain);
-  }, [address, amount, note, kind, claimedName, isVoucher, network, isReady]);
+    else if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind, claimedName, epoch }) : home, plain);
+  }, [address, amount, note, kind, claimedName, epoch, isVoucher, network, isReady]);
 }
 
 function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): ReactNode {

@@ -67,6 +67,8 @@ export interface Payee {
   kind: "" | "once" | "standing";
   /** The payee's name as the link states it. Nothing verifies it. */
   claimedName: string;
+  /** The signers that the link names. Nothing verifies it, so it is never shown. */
+  epoch: string;
 }
 
 export interface PaymentRequest extends Payee {
@@ -147,6 +149,8 @@ export interface Requests {
   invite: [{ server: string }, string];
   receive: [{ amount: string; note: string; isStanding: boolean; ownName: string }, PaymentRequest];
   payee: [{ text: string }, Payee];
+  /** Gives a warning if the link is from signers that the wallet does not follow. */
+  checkLink: [{ link: string }, Failure | null];
   quote: [Order, Quote | Paid];
   pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
   abandon: [{ id: string }, null];
@@ -157,7 +161,8 @@ export interface Requests {
   picture: [{ address: string }, string];
   /** Gives CSV. */
   statement: [Nothing, string];
-  redeem: [{ link: string }, null];
+  /** It fails with the warning of `checkLink`, unless the owner has seen that. */
+  redeem: [{ link: string; isWarned: boolean }, null];
   /** An empty limit switches it off, and needs no password. */
   setLimit: [{ limit: string; password: string }, null];
   showEntries: [{ entries: number }, null];

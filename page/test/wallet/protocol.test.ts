@@ -16,7 +16,7 @@ import { Founder } from "./founder";
 const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
-  consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
+  checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -63,7 +63,10 @@ async function acceptHandover(module: Module, founder: Founder): Promise<void> {
   module.ask("load");
   module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
   await redeemVoucher(module, founder);
-  module.ask("consider", { link: await founder.force("--signer", "ada.key") });
+  assert.equal(module.ask("checkLink", { link: founder.invitation }), null);
+  const link = await founder.force("--signer", "ada.key");
+  assert.ok(module.ask("checkLink", { link }));
+  module.ask("consider", { link });
   await syncUntil(module, ({ handover }) => handover !== null);
   module.ask("accept", { undone: 0 });
 }

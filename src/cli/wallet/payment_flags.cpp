@@ -6,6 +6,8 @@
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
+#include "core/light/link_epoch.hpp"
+#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -23,7 +25,7 @@ Result<Payee> payee_in_link(const PaymentFlags& flags) {
         return unexpected{input_error("this link has no address to pay; it may be an invitation",
                                       "ask for the link that the payee's wallet shows to receive")};
     }
-    Payee payee{link->address, flags.amount, link->note, link->network};
+    Payee payee{link->address, flags.amount, link->note, link->network, {}, link->epoch};
     if (!link->amount) return payee;
     if (payee.amount.empty()) payee.amount = to_text(*link->amount);
     if (link->kind == light::Link::Kind::once) payee.requested = *link->amount;
@@ -102,6 +104,24 @@ Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags, co
     if (!genesis) return not_understood("getblockhash");
     if (auto fits = check_network(payee, *genesis); !fits) return unexpected{fits.error()};
     return node;
+}
+
+bool warn_of_epoch(const light::Fingerprint& epoch, const light::LightWallet& wallet) {
+    const auto warning =
+        light::epoch_warning({.server = {}, .epoch = epoch}, wallet, system::time_of_day());
+    if (warning) print_warning(light::terminal_text(*warning));
+    return warning.has_value();
+}
+
+bool warn_of_epoch(const light::Fingerprint& epoch, rpc::HttpClient& node) {
+    if (epoch.empty()) return false;
+    const auto answer = call(node, "checklink", std::array{"#epoch=" + epoch});
+    // A released node lacks the method, and still pays.
+    if (!answer)
+        print_warning("the node has not checked the link's signers: " + answer.error().what);
+    const std::string warning = answer ? text_in(json_or_null(*answer), "warning") : "";
+    if (!warning.empty()) print_warning(warning);
+    return !warning.empty();
 }
 
 Error watch_only_error(const std::string& subject) {

@@ -40,6 +40,7 @@ struct Payee {
     std::string note{};
     light::Fingerprint network{};  ///< empty if any will do
     Amount requested{};            ///< as in SendOrder
+    light::Fingerprint epoch{};
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Refuses a link that is for another network.
@@ -47,6 +48,10 @@ struct Payee {
 /// Finds the wallet's node, if it has one, and checks that it has the payee's network.
 [[nodiscard]] Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags,
                                                                  const Payee& payee);
+
+/// These print a warning if a link's epoch is unknown to the wallet, and return whether it is.
+bool warn_of_epoch(const light::Fingerprint& epoch, const light::LightWallet& wallet);
+bool warn_of_epoch(const light::Fingerprint& epoch, rpc::HttpClient& node);
 
 /// `subject` is the beginning of a sentence, such as "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);

@@ -23,17 +23,19 @@ struct PrepareOptions {
 struct PreparedPayment {
     keys::UnsignedPayment payment;
     PaymentCost cost;
+    bool is_epoch_unknown;
 };
 
 Result<PreparedPayment> prepare_by_node(rpc::HttpClient& node, const PaymentFlags& flags,
                                         const Payee& payee) {
+    const bool is_epoch_unknown = warn_of_epoch(payee.epoch, node);
     const auto answer = call_named(node, "preparepayment", arguments_of(flags, payee));
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, "preparepayment");
     if (!cost) return unexpected{cost.error()};
     auto payment = keys::unsigned_payment_from_text(text_in(json_or_null(*answer), "payment"));
     if (!payment) return not_understood("preparepayment");
-    return PreparedPayment{*std::move(payment), *cost};
+    return PreparedPayment{*std::move(payment), *cost, is_epoch_unknown};
 }
 
 Result<PreparedPayment> prepare_light(const PaymentFlags& flags, const Payee& payee) {
@@ -42,6 +44,7 @@ Result<PreparedPayment> prepare_light(const PaymentFlags& flags, const Payee& pa
     LightDriver& driver = **opened;
     const auto order = order_of(flags, payee, driver.wallet());
     if (!order) return unexpected{order.error()};
+    const bool is_epoch_unknown = warn_of_epoch(payee.epoch, driver.wallet());
     const Time now = system::time_of_day();
     const auto plan = driver.wallet().at(now).quote(*order);
     if (!plan) return refusal_of(driver, plan.error(), *order);
@@ -49,7 +52,7 @@ Result<PreparedPayment> prepare_light(const PaymentFlags& flags, const Payee& pa
     if (!payment) return refusal_of(driver, payment.error(), *order);
     if (auto saved = driver.save(); !saved) return unexpected{saved.error()};
     driver.warn();
-    return PreparedPayment{*std::move(payment), {plan->paid, plan->fee}};
+    return PreparedPayment{*std::move(payment), {plan->paid, plan->fee}, is_epoch_unknown};
 }
 
 Result<void> prepare(const PrepareOptions& options) {
@@ -65,7 +68,8 @@ Result<void> prepare(const PrepareOptions& options) {
     print_result(flags.location.is_json,
                  {{"address", payee->address},
                   {"amount", in_json(made->cost.amount)},
-                  {"fee", in_json(made->cost.fee)}},
+                  {"fee", in_json(made->cost.fee)},
+                  {"unknown_epoch", made->is_epoch_unknown}},
                  fmt::format("{}: {} BZT to {}, fee {} BZT; sign it with 'bezant wallet sign'\n",
                              options.out, to_text(made->cost.amount), payee->address,
                              to_text(made->cost.fee)));

@@ -47,7 +47,7 @@ void print_cost(const PaymentCost& cost, const std::string& address) {
 }
 
 void print_paid(const SendOptions& options, const PaymentCost& cost, const Payee& payee,
-                const std::string& id, bool is_repeated) {
+                const std::string& id, bool is_repeated, bool is_epoch_unknown) {
     if (is_repeated) {
         fmt::print(stderr, "{} was paid before, so nothing more is paid{}:\n",
                    payee.requested > Amount{} ? "this request" : "this idempotency key",
@@ -60,7 +60,8 @@ void print_paid(const SendOptions& options, const PaymentCost& cost, const Payee
                   {"address", payee.address},
                   {"amount", in_json(cost.amount)},
                   {"fee", in_json(cost.fee)},
-                  {"repeated", is_repeated}},
+                  {"repeated", is_repeated},
+                  {"unknown_epoch", is_epoch_unknown}},
                  fmt::format("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost.fee),
                              to_text(cost.amount), payee.address, id));
 }
@@ -104,6 +105,7 @@ std::string key_for(const SendOptions& options) {
 }
 
 Result<void> send_by_node(rpc::HttpClient& node, const SendOptions& options, const Payee& payee) {
+    const bool is_epoch_unknown = warn_of_epoch(payee.epoch, node);
     Arguments arguments = arguments_of(options.payment, payee);
     const auto shown = show_cost(node, arguments, payee.address);
     // A repeated payment may have been made already, so that there is no money left to quote for.
@@ -121,7 +123,7 @@ Result<void> send_by_node(rpc::HttpClient& node, const SendOptions& options, con
     if (!cost) return unexpected{cost.error()};
     const json::value made = json_or_null(*answer);
     print_paid(options, *cost, payee, text_in(made, "txid"),
-               member_of(made, "repeated") == json::value(true));
+               member_of(made, "repeated") == json::value(true), is_epoch_unknown);
     if (member_of(made, "stuck") != json::value(true)) return {};
     return unexpected{check_error(
         "the payment is neither confirmed nor in the node's mempool",
@@ -150,6 +152,7 @@ Result<void> send_light(const SendOptions& options, const Payee& payee) {
     LightDriver& driver = **opened;
     auto order = order_of(options.payment, payee, driver.wallet());
     if (!order) return unexpected{order.error()};
+    const bool is_epoch_unknown = warn_of_epoch(payee.epoch, driver.wallet());
     order->idempotency_key = key_for(options);
     order->label = payee.note;
     const auto before = driver.wallet().at(system::time_of_day()).made_before(*order);
@@ -158,7 +161,7 @@ Result<void> send_light(const SendOptions& options, const Payee& payee) {
     if (!receipt) return unexpected{receipt.error()};
     const auto report = [&] {
         print_paid(options, {receipt->paid, receipt->fee}, payee,
-                   to_hex_reversed(receipt->payment.view()), before->has_value());
+                   to_hex_reversed(receipt->payment.view()), before->has_value(), is_epoch_unknown);
     };
     return deliver(driver, receipt->payment, report, order->idempotency_key);
 }

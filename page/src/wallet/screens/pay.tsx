@@ -11,7 +11,7 @@ import { ask } from "../wallet";
 import { EntryCard, When } from "./entry";
 import { Picture, Receipt, Who } from "./payee";
 import { isVoucher } from "./scan";
-import { Problems } from "./state";
+import { Problems, useLinkWarning } from "./state";
 import { Forgotten } from "./words";
 
 export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
@@ -25,8 +25,8 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
   const next = async (typed: Typed): Promise<void> => {
     if (isVoucher(typed("to"))) return replace({ name: "voucher", link: typed("to") });
     const read = await ask("payee", { text: typed("to") });
-    const { kind, claimedName } = !read.kind && read.address === payee?.address ? payee : read;
-    const wanted = { address: read.address, amount: (await amountIn(typed)) || read.amount, note: typed("note") || read.note, kind, claimedName };
+    const { kind, claimedName, epoch } = !read.kind && !read.epoch && read.address === payee?.address ? payee : read;
+    const wanted = { address: read.address, amount: (await amountIn(typed)) || read.amount, note: typed("note") || read.note, kind, claimedName, epoch };
     await ask("quote", orderOf(wanted));
     replace({ name: "pay", payee: wanted });
     go(screenOf(wanted));
@@ -101,7 +101,7 @@ function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view:
   );
 }
 
-function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: Paid; view: View }): ReactNode {
+function Done({ order, outcome: { paid, by }, view, warning }: { order: Order; outcome: Paid; view: View; warning: string }): ReactNode {
   const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
   const [title, titleIfEarlier] = entry.status === "waiting" && !entry.isDelivered ? [t("Signed"), t("Already signed")] : [t("Paid"), t("Already paid")];
   const hasFailed = entry.status === "lost" || entry.status === "abandoned";
@@ -109,6 +109,7 @@ function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: P
   return (
     <Page title={hasFailed ? t("Not paid") : by === "call" ? title : titleIfEarlier}>
       {by === "order" && !hasFailed && <p>{rich("This wallet made this payment {time}, and has not made it again.", { time: <When seconds={entry.time} /> })}</p>}
+      {warning && <Alert>{warning}</Alert>}
       <Problems view={view} isPaying />
       {by === "call" && !hasFailed && (
         <Receipt entry={entry}>
@@ -143,13 +144,15 @@ function useQuote(order: Order, view: View): { quote: Quote | Paid | string | nu
 }
 
 export function Confirm({ order, view, limit }: { order: Order; view: View; limit: string }): ReactNode {
+  // It is asked for before the quote, so it is there before the button that pays.
+  const warning = useLinkWarning(order.epoch && `#epoch=${order.epoch}`, view);
   const { quote, renew } = useQuote(order, view);
   const [outcome, setOutcome] = useState<Paid | null>(null);
   const [openedAt] = useState(() => Date.now() / 1000);
   const [isPaying, setPaying] = useState(false);
   const known = typeof quote === "string" ? null : quote;
-  if (outcome) return <Done order={order} outcome={outcome} view={view} />;
-  if (known && "paid" in known) return isPaying ? null : <Done order={order} outcome={known} view={view} />;
+  if (outcome) return <Done order={order} outcome={outcome} view={view} warning={warning} />;
+  if (known && "paid" in known) return isPaying ? null : <Done order={order} outcome={known} view={view} warning={warning} />;
   const pay = async ({ fee, feeRate }: Quote, password: string): Promise<void> => {
     setPaying(true);
     try {
@@ -163,6 +166,7 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
   };
   return (
     <Page title={t("Check this payment")}>
+      {warning && <Alert>{warning}</Alert>}
       <Who payee={order} known={known?.payee} />
       <Bill order={order} quote={known} />
       <Problems view={view} isPaying />

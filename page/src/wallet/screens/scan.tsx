@@ -7,7 +7,7 @@ import { leave, replace, screenOf, type Screen } from "../navigation";
 import { Alert, errorText, Form, Link, Page } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
-import { Problems } from "./state";
+import { Problems, useLinkWarning } from "./state";
 
 /** Browsers offer the camera only with TLS. */
 export const hasScanner = "mediaDevices" in navigator;
@@ -61,13 +61,21 @@ export function Scan(): ReactNode {
 
 export function Voucher({ link, view }: { link: string; view: View }): ReactNode {
   const [problem, setProblem] = useState("");
-  const redeem = (): Promise<void> => ask("redeem", { link }).then(() => leave("voucher"), (error: unknown) => setProblem(errorText(error)));
+  const warning = useLinkWarning(link, view);
+  const redeem = (): Promise<void> => ask("redeem", { link, isWarned: warning !== "" }).then(() => leave("voucher"), (error: unknown) => setProblem(errorText(error)));
   // eslint-disable-next-line react-hooks/exhaustive-deps -- each voucher has a component of its own
   useEffect(() => void redeem(), []);
   return (
     <Page title={t("Voucher")}>
       <Problems view={view} isPaying />
-      {problem ? <Form action={t("Try again")} look="secondary" submit={redeem}><Alert>{problem}</Alert></Form> : <p className="soft">{t("The wallet takes its money …")}</p>}
+      {warning && warning !== problem && <Alert>{warning}</Alert>}
+      {problem ? (
+        <Form action={warning ? t("Take it anyway") : t("Try again")} look="secondary" submit={redeem}>
+          <Alert>{problem}</Alert>
+        </Form>
+      ) : (
+        <p className="soft">{t("The wallet takes its money …")}</p>
+      )}
       <p className="soft small">{t("Keep the voucher until its money is in your balance.")}</p>
     </Page>
   );

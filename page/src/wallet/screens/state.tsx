@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the wallet is up to date, and what is wrong.
-import type { ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { locale, t } from "../../language/language";
 import { say } from "../../language/say";
-import { Alert, Form, Password, sentence } from "../parts";
+import { Alert, failureText, Form, Password, sentence } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
 
@@ -57,6 +57,17 @@ export function Problems({ view, isPaying = false }: { view: View; isPaying?: bo
       )}
     </>
   );
+}
+
+/** Gives the warning if a link is from signers that the wallet does not follow. A new block may end it, by a handover. */
+export function useLinkWarning(link: string, view: View): string {
+  const [warning, setWarning] = useState("");
+  // Each request brings a new view, so that must not be the cause of the next.
+  const news = [view.state, view.progress.checked, ...view.servers.map(({ isSynced }) => isSynced)].join();
+  useEffect(() => {
+    if (link) ask("checkLink", { link }).then((found) => setWarning(found ? failureText(found) : ""), () => undefined);
+  }, [link, news]);
+  return warning;
 }
 
 /** Lets a wallet that has used up its keys derive more. */

@@ -58,6 +58,7 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
       if (!("paid" in quote) && !quote.needsPassword) setTimeout(() => void keeper.step(prepare).catch(() => undefined));
       return quote;
     },
+    checkLink: (request) => keeper.askSettled("checkLink", request),
     payable: () => keeper.askSettled("payable", {}),
     statement: () => keeper.askSettled("statement", {}),
     amount: reading("amount"),

@@ -133,6 +133,18 @@ Result<TablePlan> plan_table(const std::vector<ListedRow>& rows, Treasury& walle
                                               to_text(plan.sum), to_text(balance_in(*statement))))};
 }
 
+/// Prints the links to be paid, each after the warning about its epoch, and returns whether there
+/// was one.
+bool print_links(const TablePlan& plan, Treasury& wallet) {
+    bool is_epoch_unknown = false;
+    for (const light::Link& link : plan.links) {
+        if (wallet.warn_of_epoch(link.epoch)) is_epoch_unknown = true;
+        fmt::print(stderr, "{:>12} BZT to {}  {}\n", to_text(link.amount.value()), link.address,
+                   link.note);
+    }
+    return is_epoch_unknown;
+}
+
 Result<json::array> pay_in_parts(const TablePlan& plan, Treasury& wallet,
                                  const PaymentFlags& flags) {
     json::array ids;
@@ -166,10 +178,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, bool 
     const auto plan = plan_table(*rows, *wallet, may_repeat);
     if (!plan) return unexpected{plan.error()};
     const Amount sum = plan->sum;
-    for (const light::Link& link : plan->links) {
-        fmt::print(stderr, "{:>12} BZT to {}  {}\n", to_text(link.amount.value()), link.address,
-                   link.note);
-    }
+    const bool is_epoch_unknown = print_links(*plan, *wallet);
     const std::string summary =
         fmt::format("{} BZT for {} of {} rows", to_text(sum), plan->links.size(), all->size());
     fmt::print(stderr, "{}paying {}\n", plan->remarks, summary);
@@ -185,7 +194,10 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, bool 
     const auto ids = pay_in_parts(*plan, *wallet, flags);
     if (!ids) return unexpected{ids.error()};
     print_result(flags.location.is_json,
-                 {{"txids", *ids}, {"amount", in_json(sum)}, {"rows", plan->links.size()}},
+                 {{"txids", *ids},
+                  {"amount", in_json(sum)},
+                  {"rows", plan->links.size()},
+                  {"unknown_epoch", is_epoch_unknown}},
                  "paid " + summary + '\n');
     return {};
 }

@@ -92,6 +92,11 @@ Result<light::Link> Treasury::invitation() {
     return light::link_from_text(text_in(json_or_null(*answer), "invitation"));
 }
 
+bool Treasury::warn_of_epoch(const light::Fingerprint& epoch) {
+    return node_ ? cli::warn_of_epoch(epoch, connection())
+                 : cli::warn_of_epoch(epoch, driver_->wallet());
+}
+
 Result<SecretBytes<64>> Treasury::seed() {
     const auto file = node::read_wallet_file(location_.wallet);
     if (!file) return unexpected{file.error()};

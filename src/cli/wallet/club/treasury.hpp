@@ -18,6 +18,8 @@ public:
     [[nodiscard]] Result<bool> owns(const std::string& address);
     [[nodiscard]] Result<std::string> new_address(const std::string& label);
     [[nodiscard]] Result<light::Link> invitation();
+    /// Prints a warning if a link's epoch is unknown to the wallet, and returns whether it is.
+    bool warn_of_epoch(const light::Fingerprint& epoch);
     /// Needs --wallet. The password is asked for once in a command.
     [[nodiscard]] Result<SecretBytes<64>> seed();
     /// Asks for the password, unless it is known or needless.

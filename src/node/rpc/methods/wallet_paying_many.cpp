@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/ledger/address.hpp"
-#include "core/light/link.hpp"
+#include "core/light/link_epoch.hpp"
 #include "core/light/statement.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
@@ -67,10 +67,28 @@ std::vector<ErrorCase> errors_for_many() {
     return errors;
 }
 
+/// Returns an empty text unless the link names an epoch that the node's chain lacks.
+std::string epoch_warning_of(const Call& call, const light::Link& link) {
+    const SignedChain* const chain = call.node.participant().signed_chain();
+    const auto warning =
+        chain == nullptr ? std::nullopt : light::epoch_warning(link, chain->epochs());
+    return warning ? light::terminal_text(*warning) : "";
+}
+
+boost::asio::awaitable<Answer> check_link(const Call& call) {
+    const auto link = light::link_from_text(call.arguments.text(0));
+    if (!link)
+        co_return fail(ErrorCode::invalid_parameter, "parameter 'link': " + to_text(link.error()));
+    if (const auto wallet = co_await awaited_wallet(call); !wallet)
+        co_return unexpected{wallet.error()};
+    co_return json::object{{"warning", epoch_warning_of(call, *link)}};
+}
+
 Result<SendOrder, RpcError> order_for_links(const Call& call) {
     const Parameters& rules = call.node.archive().parameters();
     std::vector<Output> outputs;
     std::vector<std::string> notes;
+    std::string warning;
     for (const std::string& text : call.arguments.texts(0)) {
         const light::Link link = light::link_from_text(text).value_or(light::Link{});
         const auto owner = owner_of_address(link.address, rules.address_prefix);
@@ -81,7 +99,9 @@ Result<SendOrder, RpcError> order_for_links(const Call& call) {
                                     outputs.size() + 1));
         outputs.push_back({*link.amount, *owner});
         notes.push_back(link.note);
+        if (warning.empty()) warning = epoch_warning_of(call, link);
     }
+    if (!warning.empty()) call.afterwards.warn(warning);
     if (outputs.empty())
         return fail(ErrorCode::invalid_parameter, "parameter 'links': the list is empty");
     auto order = order_of(call, std::move(outputs), keys::AmountMeaning::paid);
@@ -107,35 +127,45 @@ boost::asio::awaitable<Answer> get_statement(const Call& call) {
 }  // namespace
 
 std::vector<Method> wallet_paying_many_methods() {
-    return {{"sendmany", "Wallet",
-             "Pays several addresses by one payment from the wallet, which must be unlocked",
-             parameters_for_many(),
-             "As sendtoaddress returns it; `amount` is the sum. If the call returns an error, "
-             "nothing is paid.",
-             errors_for_many(), R"('""' '{"tbzt1example": 1.5, "tbzt1other": 0.25}')", send_many},
-            {"sendlinks",
-             "Wallet",
-             "Pays several links by one payment, and keeps the note of each",
-             {{"links", ParameterType::texts,
-               "[links](formats.md#links), each with `to` and `amount`; their `kind` is not read"},
-              fee_rate_parameter,
-              max_fee_parameter,
-              idempotency_parameter,
-              passphrase_parameter,
-              verbose_parameter},
-             "As sendmany returns it.",
-             errors_for_many(),
-             R"('["#to=tbzt1example&amount=1.5&note=cake"]')",
-             send_links},
-            {"getstatement",
-             "Wallet",
-             "Lists the wallet's payments with a row for each payee, oldest first",
-             {},
-             "A list of objects with the [columns of a statement](club.md#the-treasurer) as "
-             "strings. Empty ones may be missing.",
-             {no_wallet, {ErrorCode::wallet_error, "the wallet is not up to date"}},
-             "",
-             get_statement}};
+    return {
+        {"sendmany", "Wallet",
+         "Pays several addresses by one payment from the wallet, which must be unlocked",
+         parameters_for_many(),
+         "As sendtoaddress returns it; `amount` is the sum. If the call returns an error, "
+         "nothing is paid.",
+         errors_for_many(), R"('""' '{"tbzt1example": 1.5, "tbzt1other": 0.25}')", send_many},
+        {"sendlinks",
+         "Wallet",
+         "Pays several links by one payment, and keeps the note of each",
+         {{"links", ParameterType::texts,
+           "[links](formats.md#links), each with `to` and `amount`; their `kind` is not read"},
+          fee_rate_parameter,
+          max_fee_parameter,
+          idempotency_parameter,
+          passphrase_parameter,
+          verbose_parameter},
+         "As sendmany returns it. It pays, and warns, where checklink has a warning.",
+         errors_for_many(),
+         R"('["#to=tbzt1example&amount=1.5&note=cake"]')",
+         send_links},
+        {"checklink",
+         "Wallet",
+         "Says, before a link is paid, whether it is from signers that this node does not follow",
+         {{"link", ParameterType::text, "a [link](formats.md#links)"}},
+         "An object: `warning` (for the payer; empty unless the link names an epoch that the "
+         "node's chain lacks).",
+         {no_wallet, {ErrorCode::invalid_parameter, "the link is malformed"}},
+         "'#to=tbzt1example&epoch=000000000000000000000000000000ff'",
+         check_link},
+        {"getstatement",
+         "Wallet",
+         "Lists the wallet's payments with a row for each payee, oldest first",
+         {},
+         "A list of objects with the [columns of a statement](club.md#the-treasurer) as "
+         "strings. Empty ones may be missing.",
+         {no_wallet, {ErrorCode::wallet_error, "the wallet is not up to date"}},
+         "",
+         get_statement}};
 }
 
 }  // namespace bezant::rpc
