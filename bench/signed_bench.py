@@ -22,7 +22,6 @@ from serving_bench import address_of
 
 PAYERS = 5_000
 BATCH = 500
-UNRELAYED_MAX = 3_000  # so many payments may be on their way to the first node
 COIN, AMOUNT, FEE = 100_000_000, 1_000_000, 1_000
 PASSWORD = ("--password-file", "password")
 
@@ -53,7 +52,7 @@ def call_each(node: Node, method: str, calls: list[list[object]]) -> list[Any]:
     connection = HTTPConnection(address)
     body = [{"jsonrpc": "2.0", "id": 0, "method": method, "params": each} for each in calls]
     connection.request("POST", "/", json.dumps(body), {"Authorization": "Basic " + base64.b64encode(cookie.encode()).decode()})
-    return [each["result"] for each in json.load(connection.getresponse())]
+    return [each.get("result") for each in json.load(connection.getresponse())]
 
 
 def call(node: Node, method: str, *arguments: object) -> Any:
@@ -87,12 +86,14 @@ class Club:
         return subprocess.run([self.program, *words], cwd=self.folder, text=True, capture_output=True, check=True).stdout
 
     def payments_a_second(self, count: int) -> float:
+        """One burst, in which each payer's payments are a chain. What the node refuses for its length comes again in a second."""
         payments = [self.payers[i % PAYERS].pay(self.genesis, os.urandom(32)) for i in range(count)]
         entry, began = self.nodes[-1], time.monotonic()
-        for at in range(0, count, BATCH):
-            while call(entry, "getmempoolinfo")["size"] - call(self.nodes[0], "getmempoolinfo")["size"] > UNRELAYED_MAX:
-                time.sleep(0.02)
-            call_each(entry, "sendrawtransaction", [[each] for each in payments[at:at + BATCH]])
+        while payments:
+            taken = [result for at in range(0, len(payments), BATCH)
+                     for result in call_each(entry, "sendrawtransaction", [[each] for each in payments[at:at + BATCH]])]
+            payments = [payment for payment, result in zip(payments, taken) if result is None]
+            time.sleep(1 if payments else 0)
         while call(entry, "getmempoolinfo")["size"] or len({call(node, "getbestblockhash") for node in self.nodes}) > 1:
             time.sleep(0.02)
         seconds = time.monotonic() - began

@@ -13,6 +13,7 @@ from unittest import mock
 sys.path.append(str(Path(__file__).parent / "functional"))
 from support.nodes import wait_until  # noqa: E402
 from support.program import INPUT  # noqa: E402
+from support.signed_club import ClubTest  # noqa: E402
 from support.wallet_nodes import STRANGER, WalletNodesTest  # noqa: E402
 
 
@@ -55,6 +56,9 @@ class ReleasedNodeTest(WalletNodesTest):
     def test_the_same_on_a_network_file_with_realtime(self):
         self.share_network_file_of("28a4b0d")
 
+    def test_the_same_on_a_network_file_with_bounded(self):
+        self.share_network_file_of("50e74a1")
+
     def share_network_file_of(self, commit):
         file = self.folder / "club.toml"
         with released(commit):
@@ -79,6 +83,28 @@ class ReleasedNodeTest(WalletNodesTest):
         with released():
             self.run_good("simulate", "--rounds", 1, "--set", "network.schedule=asert", "--out", "run")
         self.assertIn("intact", self.run_good("verify", "run/ledger.bzt"))
+
+
+class ReleasedSignerTest(ClubTest):
+    def test_old_and_new_signers_hand_over_in_both_directions_and_upgrade(self):
+        with released("50e74a1"):
+            self.found("ada")
+            ada = self.start("ada", flags=("--record", "ada.bzr"))
+        ben = self.start("ben", ada)
+        self.join(ben)
+        self.pay(ada, 20, height=1)
+        for height, (proposer, names) in enumerate(((ada, ("ben", "ada")), (ben, ("ada", "ben"))), 1):
+            self.at(proposer, "signers", "change", f"{height}.bzh", *(f"--signer={name}/own.key" for name in names))
+            self.at(proposer, "signers", "submit", f"{height}.bzh")
+            self.pay(ada, 1, height=2 * height + 1)
+        epoch = self.force(ada, "ada", "ben")
+        self.wait_for(ben, disputed=True)
+        self.at(ben, "signers", "accept", epoch, "--yes")
+        self.pay(ada, 1, height=7)
+        self.assertNotIn("disconnected", ada.log() + ben.log())
+        ada.stop()
+        self.assertIn("every event had the recorded result", self.run_good("replay", "ada.bzr"))
+        self.pay(self.start("ada", ben), 1, height=8)
 
 
 if __name__ == "__main__":

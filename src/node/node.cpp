@@ -28,6 +28,8 @@ bool is_public(const Parameters& parameters) {
 NetworkLimits limits_for(const NodeOptions& options) {
     NetworkLimits limits = options.limits;
     limits.connection.message_bytes_max = message_bytes_max(options.parameters);
+    // A signer that starts must hear of later blocks within its `listening_time`.
+    if (options.parameters.is_signed()) limits.redial.unanswered = limits.redial.first;
     // Connections beyond the participant's slots are peers for which it has not decided yet whom to
     // evict, and peers that are leaving. There must be more of them than one network group may
     // have, so that no group can keep others out.

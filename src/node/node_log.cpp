@@ -233,17 +233,19 @@ void NodeLog::note_status(const NodeStatus& status) {
     same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
     seen_state_ = status.state;
     const bool is_news = !logged_ || logged_->state != status.state ||
-                         logged_->stop != status.stop ||
+                         logged_->stop != status.stop || logged_->hindrance != status.hindrance ||
+                         logged_->is_disputed != status.is_disputed ||
                          logged_->has_early_blocks != status.has_early_blocks;
-    if (!is_news || same_states_ < patience) return;
+    if (!is_news || same_states_ < patience || status.hindrance == Hindrance::listening) return;
     spdlog::logger& log = log_.of(LogCategory::node);
     const bool had_other_clock =
         logged_ && logged_->state == NodeState::clock_differs && !logged_->has_early_blocks;
     if (had_other_clock && status.state != NodeState::alone &&
         status.state != NodeState::clock_differs)
         log.info("this machine's clock agrees with those of the peers again");
-    log.log(status.needs_operator ? spdlog::level::warn : spdlog::level::info, "state {}{}{}",
-            to_text(status.state), status.advice.empty() ? "" : ": ", status.advice);
+    log.log(status.needs_operator || status.is_disputed ? spdlog::level::warn : spdlog::level::info,
+            "state {}{}{}", to_text(status.state), status.advice.empty() ? "" : ": ",
+            status.advice);
     logged_ = status;
 }
 

@@ -127,7 +127,7 @@ std::string advice_without_peers(NodeRole role, bool is_mined, const Parameters&
 
 NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,
                      NodeRole role) {
-    if (archive.parameters().is_signed()) return signed_status_of(participant, now, role);
+    if (archive.parameters().is_signed()) return signed_status_of(participant, now);
     using enum NodeState;
     const Parameters& rules = archive.parameters();
     const BlockTree& blocks = archive.blocks();

@@ -37,20 +37,23 @@ enum class NodeRole : std::uint8_t {
 
 struct NodeStatus {
     NodeState state = NodeState::up_to_date;
-    std::string advice{};  ///< what is wrong and what to do; empty if the node is up to date
+    std::string advice{};  ///< what is wrong and what to do; empty if all is well
     bool needs_operator = false;
     /// Whether the advice is about blocks of its own chain that are ahead of its clock.
     bool has_early_blocks = false;
     SigningStop stop = SigningStop::none;
+    Hindrance hindrance = Hindrance::none;
+    bool is_disputed = false;  ///< a peer follows a forced handover that was not accepted here
 
     /// Whether blocks are not signed, but those that the node has are not in doubt.
     [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }
 };
 
 [[nodiscard]] std::string_view to_text(SigningStop stop);
+[[nodiscard]] std::string_view to_text(WayOut way);
 
 /// What status_of returns on a signed network.
-[[nodiscard]] NodeStatus signed_status_of(const Participant& participant, Time now, NodeRole role);
+[[nodiscard]] NodeStatus signed_status_of(const Participant& participant, Time now);
 
 /// Derives the status. It reads the newest thousand headers, and all that are ahead of the clock.
 [[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,

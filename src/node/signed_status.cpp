@@ -8,49 +8,120 @@ namespace bezant::node {
 
 namespace {
 
-constexpr std::string_view advice_to_accept =
+constexpr std::string_view warning_of_other_signers =
     "a peer follows signers that were not accepted here: only if your club has announced a forced "
     "handover, run 'bezant signers accept' with its link";
 
-std::string advice_on_stop(SigningStop stop, const SignedChain& chain) {
-    switch (stop) {
-        case SigningStop::none:
+/// Returns the last resort, as the end of a sentence.
+std::string_view way_to_force(const SignedChain& chain) {
+    return chain.epochs().handovers().size() < handovers_max
+               ? "run 'bezant signers force'"
+               : "create a new network, because this chain has had all its handovers";
+}
+
+std::string advice_on_conflict(const SignedChain& chain, bool is_settled) {
+    const Equivocation& conflict = chain.proof().value().conflict;
+    return fmt::format(
+        "{}, so no further block counts{}",
+        conflict_text(chain.epochs().culprits_of(conflict), conflict),
+        is_settled
+            ? " here. The other nodes go on with later signers: stop this node, move store and "
+              "conflict.bzc out of its data folder, and start it again"
+            : fmt::format(". The proof is conflict.bzc in the data folder. All must accept one "
+                          "history: on a node that has it, {}",
+                          way_to_force(chain)));
+}
+
+std::string advice_on_lost_consent(const std::optional<EpochId>& epoch) {
+    if (!epoch) return "this key has once left these signers: run 'bezant signers resume'";
+    return fmt::format(
+        "this key has accepted a forced handover that the node has lost: connect a node that "
+        "follows it, and run 'bezant signers accept {}'. If you have withdrawn it, run 'bezant "
+        "signers resume'",
+        epoch_name(*epoch));
+}
+
+std::string advice_without_peers(const SignedChain& chain) {
+    return fmt::format(
+        "no peer is connected, so payments wait for {}: the log says why connections fail; "
+        "--connect "
+        "names a node to dial. {}",
+        short_keys(chain.awaited()),
+        chain.record()
+            ? fmt::format("Only if those signers are lost for good, {}", way_to_force(chain))
+            : "This node does not sign; if that key is yours, start it with --sign and the key's "
+              "file");
+}
+
+std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
+    switch (hindrance) {
+        case Hindrance::none:
             break;
-        case SigningStop::conflict: {
-            const Equivocation& conflict = chain.proof().value().conflict;
-            return conflict_text(chain.epochs().culprits_of(conflict), conflict) +
-                   ", so no further block counts. The proof is conflict.bzc in the data folder. "
-                   "A member whose node has the history to be kept runs 'bezant signers force', "
-                   "and all others accept that";
-        }
-        case SigningStop::other_signers:
-            return fmt::format("{}. Until then this node goes on with the old signers",
-                               advice_to_accept);
-        case SigningStop::missing_blocks:
-            return "this node lacks signed blocks: let it fetch them from a node that has them. If "
-                   "none is left, 'bezant signers force' goes on without them";
-        case SigningStop::split:
+        case Hindrance::conflict:
+        case Hindrance::settled_conflict:
+            return advice_on_conflict(chain, hindrance == Hindrance::settled_conflict);
+        case Hindrance::fetching:
+            return "this node is fetching signed blocks: wait";
+        case Hindrance::lost_consent:
+            return advice_on_lost_consent(chain.lost_epoch());
+        case Hindrance::other_signers:
             return fmt::format(
-                "the proposer {} has made two proposals for one height. If neither gets a quorum "
-                "while all signers run, use 'bezant signers force'",
-                short_keys({chain.epochs().current().signers.front()}));
-        case SigningStop::no_record:
+                "this key does not sign, because {}. If the club has not, run 'bezant signers "
+                "resume'",
+                warning_of_other_signers);
+        case Hindrance::lost_blocks:
+            return fmt::format(
+                "this node lacks signed blocks: start and connect a node that has them. Only if "
+                "none is left, {}",
+                way_to_force(chain));
+        case Hindrance::no_peer:
+            return advice_without_peers(chain);
+        case Hindrance::no_known_peer:
+            return "this signer waits for a named peer, or one that it has had, which may have "
+                   "later "
+                   "blocks: start or connect one. If this node is not from a backup, or no other "
+                   "is "
+                   "left, run 'bezant signers resume', which forgets those peers";
+        case Hindrance::listening:
+            return "this signer has just started, and gives other nodes a few seconds to show "
+                   "later blocks: wait";
+        case Hindrance::no_record:
             return "this key does not sign, because its record of votes was missing. Make sure "
                    "that it runs nowhere else, connect to the other nodes, and run 'bezant signers "
                    "resume'";
-        case SigningStop::unknown_vote:
+        case Hindrance::unknown_vote:
             return "this key does not sign, because it has a vote that its record lacked: it is "
                    "from a backup, or runs on two machines. Delete any other copy, connect to the "
                    "other nodes, and run 'bezant signers resume'";
-        case SigningStop::waiting:
+        case Hindrance::split:
             return fmt::format(
-                "payments wait for the signature of {}{}", short_keys(chain.awaited()),
-                chain.has_peer_with_other_signers()
-                    ? fmt::format(", but {}", advice_to_accept)
-                    : ": their nodes must run with --sign, be connected, and have accepted any "
-                      "forced handover. If they are lost for good, use 'bezant signers force'");
+                "the proposer {} has made two proposals for one height: start all signers, and "
+                "follow "
+                "the advice of each. Only if neither proposal gets a quorum then, {}",
+                short_keys({chain.epochs().current().signers.front()}), way_to_force(chain));
+        case Hindrance::absent_signers:
+            return fmt::format(
+                "payments wait for the signature of {}: their nodes must run with --sign, be "
+                "connected, "
+                "and have accepted any forced handover. Only if they are lost for good, {}",
+                short_keys(chain.awaited()), way_to_force(chain));
+        case Hindrance::stopped_signers:
+            return fmt::format(
+                "payments wait for the signature of {}, although enough signers are connected: "
+                "wake "
+                "any that sleeps, and follow the advice of 'bezant signers show' on their nodes",
+                short_keys(chain.awaited()));
     }
     return {};
+}
+
+NodeState state_of(SigningStop stop, Hindrance hindrance) {
+    if (stop == SigningStop::missing_blocks) return NodeState::catching_up;
+    if (stop != SigningStop::none && stop != SigningStop::waiting) return NodeState::stopped;
+    if (hindrance == Hindrance::listening) return NodeState::catching_up;
+    if (hindrance == Hindrance::no_peer || hindrance == Hindrance::no_known_peer)
+        return NodeState::alone;
+    return stop == SigningStop::none ? NodeState::up_to_date : NodeState::stopped;
 }
 
 }  // namespace
@@ -61,29 +132,42 @@ std::string_view to_text(SigningStop stop) {
     return names.at(static_cast<std::size_t>(stop));
 }
 
-NodeStatus signed_status_of(const Participant& participant, Time now, NodeRole role) {
+std::string_view to_text(WayOut way) {
+    constexpr std::array names{"none", "wait", "connect", "resume", "accept", "refetch", "force"};
+    return names.at(static_cast<std::size_t>(way));
+}
+
+NodeStatus signed_status_of(const Participant& participant, Time now) {
     const SignedChain& chain = *participant.signed_chain();
-    const SigningStop stop = chain.stop(now);
-    NodeStatus status{.state = NodeState::stopped,
-                      .advice = advice_on_stop(stop, chain),
-                      .needs_operator = true,
-                      .stop = stop};
-    if (stop == SigningStop::missing_blocks) status.state = NodeState::catching_up;
-    if (stop != SigningStop::none && stop != SigningStop::waiting) return status;
-    if (chain.signs_alone() && role == NodeRole::newcomer) {
-        return {
-            NodeState::alone,
-            "this signer waits for a named peer, which may have later blocks: start one, or start "
-            "this node with --only-node",
-            true};
+    NodeStatus status{.stop = chain.stop(now),
+                      .hindrance = chain.hindrance(now),
+                      .is_disputed = chain.has_peer_with_other_signers()};
+    status.state = state_of(status.stop, status.hindrance);
+    if (status.state == NodeState::alone) status.stop = SigningStop::none;
+    status.needs_operator =
+        status.state != NodeState::up_to_date &&
+        (status.stop != SigningStop::none || status.hindrance != Hindrance::listening);
+    status.advice = advice_on(status.hindrance, chain);
+    const auto& record = chain.record();
+    // Whatever it is run for, `resume` ends a doubt, too.
+    if (record && record->doubt != VoteRecord::Doubt::none &&
+        last_resort_of(status.hindrance) == WayOut::resume)
+        status.advice +=
+            ". This key's record was missing or old, so first make sure that it runs nowhere else";
+    if (!record && status.hindrance == Hindrance::absent_signers)
+        status.advice += ". This node itself runs without --sign";
+    // To accept what the club has agreed on is milder than anything else, so it comes first.
+    const auto lost = chain.lost_epoch();
+    const bool is_explained =
+        status.hindrance == Hindrance::other_signers || (lost && chain.is_followed(*lost));
+    if (status.is_disputed && !is_explained) {
+        status.advice =
+            fmt::format("{}. {}{}", warning_of_other_signers,
+                        status.advice.empty() ? "Until then this node goes on with the old signers"
+                                              : "Otherwise: ",
+                        status.advice);
     }
-    if (participant.has_peers() || chain.signs_alone())
-        return stop == SigningStop::none ? NodeStatus{} : status;
-    return {NodeState::alone,
-            fmt::format("no peer is connected, so payments wait for {}: the log says why "
-                        "connections fail; --connect names a node to dial",
-                        short_keys(chain.awaited())),
-            true};
+    return status;
 }
 
 }  // namespace bezant::node

@@ -115,7 +115,7 @@ step_labpage() {
 step_signing() {
     build_and_test &&
         seq 0 "$((jobs - 1))" | with_seeds 5000 logged xargs -P "$jobs" -I '{}' env GTEST_TOTAL_SHARDS="$jobs" GTEST_SHARD_INDEX='{}' \
-            build/check/tests/test_participant --gtest_filter='TwinSigners.*'
+            build/check/tests/test_participant --gtest_filter='TwinSigners.*:Operators.NoHistory*'
 }
 step_site() {
     build_and_test || return
@@ -188,7 +188,8 @@ build_release() {
         cp "$folder/build/bezant" "$program.new" && mv "$program.new" "$program" && rm -r "$folder"
 }
 step_releases() {
-    build_release 402c79f && build_release becb13a && build_release 28a4b0d && BEZANT_RELEASES=$cache/released build_and_test
+    build_release 402c79f && build_release becb13a && build_release 28a4b0d && build_release 50e74a1 &&
+        BEZANT_RELEASES=$cache/released build_and_test
 }
 step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
 

@@ -27,9 +27,10 @@ std::string name_of(const Archive& archive, TransactionIndex payment) {
 }
 
 std::string_view name_of(TimerKind kind) {
-    constexpr std::array<std::string_view, 9> names{
-        "announce_payments", "request_timeout", "ping", "refresh_template", "fee_floor",
-        "tend_peers",        "send_addresses",  "sign", "fetch_signed"};
+    constexpr std::array<std::string_view, 11> names{
+        "announce_payments", "request_timeout", "ping",           "refresh_template",
+        "fee_floor",         "tend_peers",      "send_addresses", "sign",
+        "fetch_signed",      "listen",          "tell_keys"};
     return names[static_cast<std::size_t>(kind)];
 }
 

@@ -104,6 +104,10 @@ public:
     [[nodiscard]] std::vector<TransactionIndex> ancestors(TransactionIndex payment) const;
     /// The held descendants of a held payment, itself included.
     [[nodiscard]] std::vector<TransactionIndex> descendants(TransactionIndex payment) const;
+    /// Whether a held payment has more ancestors than a new one may have. It counts no further.
+    [[nodiscard]] bool has_too_many_ancestors(TransactionIndex payment) const {
+        return graph_.ancestors(payment, limits_.ancestors_max).size() > limits_.ancestors_max;
+    }
     /// Number of held payments.
     [[nodiscard]] std::size_t size() const;
     /// Sum of the encoded lengths of the held payments.
@@ -116,6 +120,8 @@ public:
         const Amount least = limits_.fee_per_kilobyte_min;
         return floor_ ? std::max(least, floor_->per_kilobyte()) : least;
     }
+    /// Whether payments were evicted, and half of the pool has not been empty since.
+    [[nodiscard]] bool is_full() const { return floor_.has_value(); }
     /// The held payment that spends this coin.
     [[nodiscard]] std::optional<TransactionIndex> spender(CoinIndex coin) const {
         return graph_.spender(coin);

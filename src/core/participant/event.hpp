@@ -30,6 +30,8 @@ enum class TimerKind : std::uint8_t {
     send_addresses,     ///< send the addresses gathered for a peer
     sign,               ///< propose a block, or vote
     fetch_signed,       ///< ask another peer for signed blocks
+    listen,             ///< end the time in which peers may show later signed blocks
+    tell_keys,          ///< tell the peers which signers run, if that has changed
 };
 
 struct Timer {
@@ -60,6 +62,9 @@ struct PeerConnected {
     /// The address that was dialled or that the peer dialled from. Without it, addresses from this
     /// peer are ignored.
     std::optional<NetworkAddress> address{};
+    /// The same in all connections with one node, also after a restart; 0 if the driver cannot tell
+    /// nodes apart. Only a signer uses it.
+    std::uint64_t identity = 0;
 };
 struct PeerDisconnected {
     PeerId peer;
@@ -122,6 +127,14 @@ struct LedgerTimeSet {
     std::optional<Time> time;
 };
 
+/// Whom a lone signer must hear after a start, before it signs.
+enum class AwaitedPeer : std::uint8_t {
+    nobody,  ///< its operator says that there is no other node
+    known,   ///< a peer of an earlier run, if it has had any
+    named,   ///< one of those, or a peer that its operator has named
+    any,     ///< a named peer has answered, perhaps on a connection that it has made itself
+};
+
 /// What a driver gives a participant of a signed network
 /// (core/participant/signing/signed_chain.hpp). It is encoded, because it comes from files and goes
 /// into records. The driver checks it first: wrong bytes have no effect.
@@ -136,10 +149,18 @@ struct SigningInput {
         force,     ///< the Signers of a forced handover
         resume,    ///< no bytes: sign again, although the record was in doubt
         evidence,  ///< certificates that a light wallet has shown
+        // After each start, as well.
+        notes,  ///< the SignerNotes that Effects::keep was given last; they come before the record
+        await,  ///< an AwaitedPeer, before all files: the key signs nothing until peers had their
+                ///< say
     };
 
     Kind kind{};
     Bytes bytes{};
+
+    [[nodiscard]] static SigningInput awaiting(AwaitedPeer peer) {
+        return {Kind::await, {static_cast<Byte>(peer)}};
+    }
 };
 
 using Event = std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,

@@ -57,6 +57,8 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
         case TimerKind::tend_peers:
         case TimerKind::sign:
         case TimerKind::fetch_signed:
+        case TimerKind::listen:
+        case TimerKind::tell_keys:
             return;
     }
 }
@@ -82,6 +84,7 @@ Peer& add_peer(Turn& turn, const PeerConnected& event) {
     peer.outbound = event.outbound;
     peer.purpose = purpose;
     peer.address = event.address;
+    peer.identity = event.identity;
     peer.connected_at = peer.useless_credited_at = peer.quotas_renewed_at = turn.now;
     peer.payment_bytes_expected = turn.self.archive.parameters().transaction_bytes_max;
     return peer;

@@ -56,16 +56,20 @@ inline constexpr std::uint32_t missing_transactions_depth_max = 10;
 /// Blocks of the best chain, from the tip down, in which payments of a rival block are looked up.
 inline constexpr std::size_t replaced_blocks_max = 3;
 
-/// Payments announced by all peers and requested or waiting to be requested. More are not
-/// requested; they arrive with a block. The memory is about 5 MB, 25 MB more for their ids, and 4
+/// Payments announced by all peers and requested or waiting to be requested. More are
+/// deferred. The memory is about 5 MB, 25 MB more for their ids, and 4
 /// bytes for each peer that announced one.
 inline constexpr std::size_t wanted_payments_max = 100'000;
 /// Payments that one peer has announced and that are not yet requested from any. The first number
 /// is for a new peer (Bitcoin Core's MAX_PEER_TX_ANNOUNCEMENTS). It grows by one for each payment
-/// of the peer that enters the pool, up to the second number, because a peer repeats announcements
-/// late or never. 4 bytes each.
+/// of the peer that enters the pool, up to the second number, because a peer of an older version
+/// does not wait for room. More are deferred. 4 bytes each.
 inline constexpr std::size_t waiting_payments_of_stranger_max = 5'000;
 inline constexpr std::size_t waiting_payments_per_peer_max = 50'000;
+
+/// How often a payment is announced to one peer on average, beyond `service_slack`. A peer that
+/// defers more hears of only a thousand a second again.
+inline constexpr std::uint64_t announcements_per_payment_max = 5;
 
 /// Refused payments that are remembered, so that each is fetched only once. All are forgotten when
 /// there are more, and when the tip moves, since verdicts may then change.

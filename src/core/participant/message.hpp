@@ -29,8 +29,11 @@ inline constexpr std::uint32_t growing_protocol_version = 2;
 /// From this version on, peers compare their clocks, and the members of a small network learn
 /// each other's addresses.
 inline constexpr std::uint32_t clock_protocol_version = 3;
+/// From this version on, a receiver paces the announcements of payments, and asks for deferred ones
+/// again. On a signed network, peers tell each other which keys run.
+inline constexpr std::uint32_t window_protocol_version = 4;
 /// The newest version.
-inline constexpr std::uint32_t protocol_version = 3;
+inline constexpr std::uint32_t protocol_version = 4;
 
 // The messages between participants. In memory a message refers to facts by their index in the
 // archive; core/participant/messages/message_codec.hpp converts it to the bytes of docs/formats.md
@@ -317,11 +320,27 @@ struct SigningMessage {
     friend bool operator==(const SigningMessage&, const SigningMessage&) = default;
 };
 
-using Message =
-    std::variant<Hello, Ping, Pong, Inventory, GetData, NotFound, PaymentMessage, GetHeaders,
-                 Headers, BlockMessage, NewHeaders, Malformed, CompactBlock, GetMissingTransactions,
-                 MissingTransactions, FeeFloor, SendCompact, GetCompactBlock, GetAddresses,
-                 Addresses, NewBlock, NewPayment, NewCompactBlock, ClockMessage, SigningMessage>;
+/// What a receiver of inventories tells their sender
+/// (core/participant/payments/payment_deferral.hpp).
+struct InventoryWindow {
+    static constexpr MessageKind kind = MessageKind::inventory_window;
+
+    /// Which payments are to be announced again.
+    enum class Again : std::uint8_t { none, deferred, all };
+
+    /// How many payments may be announced on this connection, counted from its beginning.
+    std::uint64_t limit = 0;
+    Again again = Again::none;
+    std::vector<TransactionIndex> deferred{};  ///< were announced, and cannot be taken now
+
+    friend bool operator==(const InventoryWindow&, const InventoryWindow&) = default;
+};
+
+using Message = std::variant<Hello, Ping, Pong, Inventory, GetData, NotFound, PaymentMessage,
+                             GetHeaders, Headers, BlockMessage, NewHeaders, Malformed, CompactBlock,
+                             GetMissingTransactions, MissingTransactions, FeeFloor, SendCompact,
+                             GetCompactBlock, GetAddresses, Addresses, NewBlock, NewPayment,
+                             NewCompactBlock, ClockMessage, SigningMessage, InventoryWindow>;
 
 /// Returns the kind that the message has on the wire.
 [[nodiscard]] inline MessageKind kind_of(const Message& message) {

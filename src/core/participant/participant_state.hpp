@@ -100,9 +100,11 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     alignas(cache_line_bytes) OrphanPayments orphans;
     PaymentRequests payment_requests;
     RefusedPayments refused;
+    bool retries_when_idle = false;  ///< whether any peer may have Retry::when_idle
     Random random;
     Amount
         fee_floor;  ///< of the pool, when last computed (core/participant/payments/fee_floor.hpp)
+    bool pool_was_full = false;  ///< at that time
 
     /// Size of the memory at which facts are forgotten next (core/participant/forgetting.hpp).
     struct {

@@ -24,7 +24,6 @@ constexpr Duration unsynced_time_max = seconds(1);
 
 /// How often the mining threads' work is considered again while it is withheld.
 constexpr Duration withheld_work_retry = milliseconds(200);
-constexpr Duration known_peers_patience = seconds(10);
 
 /// Memory of blocks and coins that requests may read before unused facts are forgotten.
 constexpr std::size_t loaded_bytes_max = forgetting_bytes_min / 4;
@@ -125,11 +124,15 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
 
 void Driver::begin(PeerLinks& links) {
     links_ = &links;
-    if (parameters_.is_signed() && options_.role != NodeRole::only_node &&
-        participant().addresses().size() > 0)
-        await_known_peers();
     handle(Started{});
+    const bool signs = !options_.signing.key.empty();
+    const NodeRole role = options_.role;
+    if (signs)
+        handle(SigningInput::awaiting(role == NodeRole::only_node  ? AwaitedPeer::nobody
+                                      : role == NodeRole::newcomer ? AwaitedPeer::named
+                                                                   : AwaitedPeer::known));
     for (const SigningInput& file : std::exchange(kept_files_, {})) handle(file);
+    if (signs) handle(MiningSwitched{true});
 }
 
 void Driver::save_addresses() {
@@ -166,32 +169,6 @@ void Driver::carry_out(const Event& event) {
     pause_.note(headers + chain.height().value, now_);
     steer_miner();
     if (participant_->is_unsynced()) flush_later();
-    if (parameters_.is_signed()) steer_proposer();
-}
-
-void Driver::await_known_peers() {
-    awaits_known_peers_ = true;
-    pause_timer_.expires_after(real(known_peers_patience));
-    pause_timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
-        if (cancelled || !*alive) return;
-        awaits_known_peers_ = false;
-        steer_proposer();
-    });
-}
-
-/// A lone signer may have been put back from a backup. So it first hears a named peer, or else
-/// gives known ones time to connect. A named peer that has dialled in looks like any other, and
-/// gets that time, too.
-void Driver::steer_proposer() {
-    const SignedChain& chain = *participant().signed_chain();
-    const bool has_heard = chain.has_heard_peer();
-    if (options_.role == NodeRole::newcomer && has_heard &&
-        (!chain.signs_alone() || chain.has_heard_named_peer() ||
-         (has_met_first_peer_ && !awaits_known_peers_)))
-        options_.role = NodeRole::member;
-    if (options_.role != NodeRole::newcomer && (has_heard || !awaits_known_peers_) &&
-        !participant().is_mining())
-        handle(MiningSwitched{true});
 }
 
 void Driver::flush() {
@@ -387,8 +364,8 @@ NodeRole Driver::role() const {
 }
 
 void Driver::note_first_peer(bool is_itself) {
-    if (!std::exchange(has_met_first_peer_, true) && parameters_.is_signed() && !is_itself)
-        await_known_peers();
+    if (!std::exchange(has_met_first_peer_, true) && !options_.signing.key.empty())
+        handle(SigningInput::awaiting(is_itself ? AwaitedPeer::known : AwaitedPeer::any));
     if (is_itself && options_.role == NodeRole::newcomer) options_.role = NodeRole::member;
 }
 

@@ -137,8 +137,6 @@ private:
     [[nodiscard]] std::optional<CoinIndex> load_coin(const OutPoint& outpoint);
     void make_room();
     void steer_miner();
-    void await_known_peers();
-    void steer_proposer();
     void flush_later();
     void write_begins();
     void notify_listeners();
@@ -170,7 +168,6 @@ private:
     std::vector<SigningInput> kept_files_;  ///< until the participant has begun
 
     bool has_met_first_peer_ = false;
-    bool awaits_known_peers_ = false;
     bool handling_ = false;
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/driver/signing_files.hpp"
 
+#include "core/participant/signing/signer_notes.hpp"
 #include "core/participant/signing/vote_record.hpp"
 #include "core/rules/signer_files.hpp"
 #include "node/key_file.hpp"
@@ -11,11 +12,17 @@ namespace bezant::node {
 
 namespace {
 
+bool belongs_to_key(SigningInput::Kind kind) {
+    return kind == SigningInput::Kind::record || kind == SigningInput::Kind::notes;
+}
+
 bool is_intact(const SigningInput& file, const PublicKey& signer) {
     if (file.kind == SigningInput::Kind::conflict)
         return content_in<ConflictProof>(file.bytes).has_value();
     if (file.kind == SigningInput::Kind::consent)
         return content_in<Consent>(file.bytes).has_value();
+    if (file.kind == SigningInput::Kind::notes)
+        return content_in<SignerNotes>(file.bytes).has_value();
     const auto record = content_in<VoteRecord>(file.bytes);
     return record && record->key == signer;
 }
@@ -23,15 +30,17 @@ bool is_intact(const SigningInput& file, const PublicKey& signer) {
 }  // namespace
 
 std::filesystem::path SigningFiles::path_of(SigningInput::Kind kind) const {
-    if (kind == SigningInput::Kind::record) return system::resolve_links(key) += ".votes";
+    if (belongs_to_key(kind))
+        return system::resolve_links(key) +=
+               kind == SigningInput::Kind::record ? ".votes" : ".notes";
     return folder / (kind == SigningInput::Kind::conflict ? "conflict.bzc" : "consent");
 }
 
 Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) const {
     using enum SigningInput::Kind;
     std::vector<SigningInput> files;
-    for (const SigningInput::Kind kind : {conflict, record, consent}) {
-        if (kind == record && key.empty()) continue;
+    for (const SigningInput::Kind kind : {conflict, notes, record, consent}) {
+        if (belongs_to_key(kind) && key.empty()) continue;
         const std::filesystem::path path = path_of(kind);
         if (system::is_taken(path)) {
             auto bytes = system::read_file(path, signing_file_bytes_max);
@@ -53,7 +62,7 @@ Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) co
 
 Result<void> SigningFiles::write(const SigningInput& file) const {
     return system::write_private_file(path_of(file.kind), file.bytes, system::Existing::replace,
-                                      file.kind == SigningInput::Kind::record ? key : folder);
+                                      belongs_to_key(file.kind) ? key : folder);
 }
 
 Result<SecretSeed> load_signing_key(const std::filesystem::path& path) {

@@ -8,7 +8,8 @@
 
 namespace bezant::node {
 
-/// No file of a signed network is longer: a record has one block, and a proof the genesis block.
+/// No file of a signed network is longer: notes have 64 MB of blocks, and a proof the genesis
+/// block.
 inline constexpr std::size_t signing_file_bytes_max = 65'000'000;
 
 /// The files that a participant of a signed network keeps. They are not in the store, because they

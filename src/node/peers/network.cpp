@@ -7,6 +7,7 @@
 #include <set>
 
 #include <boost/asio/post.hpp>
+#include "core/ledger/codec.hpp"
 #include "core/participant/messages/message_kind.hpp"
 #include "node/peers/name_lookup.hpp"
 #include "system/http/endpoint.hpp"
@@ -203,6 +204,12 @@ Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t att
     // A copy has been reported.
     if (reasons.contains(std::string{is_this_node}) || reasons.contains(std::string{is_a_copy}))
         co_return std::nullopt;
+    if (*open && redials_.contains(name)) {
+        redials_.at(name)->is_unanswered =
+            std::ranges::none_of(refusals::all, [&](const ConnectionRefusal* each) {
+                return reasons.contains(std::string{each->for_caller});
+            });
+    }
     for (const std::string& why : reasons)
         if (*open) hooks_.unreachable(name, why);
     co_return std::nullopt;
@@ -250,7 +257,10 @@ Task<> Network::dial_again(std::shared_ptr<Redial> redial) {
             if (!*open || redial->is_over) co_return;
             stood = passed(std::chrono::steady_clock::now() - began);
         }
-        redial->timer.expires_after(real(pace.delay_after(stood)));
+        Duration delay = pace.delay_after(stood);
+        if (std::exchange(redial->is_unanswered, false))
+            delay = std::min(delay, limits_.redial.unanswered);
+        redial->timer.expires_after(real(delay));
         co_await redial->timer.async_wait(as_tuple(use_awaitable));
         if (!*open) co_return;
     }
@@ -291,7 +301,9 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
     connections_.emplace(peer, connection);
     connection->start();
     hooks_.opened(connection->about());
-    events_.connected({.peer = peer, .outbound = outbound, .address = address});
+    Decoder key{connection->about().identity.view()};
+    events_.connected(
+        {.peer = peer, .outbound = outbound, .address = address, .identity = key.u64("identity")});
     return peer;
 }
 
@@ -369,12 +381,15 @@ const PeerReport* Network::find(PeerId peer) const {
 
 void Network::forget(const Connection& connection, std::string_view why) {
     const PeerId peer = connection.about().id;
-    if (why != replaced)
-        std::erase_if(answered_,
-                      [&](const auto& each) { return each.second == connection.about().identity; });
+    const auto is_its_address = [&](const auto& each) {
+        return each.second == connection.about().identity;
+    };
+    const bool was_dialled = why != replaced && std::erase_if(answered_, is_its_address) > 0;
+    // A named peer whose own connection stood in for ours is dialled again at once, too.
+    const bool stood_in = was_dialled && !connection.about().outbound;
     connections_.erase(peer);
     for (const auto& [address, redial] : redials_) {
-        if (redial->peer == peer) redial->timer.cancel();
+        if (redial->peer == peer || (stood_in && !redial->peer)) redial->timer.cancel();
     }
     hooks_.closed(connection.about(), why);
 }

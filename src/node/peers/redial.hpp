@@ -21,6 +21,8 @@ struct RedialDelays {
     /// bad links are short, too; otherwise a link that was down for a while would hardly be used
     /// after it recovers.
     Duration lasting = seconds(5);
+    /// The longest delay while nothing answers at the address.
+    Duration unanswered = seconds(60);
 };
 
 /// The current delay for one address.
@@ -47,6 +49,7 @@ struct Redial {
 
     PeerName name;
     std::optional<PeerId> peer;       ///< set while connected
+    bool is_unanswered = false;       ///< in the last attempt
     bool is_over = false;             ///< no further attempts are wanted
     boost::asio::steady_timer timer;  ///< cancelled when a member above changes
 };

@@ -28,6 +28,7 @@ enum class EventKind : std::uint8_t {
     block_set_aside = 14,
     ledger_time_set = 15,
     signing_input = 16,
+    identified_peer_connected = 17,
 };
 
 void begin(Encoder& out, EventKind kind, Time at) {
@@ -48,11 +49,13 @@ public:
 
     void operator()(const Started&) { begin(EventKind::started); }
     void operator()(const PeerConnected& event) {
-        begin(EventKind::peer_connected);
+        begin(event.identity != 0 ? EventKind::identified_peer_connected
+                                  : EventKind::peer_connected);
         out_.u32(event.peer.value);
         out_.u8(event.outbound ? 1 : 0);
         put_optional(out_, event.address,
                      [&](const NetworkAddress& address) { encode(out_, address); });
+        if (event.identity != 0) out_.u64(event.identity);
     }
     void operator()(const PeerDisconnected& event) {
         begin(EventKind::peer_disconnected);
@@ -131,9 +134,10 @@ private:
 
 NetworkAddress read_address(Decoder& in) { return decode_network_address(in, "host", "port"); }
 
-Event read_peer_connected(Decoder& in) {
+Event read_peer_connected(Decoder& in, bool has_identity) {
     PeerConnected event{.peer = PeerId{in.u32("peer")}, .outbound = flag(in, "outbound")};
     if (flag(in, "has address")) event.address = read_address(in);
+    if (has_identity) event.identity = in.u64("identity");
     return event;
 }
 
@@ -146,7 +150,7 @@ Event read_message(Decoder& in, Archive& archive) {
 
 Event read_timer(Decoder& in) {
     const std::uint8_t kind = in.u8("timer kind");
-    if (kind > static_cast<std::uint8_t>(TimerKind::fetch_signed))
+    if (kind > static_cast<std::uint8_t>(TimerKind::tell_keys))
         in.fail(DecodeReason::bad_value, "timer kind");
     return TimerFired{{.kind = static_cast<TimerKind>(kind), .peer = PeerId{in.u32("peer")}}};
 }
@@ -189,7 +193,7 @@ Event read_block_set_aside(Decoder& in, const Archive& archive) {
 
 Event read_signing_input(Decoder& in) {
     const auto kind =
-        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::evidence));
+        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::await));
     const ByteView bytes = in.raw(in.size("input length", 1), "input");
     return SigningInput{static_cast<SigningInput::Kind>(kind), {bytes.begin(), bytes.end()}};
 }
@@ -199,7 +203,8 @@ Event read_event(EventKind kind, Decoder& in, Archive& archive) {
         case EventKind::started:
             return Started{};
         case EventKind::peer_connected:
-            return read_peer_connected(in);
+        case EventKind::identified_peer_connected:
+            return read_peer_connected(in, kind == EventKind::identified_peer_connected);
         case EventKind::peer_disconnected:
             return PeerDisconnected{PeerId{in.u32("peer")}};
         case EventKind::message_arrived:

@@ -84,7 +84,7 @@ light::Status::Signing Answers::reply_to(const light::GetStatus::Shown& shown) {
     light::Status::Signing reply{.evidence = chain.evidence(shown.certificates)};
     if (shown.epoch != chain.epochs().current().id) reply.handovers = chain.epochs().handovers();
     if (chain.is_late(node_.now())) reply.awaited = chain.awaited();
-    reply.is_disputed = chain.stop(node_.now()) == SigningStop::other_signers;
+    reply.is_disputed = chain.has_peer_with_other_signers();
     return reply;
 }
 

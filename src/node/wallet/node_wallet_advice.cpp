@@ -22,7 +22,8 @@ WalletState NodeWallet::state() const {
     const SignedChain* const signing = driver_.participant().signed_chain();
     // A payment made now could take the coins of a final one that this node does not have.
     if (node.stop == SigningStop::conflict ||
-        (signing != nullptr && signing->signs_alone() && driver_.role() == NodeRole::newcomer))
+        (signing != nullptr && signing->start() != SignedChain::Start::over &&
+         node.hindrance != Hindrance::no_peer))
         return std::max(live_->state(), WalletState::catching_up);
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());
@@ -51,7 +52,9 @@ bool NodeWallet::knows_its_addresses() const {
 std::vector<std::string> NodeWallet::warnings() const {
     std::vector<std::string> all;
     if (auto text = doubt()) all.push_back(*std::move(text));
-    if (const NodeStatus node = node_status(); node.only_waits()) all.push_back(node.advice);
+    if (const NodeStatus node = node_status();
+        node.only_waits() || (node.is_disputed && !node.needs_operator))
+        all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
         all.emplace_back(

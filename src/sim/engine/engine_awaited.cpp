@@ -31,6 +31,7 @@ struct RelevanceOf {
     Relevance operator()(const FeeFloor&) const { return without_discovery; }
     Relevance operator()(const SendCompact&) const { return without_discovery; }
     Relevance operator()(const Inventory&) const { return without_discovery; }
+    Relevance operator()(const InventoryWindow&) const { return without_discovery; }
     Relevance operator()(const Hello&) const { return receiver_behind; }
     Relevance operator()(const Headers&) const { return receiver_behind; }
     Relevance operator()(const GetHeaders&) const { return sender_behind; }
@@ -47,6 +48,7 @@ struct RelevanceOf {
     Relevance operator()(const GetMissingTransactions&) const { return always; }
     Relevance operator()(const MissingTransactions&) const { return always; }
     Relevance operator()(const SigningMessage& message) const {
+        if (std::holds_alternative<RunningKeys>(*message.content)) return never;
         const auto* status = std::get_if<SigningStatus>(&*message.content);
         return status != nullptr && status->handovers ? receiver_behind : always;
     }

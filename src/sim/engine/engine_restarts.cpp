@@ -17,9 +17,16 @@ void Engine::start(ParticipantId who) {
     if (who < scenario_.network.signers) {
         Bytes record = machine.storage->vote_record;
         if (record.empty()) record = file_with(VoteRecord{archive_.parameters().signers[who]});
-        schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who,
-                             SigningInput{SigningInput::Kind::record, std::move(record)},
-                             machine.incarnation);
+        const auto give = [&](SigningInput input) {
+            schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, std::move(input),
+                                 machine.incarnation);
+        };
+        // Before its first start a key has signed nothing, which only a simulation can know.
+        if (machine.incarnation > 1) {
+            give(SigningInput::awaiting(AwaitedPeer::known));
+            give({SigningInput::Kind::notes, machine.storage->signer_notes});
+        }
+        give({SigningInput::Kind::record, std::move(record)});
     }
     if (mining_on_) {
         schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who,

@@ -55,10 +55,11 @@ void Engine::EventEffects::store(BlockIndex block) {
 }
 
 void Engine::EventEffects::keep(const SigningInput& file) {
-    CHECK(file.kind == SigningInput::Kind::record, "honest signers have no conflict");
+    const bool is_record = file.kind == SigningInput::Kind::record;
+    CHECK(is_record || file.kind == SigningInput::Kind::notes, "honest signers have no conflict");
     MachineStorage& storage = *machine().storage;
     storage.disk.sync_first(storage.disk.appended());
-    storage.vote_record = file.bytes;
+    (is_record ? storage.vote_record : storage.signer_notes) = file.bytes;
     wait_for_disk();
 }
 

@@ -18,6 +18,7 @@ struct MachineStorage {
     SimulatedDisk disk;
     Time peers_stored_at;  ///< when it last wrote its address book
     Bytes vote_record;     ///< of a signer that has voted
+    Bytes signer_notes;
 };
 
 /// The simulated computer of a participant. It fills one cache line, which every event reads.

@@ -62,6 +62,10 @@ public:
     void operator()(const Ping& message) { words(message.nonce); }
     void operator()(const Pong& message) { words(message.nonce); }
     void operator()(const Inventory& message) { indices(message.payments); }
+    void operator()(const InventoryWindow& message) {
+        words(message.limit, message.again);
+        indices(message.deferred);
+    }
     void operator()(const GetData& message) {
         indices(message.payments);
         indices(message.blocks);

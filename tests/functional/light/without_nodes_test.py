@@ -11,9 +11,9 @@ from pathlib import Path
 from unittest import mock
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from network.signed_test import ClubTest  # noqa: E402
 from support.light_wallets import PASSWORD, invitation_of  # noqa: E402
 from support.program import ENVIRONMENT  # noqa: E402
+from support.signed_club import ClubTest  # noqa: E402
 
 PROGRAM = Path(os.environ["BEZANT"]).with_name("bezant_without_nodes")
 

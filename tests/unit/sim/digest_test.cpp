@@ -92,6 +92,8 @@ TEST(RunDigest, DependsOnEveryFieldOfAnEvent) {
         with_message(GetMissingTransactions{BlockIndex{1}, {2}}),
         with_message(MissingTransactions{BlockIndex{1}, {Transaction{}}}),
         with_message(MissingTransactions{BlockIndex{1}, {other}}),
+        with_message(InventoryWindow{.limit = 1}),
+        with_message(InventoryWindow{.limit = 1, .again = InventoryWindow::Again::all}),
         with_message(FeeFloor{Amount{1}}),
         with_message(FeeFloor{Amount{2}}),
         with_message(GetAddresses{}),

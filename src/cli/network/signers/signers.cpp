@@ -5,6 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <thread>
+#include <utility>
+
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
 #include "cli/common/commands.hpp"
@@ -62,16 +65,20 @@ Result<void> show_signers(const SignersFlags& flags) {
                                                            ? ""
                                                            : ", which is not in the list"));
     print_fact("state", text_in(*info, text_in(*info, "stop") == "none" ? "state" : "stop"));
-    if (const std::string advice = text_in(*info, "advice"); !advice.empty())
-        fmt::print("{}", report::wrapped({}, "  advice        ", advice));
+    print_advice(*info);
     if (member_of(*info, "disputed") == json::value(true))
         print_fact("warning", "a peer follows a forced handover; ask your club whether it counts");
+    if (!text_in(*info, "way_out").empty() &&
+        std::cmp_less_equal(count_in(*info, "handovers_left"), handovers_max / 4))
+        print_fact("warning", fmt::format("this chain has room for only {} more handovers",
+                                          count_in(*info, "handovers_left")));
     return show_conflict(flags, from_hex(text_in(*info, "proof")).value_or(Bytes{}));
 }
 
 Result<void> resume_signer(const SignersFlags& flags) {
-    const auto info = ask_node(flags, "getsigninginfo");
+    const auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
+    if (text_in(*info, "way_out") != "resume") print_advice(*info);
     fmt::print(
         "This node is at height {}. If its key has signed later blocks, or still runs on\nanother "
         "machine, it will sign two blocks for one height.\n",
@@ -103,7 +110,7 @@ constexpr auto signers_commands = std::to_array<SignersCommand>({
      "--network club.toml --signer ben.key", force_signers},
     {"accept", "Follow a forced handover with a node or a light wallet",
      "INVITATION --wallet mia.bzw", accept_signers},
-    {"resume", "Let a key sign again whose record of votes was missing or old",
+    {"resume", "Let a key sign again after a backup, a lost record, or lost peers",
      "--network club.toml", resume_signer},
 });
 
@@ -150,6 +157,20 @@ Result<json::value> ask_node(const SignersFlags& flags, std::string_view method,
     const auto answer = call(*node, method, words);
     if (!answer) return unexpected{answer.error()};
     return json_or_null(*answer);
+}
+
+Result<json::value> settled_info(const SignersFlags& flags) {
+    constexpr int polls_max = 200;
+    for (int polls = 0;; ++polls) {
+        auto info = ask_node(flags, "getsigninginfo");
+        if (!info || text_in(*info, "way_out") != "wait" || polls == polls_max) return info;
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
+    }
+}
+
+void print_advice(const json::value& info) {
+    if (const std::string advice = text_in(info, "advice"); !advice.empty())
+        fmt::print("{}", report::wrapped({}, "  advice        ", advice));
 }
 
 unexpected<Error> with_advice_of_wallet(Error failure) {

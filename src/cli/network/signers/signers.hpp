@@ -21,6 +21,10 @@ struct SignersFlags {
 
 [[nodiscard]] Result<json::value> ask_node(const SignersFlags& flags, std::string_view method,
                                            const std::vector<std::string>& words = {});
+/// Returns the node's getsigninginfo once its advice is no longer to wait, or after ten seconds.
+[[nodiscard]] Result<json::value> settled_info(const SignersFlags& flags);
+/// Prints the advice in that answer, if it has any.
+void print_advice(const json::value& info);
 /// Adds --wallet to the advice of a failed call, for the commands that take a light wallet.
 [[nodiscard]] unexpected<Error> with_advice_of_wallet(Error failure);
 /// Returns the member `signers` of a node's answer.

@@ -80,11 +80,11 @@ Result<void> approve_change(const SignersFlags& flags) {
 Result<void> submit_change(const SignersFlags& flags) {
     const auto change = read_change(flags.file);
     if (!change) return unexpected{change.error()};
-    auto info = ask_node(flags, "getsigninginfo");
+    auto info = settled_info(flags);
     const auto is_open = [&] { return info && signers_in(*info) != change->next; };
     if (is_open()) info = ask_node(flags, "changesigners", {to_hex(file_with(*change))});
     // Within seconds, the node hands over or says what it waits for.
-    while (is_open() && text_in(*info, "advice").empty() &&
+    while (is_open() && text_in(*info, "state") == "up_to_date" &&
            text_in(*info, "epoch") == epoch_name(change->epoch)) {
         std::this_thread::sleep_for(std::chrono::milliseconds{50});
         info = ask_node(flags, "getsigninginfo");

@@ -90,7 +90,7 @@ Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link
 Result<void> force_signers(const SignersFlags& flags) {
     const auto named = signers_named(flags.signers, MissingKey::refuse);
     if (!named) return unexpected{named.error()};
-    auto info = ask_node(flags, "getsigninginfo");
+    auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     print_signers(named->list);
     print_fact("keeps",
@@ -102,6 +102,7 @@ Result<void> force_signers(const SignersFlags& flags) {
         print_fact("warning",
                    fmt::format("a peer claims height {}; to keep its payments, force there",
                                count_in(*info, "peer_blocks")));
+    if (text_in(*info, "way_out") != "force") print_advice(*info);
     if (auto agreed =
             ask_consent(flags, "Each member will have to accept this. Force the handover?");
         !agreed)

@@ -7,6 +7,7 @@
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
+#include "core/participant/payments/payment_deferral.hpp"
 #include "core/participant/peers/clock_comparison.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/peers/liveness.hpp"
@@ -27,6 +28,7 @@ void on_message(Turn& turn, Peer& peer, const Hello& hello) {
     peer.greeted = true;
     peer.height = hello.height;
     peer.version = hello.version;
+    open_windows(turn, peer);
     if (peer.outbound && peer.address) record_greeting(turn, peer);
     if (peer.dropped) return;
     ping_inbound_peer(turn, peer);

@@ -30,6 +30,7 @@ void on_message(Turn& turn, Peer& peer, const FeeFloor& message);
 void on_message(Turn& turn, Peer& peer, const SendCompact& message);
 void on_message(Turn& turn, Peer& peer, const GetCompactBlock& request);
 void on_message(Turn& turn, Peer& peer, const ClockMessage& message);
+void on_message(Turn& turn, Peer& peer, const InventoryWindow& window);
 void on_message(Turn& turn, Peer& peer, const SigningMessage& message);
 void on_message(Turn& turn, Peer& peer, const GetAddresses& request);
 void on_message(Turn& turn, Peer& peer, const Addresses& message);

@@ -2,6 +2,7 @@
 #include "core/participant/handlers/handlers.hpp"
 #include "core/participant/limits.hpp"
 #include "core/participant/participant_state.hpp"
+#include "core/participant/payments/payment_announcer.hpp"
 #include "core/participant/payments/payment_fetch.hpp"
 #include "core/participant/payments/payment_intake.hpp"
 #include "core/participant/peers/conduct.hpp"
@@ -14,6 +15,12 @@ void on_message(Turn& turn, Peer& peer, const Inventory& inventory) {
     if (inventory.payments.size() > inventory_per_message_max)
         return penalise(turn, peer, Misconduct::too_large_message);
     process_announcement(turn, peer, inventory.payments);
+}
+
+void on_message(Turn& turn, Peer& peer, const InventoryWindow& window) {
+    if (!turn.self.shares_version(peer, window_protocol_version))
+        return on_message(turn, peer, Malformed{.fault = "kind", .is_of_unknown_kind = true});
+    process_window(turn, peer, window);
 }
 
 // A payment is accepted only from a peer from which it was requested, however long ago. Otherwise
@@ -37,8 +44,8 @@ void on_message(Turn& turn, Peer& peer, const NewPayment& message) {
     on_message(turn, peer, PaymentMessage{.payment = payment});
 }
 
-// Payments that were not announced because of the floor are not announced when it falls. If they
-// wait long, announce_again does that.
+// Payments that the floor has held back are announced when the peer asks for all, or by
+// announce_again.
 void on_message(Turn& turn, Peer& peer, const FeeFloor& message) {
     const Amount floor = message.fee_per_kilobyte;
     if (floor > turn.self.archive.supply_max())

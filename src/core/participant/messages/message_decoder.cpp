@@ -238,6 +238,16 @@ Message read_signing(Decoder& in, Archive& archive) {
     return SigningMessage{decode_signing_content(in)};
 }
 
+// As for the clock, wrong bytes count as an unknown kind.
+Message read_inventory_window(Decoder& in, Archive& archive) {
+    const std::uint64_t limit = in.u64("limit");
+    const InventoryWindow::Again again{in.u8("again")};
+    const std::vector<FullTransactionId> ids = read_ids(in);
+    if (!in.finish() || again > InventoryWindow::Again::all)
+        return Malformed{.fault = "kind", .is_of_unknown_kind = true};
+    return InventoryWindow{limit, again, find_payments(ids, archive)};
+}
+
 using Reader = Message (*)(Decoder&, Archive&);
 
 Reader reader_of(MessageKind kind) {
@@ -284,6 +294,8 @@ Reader reader_of(MessageKind kind) {
             return read_clock;
         case MessageKind::signing:
             return read_signing;
+        case MessageKind::inventory_window:
+            return read_inventory_window;
     }
     return nullptr;
 }

@@ -26,6 +26,11 @@ public:
     void operator()(const Ping& ping) { out_.u64(ping.nonce); }
     void operator()(const Pong& pong) { out_.u64(pong.nonce); }
     void operator()(const Inventory& inventory) { payment_ids(inventory.payments); }
+    void operator()(const InventoryWindow& window) {
+        out_.u64(window.limit);
+        out_.u8(static_cast<std::uint8_t>(window.again));
+        payment_ids(window.deferred);
+    }
     void operator()(const GetData& request) {
         payment_ids(request.payments);
         block_hashes(request.blocks);
@@ -127,6 +132,9 @@ struct Sizes {
     std::size_t operator()(const Pong&) const { return 8; }
     std::size_t operator()(const Inventory& inventory) const {
         return size_of_ids(inventory.payments.size());
+    }
+    std::size_t operator()(const InventoryWindow& window) const {
+        return 8 + 1 + size_of_ids(window.deferred.size());
     }
     std::size_t operator()(const GetData& request) const {
         return size_of_ids(request.payments.size()) + size_of_ids(request.blocks.size());

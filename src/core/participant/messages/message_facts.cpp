@@ -13,6 +13,7 @@ public:
     explicit Holder(HeldFacts& held) : held_(held) {}
 
     void operator()(const Inventory& message) { held_.hold_all(message.payments); }
+    void operator()(const InventoryWindow& message) { held_.hold_all(message.deferred); }
     void operator()(const GetData& message) {
         held_.hold_all(message.payments);
         held_.hold_all(message.blocks);

@@ -31,6 +31,7 @@ enum class MessageKind : std::uint8_t {
     get_compact_block = 18,
     clock = 19,
     signing = 20,
+    inventory_window = 21,
 };
 
 /// The kind's name in reports and metrics.
@@ -78,6 +79,8 @@ enum class MessageKind : std::uint8_t {
             return "clock";
         case MessageKind::signing:
             return "signing";
+        case MessageKind::inventory_window:
+            return "inventory_window";
     }
     CHECK(false, "all kinds of messages are listed above");
 }

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "core/participant/limits.hpp"
 #include "core/participant/participant_state.hpp"
+#include "core/participant/payments/payment_deferral.hpp"
 #include "core/participant/turn.hpp"
 
 namespace bezant {
@@ -46,6 +48,16 @@ void plan_to_tell(Turn& turn, Peer& peer, Amount floor) {
     wake_to_tell(turn, peer, turn.self.random.exponential(mean));
 }
 
+/// Payments wait at the peers for this news. A floor falls only once for each rise that was told,
+/// so this at most doubles the messages.
+void offer_room(Turn& turn) {
+    for (Peer& peer : turn.self.peers.greeted()) {
+        if (!turn.self.shares_version(peer, window_protocol_version)) continue;
+        tell_fee_floor(turn, peer);
+        ask_for_all(turn, peer);
+    }
+}
+
 }  // namespace
 
 void tell_fee_floor(Turn& turn, Peer& peer) {
@@ -58,6 +70,9 @@ void tell_fee_floor(Turn& turn, Peer& peer) {
 
 void consider_fee_floor(Turn& turn) {
     ParticipantState& self = turn.self;
+    if (self.pool_was_full != self.pool.is_full() &&
+        std::exchange(self.pool_was_full, self.pool.is_full()))
+        offer_room(turn);
     if (self.pool.fee_floor() == self.fee_floor || self.options.fee_floor_interval <= Duration{})
         return;
     self.fee_floor = self.pool.fee_floor();

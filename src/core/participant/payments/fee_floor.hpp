@@ -17,7 +17,7 @@ struct ParticipantState;
 void tell_fee_floor(Turn& turn, Peer& peer);
 
 /// Plans messages to peers if the floor of the pool has changed; they are sent sooner if it changed
-/// much.
+/// much. A pool that is no longer full says so at once, and asks for all announcements again.
 void consider_fee_floor(Turn& turn);
 
 /// Whether the fee of a payment in the pool reaches the floor that the peer has sent.

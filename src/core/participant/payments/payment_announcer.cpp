@@ -1,24 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/payments/payment_announcer.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
+#include "core/participant/peers/conduct.hpp"
 #include "core/participant/turn.hpp"
 
 namespace bezant {
 
-void schedule_announcements(Turn& turn) {
-    ParticipantState& self = turn.self;
-    const Duration mean = self.options.announce_interval;
-    for (Peer& peer : self.peers.greeted()) {
-        if (peer.announcing || !self.relay.has_more(peer.announced_up_to)) continue;
-        if (mean <= Duration{}) {
-            announce_payments(turn, peer);
-            continue;
-        }
-        peer.announcing = true;
-        turn.wake(TimerKind::announce_payments, peer, self.random.exponential(mean));
+namespace {
+
+bool has_announcements(const PaymentRelay& relay, const Peer& peer) {
+    return (relay.has_more(peer.announced_up_to) || peer.is_rewind_due) &&
+           peer.payments_announced < peer.their_window;
+}
+
+/// Returns how long the next rewind must wait. A rewind reads the whole relay, and a peer that
+/// defers the same payments over and over gets only a thousand of them a second.
+Duration pause_after_rewind(const PaymentRelay& relay, const Peer& peer) {
+    constexpr std::uint64_t times = announcements_per_payment_max;
+    const std::uint64_t announced =
+        peer.payments_announced + (peer.wants_all ? 2 * relay.size() : 0);
+    const bool is_excessive =
+        peer.payments_deferred > service_slack + announced / times * (times - 1);
+    const std::uint64_t repeated = is_excessive ? peer.payments_deferred - peer.rewind.deferred : 0;
+    return Duration{static_cast<std::int64_t>(relay.size() + 1'000 * repeated)};
+}
+
+/// Goes back to the peer's first deferred payment. Between two rewinds every payment has its turn,
+/// so that those which are deferred each time cannot starve later ones.
+void rewind_if_due(const Turn& turn, Peer& peer) {
+    PaymentRelay& relay = turn.self.relay;
+    const Rewind& last = peer.rewind;
+    if (!peer.is_rewind_due || peer.announced_up_to < last.end) return;
+    const bool has_timer = turn.self.options.announce_interval > Duration{};
+    if (has_timer && last.at <= turn.now && turn.now < last.at + last.pause) return;
+    if (peer.wants_all) {
+        relay.forget_slot(peer.slot);
+        peer.payments_deferred += relay.size();
     }
+    peer.rewind = {turn.now, pause_after_rewind(relay, peer), relay.end(), peer.payments_deferred};
+    peer.is_rewind_due = peer.wants_all = false;
+    peer.announced_up_to =
+        std::min(peer.announced_up_to, std::exchange(peer.deferred_from, UINT64_MAX));
+}
+
+void start_timer(Turn& turn, Peer& peer) {
+    peer.announcing = true;
+    turn.wake(TimerKind::announce_payments, peer,
+              turn.self.random.exponential(turn.self.options.announce_interval));
+}
+
+void schedule(Turn& turn, Peer& peer) {
+    if (peer.announcing || !has_announcements(turn.self.relay, peer)) return;
+    turn.self.options.announce_interval > Duration{} ? start_timer(turn, peer)
+                                                     : announce_payments(turn, peer);
+}
+
+}  // namespace
+
+void schedule_announcements(Turn& turn) {
+    for (Peer& peer : turn.self.peers.greeted()) schedule(turn, peer);
 }
 
 void announce_payments(Turn& turn, Peer& peer) {
@@ -27,13 +72,37 @@ void announce_payments(Turn& turn, Peer& peer) {
         return is_above_floor(turn.self, peer, payment);
     };
     peer.announcing = false;
-    while (relay.has_more(peer.announced_up_to)) {
-        std::vector<TransactionIndex> payments = relay.take_unknown(
-            peer.slot, peer.announced_up_to, inventory_per_message_max, is_wanted);
+    while (has_announcements(relay, peer)) {
+        rewind_if_due(turn, peer);
+        if (peer.is_rewind_due && !relay.has_more(peer.announced_up_to))
+            return start_timer(turn, peer);
+        const auto count = static_cast<std::size_t>(std::min<std::uint64_t>(
+            inventory_per_message_max, peer.their_window - peer.payments_announced));
+        std::vector<TransactionIndex> payments =
+            relay.take_unknown(peer.slot, peer.announced_up_to, count, is_wanted);
         if (payments.empty()) continue;
         peer.payments_announced += payments.size();
         turn.send(peer, Inventory{.payments = std::move(payments)});
     }
+}
+
+void process_window(Turn& turn, Peer& peer, const InventoryWindow& window) {
+    peer.their_window = std::max(peer.their_window, window.limit);
+    for (const TransactionIndex payment : window.deferred) {
+        const auto position = turn.self.relay.mark_unknown(payment, peer.slot);
+        if (!position) continue;
+        peer.deferred_from = std::min(peer.deferred_from, *position);
+        ++peer.payments_deferred;
+    }
+    if (window.again == InventoryWindow::Again::all) {
+        peer.wants_all = true;
+        peer.deferred_from = 0;
+    }
+    if (window.again != InventoryWindow::Again::none && peer.deferred_from != UINT64_MAX)
+        peer.is_rewind_due = true;
+    // An announcement causes at most a deferral, an `again` and a wider window.
+    if (++peer.windows_heard > 3 * peer.payments_announced) charge_useless_message(turn, peer);
+    schedule(turn, peer);
 }
 
 void announce_again(Turn& turn, Peer& peer) {

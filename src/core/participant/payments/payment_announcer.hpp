@@ -14,12 +14,17 @@ class Turn;
 /// relay.
 void schedule_announcements(Turn& turn);
 
-/// Handles a peer's timer: announces all payments that it lacks and that reach its fee floor.
+/// Handles a peer's timer: announces all payments that it lacks and that reach its fee floor, as
+/// far as its window allows.
 void announce_payments(Turn& turn, Peer& peer);
 
+/// Handles a peer's window, and the payments that it defers or wants again (payment_deferral.hpp).
+void process_window(Turn& turn, Peer& peer, const InventoryWindow& window);
+
 /// Handles a peer's ping timer: announces payments again that have waited since the timer last
-/// fired, one message of them, in turns. The peer may have refused them while it was on another
-/// tip, or dropped them as orphans. Does nothing in the first version of the protocol.
+/// fired, one message of them, in turns. A peer that cannot defer payments may have
+/// refused or dropped them. Does nothing in the first version
+/// of the protocol.
 void announce_again(Turn& turn, Peer& peer);
 
 }  // namespace bezant

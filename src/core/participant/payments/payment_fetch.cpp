@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "core/participant/limits.hpp"
 #include "core/participant/participant_state.hpp"
+#include "core/participant/payments/payment_deferral.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/peers/liveness.hpp"
 #include "core/participant/turn.hpp"
@@ -22,14 +23,6 @@ bool waits_as_orphan(const ParticipantState& self, TransactionIndex payment) {
            (self.options.version < growing_protocol_version || self.pool.is_orphan(payment));
 }
 
-/// Whether the payment may be worth fetching. The coins of a confirmed payment are on the chain.
-bool is_news(const ParticipantState& self, TransactionIndex payment) {
-    if (self.refused.contains(payment) || waits_as_orphan(self, payment)) return false;
-    const TransactionFact& fact = self.archive.transactions()[payment];
-    return fact.creates.empty() ||
-           self.chain.coin(fact.creates.front()).state == CoinState::unknown;
-}
-
 /// Reads the newest blocks, which a start leaves in the storage. A peer that is a little behind
 /// announces their payments, and these must not look new.
 void load_newest_blocks(ParticipantState& self) {
@@ -39,14 +32,6 @@ void load_newest_blocks(ParticipantState& self) {
         self.archive.load(block);
         block = self.archive.blocks()[block].parent;
     }
-}
-
-/// Whether one more payment can be assigned to the peer. A peer that sent many useful ones may be
-/// behind by as many: at thousands a second, that is a moment.
-bool has_room(const Peer& peer) {
-    const std::uint64_t most = waiting_payments_of_stranger_max + peer.useful_payments;
-    return peer.payments_waiting.size() <
-           std::min<std::uint64_t>(most, waiting_payments_per_peer_max);
 }
 
 /// Returns how many payments may be requested from the peer at once.
@@ -61,37 +46,26 @@ void assign_to_next(Turn& turn, PeerId failed, TransactionIndex payment) {
     auto next = self.payment_requests.reassign(payment, failed);
     while (next) {
         Peer* peer = self.peers.find(*next);
-        if (peer != nullptr && !peer->dropped && has_room(*peer)) {
-            peer->payments_waiting.push_back(payment);
-            return;
+        if (peer != nullptr && !peer->dropped) {
+            if (room_for_announcements(*peer) > 0) return peer->payments_waiting.push_back(payment);
+            defer_until_room(turn, *peer, {payment});
         }
         next = self.payment_requests.reassign(payment, *next);
     }
 }
 
-void ask_all_waiting(Turn& turn) {
-    for (Peer& peer : turn.self.peers.greeted()) ask_waiting_payments(turn, peer);
+/// Notes an announcement of a new payment. Returns false if there is no room for it.
+bool enqueue(ParticipantState& self, Peer& peer, TransactionIndex payment) {
+    if (room_for_announcements(peer) == 0) return false;
+    if (!self.payment_requests.announced(payment, peer.id))
+        return self.options.version < window_protocol_version ||
+               self.payment_requests.wanted(payment);
+    peer.payments_waiting.push_back(payment);
+    return true;
 }
 
-}  // namespace
-
-void process_announcement(Turn& turn, Peer& peer, std::span<const TransactionIndex> payments) {
-    ParticipantState& self = turn.self;
-    load_newest_blocks(self);
-    const std::size_t waiting = peer.payments_waiting.size();
-    for (const TransactionIndex payment : payments) {
-        if (self.relay.mark_known(payment, peer.slot) || !is_news(self, payment)) continue;
-        if (!has_room(peer)) break;
-        if (self.payment_requests.announced(payment, peer.id))
-            peer.payments_waiting.push_back(payment);
-    }
-    if (peer.payments_waiting.size() == waiting) charge_useless_message(turn, peer);
-    ask_waiting_payments(turn, peer);
-}
-
-void ask_waiting_payments(Turn& turn, Peer& peer) {
+void request_waiting(Turn& turn, Peer& peer) {
     const ParticipantState& self = turn.self;
-    if (peer.payments_waiting.empty() || peer.stalled()) return;
     const std::size_t open_max = in_flight_max(self, peer);
     std::vector<TransactionIndex> wanted;
     wanted.reserve(std::min(open_max, peer.payments_waiting.size()));
@@ -105,6 +79,53 @@ void ask_waiting_payments(Turn& turn, Peer& peer) {
     if (wanted.empty()) return;
     turn.send(peer, GetData{.payments = std::move(wanted), .blocks = {}});
     watch_requests(turn, peer);
+}
+
+void ask_all_waiting(Turn& turn) {
+    for (Peer& peer : turn.self.peers.greeted()) ask_waiting_payments(turn, peer);
+}
+
+}  // namespace
+
+void process_announcement(Turn& turn, Peer& peer, std::span<const TransactionIndex> payments) {
+    ParticipantState& self = turn.self;
+    load_newest_blocks(self);
+    peer.announcements_heard += payments.size();
+    const std::size_t waiting = peer.payments_waiting.size();
+    std::vector<TransactionIndex> refused;
+    std::vector<TransactionIndex> without_room;
+    Retry retry = Retry::never;
+    for (const TransactionIndex payment : payments) {
+        // Older versions read no further than the first payment without room.
+        if (!without_room.empty() && self.options.version < window_protocol_version) break;
+        if (self.relay.mark_known(payment, peer.slot) || is_on_chain(self, payment)) continue;
+        if (self.refused.contains(payment)) {
+            retry = std::max(retry, self.refused.retry_of(payment));
+            if (self.refused.retry_of(payment) != Retry::never) refused.push_back(payment);
+        } else if (waits_as_orphan(self, payment)) {
+            self.orphans.add_announcer(payment, peer.id);
+        } else if (!enqueue(self, peer, payment)) {
+            without_room.push_back(payment);
+        }
+    }
+    defer(turn, peer, std::move(refused), retry);
+    defer_until_room(turn, peer, std::move(without_room));
+    if (peer.payments_waiting.size() == waiting) charge_useless_message(turn, peer);
+    ask_waiting_payments(turn, peer);
+}
+
+void ask_waiting_payments(Turn& turn, Peer& peer) {
+    if (!peer.payments_waiting.empty() && !peer.stalled()) request_waiting(turn, peer);
+    widen_window(turn, peer);
+    if (turn.self.retries_when_idle && peer.payments_asked.empty() &&
+        turn.self.payment_requests.size() + waiting_payments_of_stranger_max <= wanted_payments_max)
+        ask_again(turn, Retry::when_idle);
+}
+
+bool is_on_chain(const ParticipantState& self, TransactionIndex payment) {
+    const TransactionFact& fact = self.archive.transactions()[payment];
+    return !fact.creates.empty() &&
+           self.chain.coin(fact.creates.front()).state != CoinState::unknown;
 }
 
 void update_expected_size(Peer& peer, std::size_t bytes) {

@@ -9,14 +9,19 @@
 namespace bezant {
 
 class Turn;
+struct ParticipantState;
 
 // Fetches payments that peers announced, each from one peer at a time (PaymentRequests).
 
 /// Handles an announcement of payments.
 void process_announcement(Turn& turn, Peer& peer, std::span<const TransactionIndex> payments);
 
-/// Requests the payments that are assigned to this peer, as far as there is room.
+/// Requests the payments that are assigned to this peer, as far as there is room. Then it asks
+/// for further announcements, if they are due.
 void ask_waiting_payments(Turn& turn, Peer& peer);
+
+/// Whether the payment's coins are on the chain: it is confirmed, or a copy with other signatures.
+[[nodiscard]] bool is_on_chain(const ParticipantState& self, TransactionIndex payment);
 
 /// Updates the expected size of a peer's payments after it has sent one of `bytes` bytes. That size
 /// decides how many are requested at once. It is that of the longest recent payment, and falls by a

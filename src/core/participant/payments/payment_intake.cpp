@@ -8,6 +8,9 @@
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
 #include "core/participant/payments/payment_blame.hpp"
+#include "core/participant/payments/payment_deferral.hpp"
+#include "core/participant/payments/payment_fetch.hpp"
+#include "core/participant/payments/relay_order.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/turn.hpp"
 #include "core/rules/refusal.hpp"
@@ -79,13 +82,32 @@ void remove_evicted(ParticipantState& self, std::span<const TransactionIndex> ev
     }
 }
 
-void refuse(Turn& turn, TransactionIndex payment, Peer* from, const Refusal& refusal) {
+/// Defers the orphans that the pool has dropped to make room. Their parents may be on their way
+/// from another peer; if not, the parents were deferred themselves.
+void keep_orphan(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& sender,
+                 std::span<const PeerId> announcers) {
+    ParticipantState& self = turn.self;
+    for (const auto& dropped : self.orphans.add(payment, sender, announcers)) {
+        if (is_on_chain(self, dropped.payment) || self.pool.contains(dropped.payment)) continue;
+        const bool are_others_asked =
+            std::ranges::any_of(self.peers.greeted(), [&](const Peer& peer) {
+                return peer.id != dropped.from && !peer.payments_asked.empty();
+            });
+        defer(turn, dropped.announcers, dropped.payment,
+              are_others_asked ? Retry::when_idle : Retry::after_block);
+    }
+}
+
+void refuse(Turn& turn, TransactionIndex payment, Peer* from, std::span<const PeerId> announcers,
+            const Refusal& refusal) {
     ParticipantState& self = turn.self;
     const std::optional<PeerId> sender = from ? std::optional{from->id} : std::nullopt;
     if (std::holds_alternative<MissingParents>(refusal)) {
-        self.orphans.add(payment, sender);
+        keep_orphan(turn, payment, sender, announcers);
     } else {
-        self.refused.add(payment, self.archive.transactions()[payment].bytes);
+        const Retry retry = retry_after(refusal);
+        self.refused.add(payment, self.archive.transactions()[payment].bytes, retry);
+        defer(turn, announcers, payment, retry);
     }
     if (is_harmless(refusal)) return;
     if (const auto* full = std::get_if<PoolFull>(&refusal)) {
@@ -110,6 +132,10 @@ void adopt(Turn& turn, std::span<const TransactionIndex> orphans) {
 
 void report_refused(Turn& turn, std::span<const RefusedOrphan> orphans) {
     for (const auto& [orphan, refusal] : orphans) {
+        // An orphan that still lacks a parent, and is refused, has lost its place.
+        const bool lacks_parent = std::holds_alternative<MissingParents>(refusal);
+        defer(turn, turn.self.orphans.take_announcers(orphan), orphan,
+              lacks_parent ? Retry::after_block : retry_after(refusal));
         if (is_harmless(refusal)) continue;
         const std::string what = "payment " + shown(turn.self.archive.transactions()[orphan].id);
         turn.effects.notice(DataRefused{.from = turn.self.orphans.sender_of(orphan),
@@ -134,14 +160,17 @@ void admit(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& fr
 
 std::optional<Refusal> take_payment(Turn& turn, TransactionIndex payment, Peer* from) {
     ParticipantState& self = turn.self;
-    const auto announcers = self.payment_requests.forget(payment);
+    auto announcers = self.payment_requests.forget(payment);
     if (from != nullptr && self.relay.mark_known(payment, from->slot)) return std::nullopt;
     auto admission = self.pool.add(payment, self.chain.tip());
     const bool checked = admission || was_verified(admission.error());
     turn.effects.charge({.signatures = checked ? signatures_of(self.archive, payment) : 0,
                          .bytes = self.archive.transactions()[payment].bytes});
     if (!admission) {
-        refuse(turn, payment, from, admission.error());
+        // The request to the sender may have been given up.
+        if (from != nullptr && std::ranges::count(announcers, from->id) == 0)
+            announcers.push_back(from->id);
+        refuse(turn, payment, from, {announcers.data(), announcers.size()}, admission.error());
         return std::move(admission.error());
     }
     const std::optional<PeerId> sender = from ? std::optional{from->id} : std::nullopt;
@@ -158,6 +187,8 @@ void submit(Turn& turn, TransactionIndex payment) {
 
 void expire(Turn& turn, TransactionIndex payment) {
     remove_evicted(turn.self, turn.self.pool.remove(payment));
+    if (turn.self.options.version >= window_protocol_version) turn.self.refused.clear();
+    ask_again(turn, Retry::after_removal);
     consider_fee_floor(turn);
 }
 
@@ -169,14 +200,16 @@ void follow_pool(Turn& turn, const PoolChange& change) {
         forget_outputs(self, dropped.payment);
         if (dropped.winner) report_double_spend(turn, dropped.payment, *dropped.winner);
     }
-    for (const TransactionIndex payment : change.returned) {
-        self.relay.add(payment);
+    extend_relay(self, change);
+    for (const TransactionIndex payment : change.returned)
         self.wallet.add_pending(self.archive.transactions()[payment], self.archive.coins(),
                                 self.pool);
-    }
     self.refused.clear();
+    self.relay.remove_all(change.adopted);  // they come last, with what their senders know
     adopt(turn, change.adopted);
     report_refused(turn, change.refused_orphans);
+    const bool has_removed = !change.dropped.empty() || !change.returned.empty();
+    ask_again(turn, has_removed ? Retry::after_removal : Retry::after_block);
     schedule_announcements(turn);
     consider_fee_floor(turn);
 }

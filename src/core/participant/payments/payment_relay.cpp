@@ -26,6 +26,17 @@ void PaymentRelay::remove_all(std::span<const TransactionIndex> payments) {
     drop_removed();
 }
 
+std::optional<std::uint64_t> PaymentRelay::mark_unknown(TransactionIndex payment,
+                                                        std::uint32_t slot) {
+    if (!is_known(payment, slot)) return std::nullopt;
+    Entry& entry = order_[offsets_[payment]];
+    if (slot < low_slots)
+        entry.known_by &= ~(1U << slot);
+    else
+        high_slots_[payment].erase(slot - low_slots);
+    return entry.position;
+}
+
 void PaymentRelay::mark_known_by_high_slot(TransactionIndex payment, std::uint32_t slot) {
     high_slots_.emplace(payment, {});
     high_slots_[payment].insert(slot - low_slots);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -13,9 +14,9 @@
 
 namespace bezant {
 
-/// The payments in the pool, in the order in which they are announced, and which peers know which.
-/// Each peer has a position in that order, before which everything has been announced. So a new
-/// payment costs nothing for each peer until it is announced.
+/// The payments in the pool, in the order in which they are announced (relay_order.hpp), and which
+/// peers know which. Each peer has a position in that order, before which everything has been
+/// announced. So a new payment costs nothing for each peer until it is announced.
 class PaymentRelay {
 public:
     /// Adds a payment, to be announced to all peers that do not know it. It must be new.
@@ -26,6 +27,8 @@ public:
     [[nodiscard]] bool contains(TransactionIndex payment) const {
         return offsets_.contains(payment);
     }
+
+    [[nodiscard]] std::size_t size() const { return offsets_.size(); }
 
     /// Prefetches what a search for this payment reads first.
     void prefetch_entry(TransactionIndex payment) const { offsets_.prefetch_entry(payment); }
@@ -46,6 +49,10 @@ public:
         const std::uint32_t* offset = offsets_.find(payment);
         return offset != nullptr && is_known(order_[*offset], slot);
     }
+
+    /// Records that the peer in this slot does not know the payment any more. Returns its position,
+    /// or nothing if it is not here or was not known.
+    std::optional<std::uint64_t> mark_unknown(TransactionIndex payment, std::uint32_t slot);
 
     /// Returns the next payments from `position` on, at most `count_max`, that the peer in this
     /// slot does not know and that `is_wanted` accepts. Marks them as known, and moves `position`
@@ -84,7 +91,7 @@ public:
     /// Returns the position of the next payment to be added.
     [[nodiscard]] std::uint64_t end() const { return next_position_; }
 
-    /// Frees a slot after its peer has disconnected. Linear in the number of payments.
+    /// Forgets all that the peer in a slot knows. Linear in the number of payments.
     void forget_slot(std::uint32_t slot);
 
     [[nodiscard]] std::size_t memory_bytes() const;

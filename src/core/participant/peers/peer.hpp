@@ -34,6 +34,23 @@ enum class ConnectionPurpose : std::uint8_t {
     feeler,   ///< ends after the handshake, which shows that the address answers
 };
 
+/// When a peer is asked to announce deferred payments again. Each occasion includes those before it
+/// (core/participant/payments/payment_deferral.hpp).
+enum class Retry : std::uint8_t {
+    never,
+    after_removal,  ///< payments have left the pool or the chain
+    after_block,    ///< the tip has moved
+    when_idle,      ///< any peer has answered all requests for payments
+};
+
+/// The last time that the announcements to a peer went back to its deferred payments.
+struct Rewind {
+    Time at;
+    Duration pause;              ///< until the next one
+    std::uint64_t end = 0;       ///< of the relay; the next one waits until announcements are there
+    std::uint64_t deferred = 0;  ///< Peer::payments_deferred at that time
+};
+
 /// Whether an outbound peer keeps up with our chain (core/participant/peers/lagging_peers.hpp).
 struct ChainWatch {
     /// Our tip when the peer last showed as much work as ours.
@@ -61,6 +78,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     bool dropped = false;               ///< disconnected; removed when the event has been handled
     bool announcing = false;            ///< whether its timer for payments is running
     bool timing_requests = false;       ///< whether its request timer is running
+    bool is_rewind_due = false;         ///< it wants to hear of its deferred payments again
     std::uint32_t quiet_intervals = 0;  ///< of the ping timer, since its last message
 
     /// Credit for useless messages (core/participant/peers/conduct.hpp).
@@ -73,7 +91,10 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint64_t announced_up_to = 0;
     /// Payments with a lower fee for each kilobyte are not announced to it.
     Amount their_floor;
-    std::uint64_t payments_announced = 0;  ///< to it, which limits its requests
+    std::uint64_t payments_announced = 0;     ///< to it, which limits its requests
+    std::uint64_t their_window = UINT64_MAX;  ///< how far `payments_announced` may grow
+    std::uint64_t announcements_heard = 0;
+    std::uint64_t our_window = UINT64_MAX;  ///< how far `announcements_heard` may grow
     std::uint64_t payments_served = 0;
     /// Announced payments, to be requested when there is room.
     boost::container::small_vector<TransactionIndex, 2> payments_waiting;
@@ -103,6 +124,16 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint64_t waiting_up_to = 0;   ///< `announced_up_to` when its ping timer last fired
     std::uint64_t repeated_up_to = 0;  ///< where the next repetition begins
     std::uint64_t round_end = 0;       ///< there it begins anew, however many payments follow
+
+    // Deferred payments (core/participant/payments/payment_deferral.hpp).
+    Retry retry = Retry::never;  ///< for those that were returned to it
+    /// The end of the relay when it was last asked again, unless payments have lacked room since.
+    std::optional<std::uint64_t> retried_at;
+    std::uint64_t windows_heard = 0;
+    std::uint64_t payments_deferred = 0;       ///< by it
+    std::uint64_t deferred_from = UINT64_MAX;  ///< the first position of those in the relay
+    bool wants_all = false;                    ///< the next rewind forgets what it knows
+    Rewind rewind;
 
     // Fee floors, for each kilobyte (core/participant/payments/fee_floor.hpp).
     Amount floor_told;               ///< ours, as last sent to it
@@ -144,6 +175,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     ConnectionPurpose purpose = ConnectionPurpose::inbound;
     std::optional<NetworkAddress> address;  ///< where it was dialled, or dialled from
     std::uint16_t listening_port = 0;       ///< at the host of `address`, if it has said so
+    std::uint64_t identity = 0;             ///< as in PeerConnected
     Time connected_at;
     ChainWatch chain_watch;
     std::optional<Time> block_at;       ///< when it last sent a valid block

@@ -19,9 +19,9 @@ constexpr Duration gathering_time = milliseconds(20);
 /// All other messages could bring a block without a certificate, or ask for one.
 bool is_for_any_network(const Message& message) {
     using enum MessageKind;
-    constexpr std::array kinds{none,      hello,        ping,    pong,      inventory,
-                               get_data,  not_found,    payment, fee_floor, get_addresses,
-                               addresses, send_compact, clock};
+    constexpr std::array kinds{
+        none,    hello,     ping,          pong,      inventory,    get_data, not_found,
+        payment, fee_floor, get_addresses, addresses, send_compact, clock,    inventory_window};
     return std::ranges::count(kinds, kind_of(message)) > 0;
 }
 
@@ -59,6 +59,13 @@ void SignedChain::route(Turn& turn, const Event& event) {
         } else if (fired->timer.kind == TimerKind::fetch_signed) {
             is_fetching_timed_ = false;
             asked_.reset();
+        } else if (fired->timer.kind == TimerKind::listen) {
+            // What a peer has shown meanwhile may need the operator.
+            if (start_ == Start::listens)
+                start_ = other_epochs_.empty() ? Start::over : Start::awaits_peer;
+            is_review_due_ = true;
+        } else if (fired->timer.kind == TimerKind::tell_keys) {
+            are_keys_timed_ = false;
         }
     }
     const auto* arrived = std::get_if<MessageArrived>(&event);
@@ -71,8 +78,10 @@ void SignedChain::route(Turn& turn, const Event& event) {
         return std::visit([&](const auto& each) { take(turn, *peer, each); }, *message->content);
     }
     std::visit([&](const auto& each) { on_event(turn, each); }, event);
-    if (peer != nullptr && peer->greeted && !was_greeted)
-        turn.send(*peer, SigningMessage{status(true)});
+    if (peer == nullptr || !peer->greeted || was_greeted) return;
+    turn.send(*peer, SigningMessage{status(true)});
+    if (self_.shares_version(*peer, window_protocol_version) && !told_keys_.distances.empty())
+        turn.send(*peer, SigningMessage{told_keys_});
 }
 
 /// Does all that is due, whatever the event was. So nothing depends on the order of events.
@@ -83,24 +92,52 @@ void SignedChain::advance(Turn& turn) {
         if (open_ && epochs_.has_quorum(open_->votes) && !is_halted())
             connect(turn, open_->block, Certificate{open_->votes});
         if (!std::exchange(is_review_due_, false)) break;
-        // On the way to an accepted epoch, the last proposal may be of the branch that was left.
-        if (record_ && record_->proposal &&
-            (!accepted_ || record_->proposal->certificate.decision.is_forced()))
-            (void)take_block(turn, *record_->proposal);
+        take_own_blocks(turn);
         for (Peer& peer : self_.peers.greeted()) examine_peer(turn, peer, has_new_epoch_);
     }
     if (std::exchange(is_status_due_, false)) {
         const SigningMessage message{status(std::exchange(has_new_epoch_, false))};
         for (const Peer& peer : self_.peers.greeted()) turn.send(peer, message);
     }
+    forget_gone_peers();
     fetch(turn);
+    advance_start(turn);
+    tell_keys(turn);
     if (!is_signing_timed_ && (is_vote_due() || is_proposal_due())) {
         is_signing_timed_ = true;
         turn.effects.set_timer({.kind = TimerKind::sign, .peer = {}},
                                open_ ? turn.now : turn.now + gathering_time);
     }
     waits_since_ = std::min(waits_since_.value_or(turn.now), turn.now);
-    if (!open_ && !change_ && self_.pool.size() == 0) waits_since_.reset();
+    if ((!open_ && !change_ && self_.pool.size() == 0) || start() == Start::listens)
+        waits_since_.reset();
+}
+
+/// Takes a block of the record or the notes that follows the tip. On the way to an accepted epoch
+/// only forced ones count, because the others may be of the branch that was left. A lone signer's
+/// block is final at once, and may be the rival that a backup has made. So what peers have goes
+/// first.
+void SignedChain::take_own_blocks(Turn& turn) {
+    const auto take_own = [&](const SignedBlock& block) {
+        const Decision& decision = block.certificate.decision;
+        const bool may_be_rival =
+            awaited_peer_ && epochs_.has_quorum(block.certificate) &&
+            (start_ != Start::over || (ahead_ && ahead_->decision != decision));
+        if (decision.is_forced() || (!accepted_ && !may_be_rival)) (void)take_block(turn, block);
+    };
+    if (record_ && record_->proposal) take_own(*record_->proposal);
+    for (const SignedBlock& block : notes_.blocks) take_own(block);
+}
+
+/// Whether the record or the notes have a block of this height that follows the tip.
+bool SignedChain::has_own_child(Height height) const {
+    const auto is_child = [&](const SignedBlock& each) {
+        const Decision& decision = each.certificate.decision;
+        return !decision.is_forced() && decision.block.height == height &&
+               each.block.header.previous == tip().hash;
+    };
+    const auto& proposal = record_.value().proposal;
+    return (proposal && is_child(*proposal)) || std::ranges::any_of(notes_.blocks, is_child);
 }
 
 /// Whether the operator's consent, and the proposal that is open, leave room for this next block.

@@ -32,7 +32,10 @@ SigningStatus SignedChain::status(bool with_handovers) const {
 
 void SignedChain::take(Turn& turn, Peer& peer, const SigningStatus& status) {
     PeerView& view = peers_[peer.id];
-    if (view.place == 0) view.place = ++last_place_;
+    if (view.place == 0) {
+        view.place = ++last_place_;
+        have_keys_changed_ = true;
+    }
     if (progress_in(status) <= progress_in(view.status)) charge_useless_message(turn, peer);
     auto before = std::move(view.status.handovers);
     view.status = status;
@@ -40,6 +43,7 @@ void SignedChain::take(Turn& turn, Peer& peer, const SigningStatus& status) {
     if (status.handovers) {
         charge_useless_message(turn, peer, status.handovers->size() / 10);
         view.epochs.clear();
+        view.checked_epochs.reset();
         for (const Certificate& each : *status.handovers)
             view.epochs.push_back(epoch_after(each.decision));
     } else {
@@ -143,14 +147,18 @@ bool SignedChain::has_news(const PeerView& view) const {
     return unaccepted_height(view).value_or(Height{UINT32_MAX}) > next(tip().height);
 }
 
-// A new peer, and one whose answer has not helped, go to the end of the queue. One that does not
-// answer is not asked again.
-void SignedChain::fetch(Turn& turn) {
-    std::erase_if(peers_, [&](const auto& each) {
+void SignedChain::forget_gone_peers() {
+    const auto gone = std::erase_if(peers_, [&](const auto& each) {
         const Peer* const peer = self_.peers.find(each.first);
         return peer == nullptr || peer->dropped;
     });
+    if (gone > 0) have_keys_changed_ = true;
     if (asked_ && !peers_.contains(*asked_)) asked_.reset();
+}
+
+// A new peer, and one whose answer has not helped, go to the end of the queue. One that does not
+// answer is not asked again.
+void SignedChain::fetch(Turn& turn) {
     if (asked_ || is_halted()) return;
     for (const auto& [id, view] : peers_)
         if (has_news(view) && (!asked_ || view.place < peers_.at(*asked_).place)) asked_ = id;

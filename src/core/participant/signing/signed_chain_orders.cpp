@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the operator of a node on a signed network orders, and is told.
+// What the operator of a node on a signed network orders.
 #include <algorithm>
 
 #include "core/mempool/block_template.hpp"
 #include "core/participant/participant_state.hpp"
-#include "core/participant/peers/conduct.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 #include "core/participant/turn.hpp"
 
@@ -32,6 +31,7 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
                 record && record->key == self_.wallet.public_key())
                 record_ = *std::move(record);
             if (tip_) watch_own_vote(turn, *tip_);
+            have_keys_changed_ = true;
             break;
         case SigningInput::Kind::conflict:
             if (auto proof = content_in<ConflictProof>(input.bytes)) proof_ = *std::move(proof);
@@ -41,7 +41,7 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             break;
         case SigningInput::Kind::change:
             if (auto change = content_in<SignerChange>(input.bytes);
-                change && check_change(*change))
+                change && check_approvals(*change))
                 change_ = *std::move(change);
             break;
         case SigningInput::Kind::force:
@@ -50,10 +50,18 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
                 force(turn, *signers);
             break;
         case SigningInput::Kind::resume:
-            if (!check_resume()) break;
-            record_.value().votes[epochs_.current().id].is_closed = false;
-            record_.value().doubt = VoteRecord::Doubt::none;
-            keep_record(turn);
+            if (check_resume()) resume(turn);
+            break;
+        case SigningInput::Kind::notes:
+            if (auto notes = content_in<SignerNotes>(input.bytes)) {
+                notes_ = *std::move(notes);
+                has_kept_notes_ = true;
+            }
+            break;
+        case SigningInput::Kind::await:
+            if (input.bytes.size() != 1 || AwaitedPeer{input.bytes[0]} > AwaitedPeer::any) break;
+            if (!awaited_peer_) start_ = Start::awaits_peer;
+            if (awaited_peer_ != AwaitedPeer::nobody) awaited_peer_ = AwaitedPeer{input.bytes[0]};
             break;
         case SigningInput::Kind::evidence:
             if (const auto shown = whole(input.bytes, decode_evidence)) (void)examine(turn, *shown);
@@ -62,10 +70,16 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
     is_review_due_ = true;
 }
 
-// The stored consent is the point of no return: each start gives it again, and does the rest.
+void SignedChain::note_block(Turn& turn, const SignedBlock& block) {
+    if (notes_.add(block)) keep_notes(turn);
+}
+
+// The stored consent is the point of no return: what is written before it has no effect, and each
+// start gives it again, and does the rest.
 void SignedChain::accept(Turn& turn, const Consent& consent) {
     const auto target = epochs_.replaced_by(consent.handovers);
     if (!target || epochs_.find(target->current().id) != nullptr) return;
+    if (record_ && record_->proposal) note_block(turn, *record_->proposal);
     turn.effects.keep({SigningInput::Kind::consent, file_with(consent)});
     if (record_) {
         record_->votes[epochs_.current().id].is_closed = true;
@@ -75,6 +89,7 @@ void SignedChain::accept(Turn& turn, const Consent& consent) {
         keep_record(turn);
     }
     accepted_ = target;
+    other_epochs_.clear();
     required_ = blocks_named_in(*target);
     for (auto& [id, view] : peers_) view.is_exhausted = view.has_caused_cut = false;
     // A chain that may merely be behind keeps its blocks.
@@ -97,12 +112,27 @@ void SignedChain::force(Turn& turn, const Signers& signers) {
         decision.kept.push_back({blocks[block].height, blocks[block].hash});
     bind_block(forced.block, decision);
     forced.certificate.votes[0] = key.sign(vote_message(decision).view());
-    // The key has signed nothing in the new epoch. The record has the block until the store has it.
+    note_block(turn, forced);
+    // The key has signed nothing in the new epoch, so no peer can know better.
     record_.value().doubt = VoteRecord::Doubt::none;
-    record_.value().proposal = forced;
+    start_ = Start::over;
     Consent consent{epochs_.handovers()};
     consent.handovers.push_back(forced.certificate);
     accept(turn, consent);
+}
+
+/// The operator chooses the present epoch. The forced ones that the key has left or that peers
+/// follow are closed in the record, so that they hold up no later start.
+void SignedChain::resume(Turn& turn) {
+    stop_awaiting(turn);
+    VoteRecord& record = record_.value();
+    has_declined_ = has_declined_ || !other_epochs_.empty();
+    for (const EpochId& epoch : std::exchange(other_epochs_, {}))
+        record.votes[epoch].is_closed = true;
+    while (const auto withdrawn = lost_epoch()) record.votes[*withdrawn].is_closed = true;
+    record.votes[epochs_.current().id].is_closed = false;
+    record.doubt = VoteRecord::Doubt::none;
+    keep_record(turn);
 }
 
 std::optional<Epochs> SignedChain::epochs_up_to(std::string_view name) const {
@@ -127,6 +157,26 @@ Height SignedChain::height_kept_by(const Epochs& target) const {
 }
 
 Result<void> SignedChain::check_change(const SignerChange& change) const {
+    if (auto approved = check_approvals(change); !approved) return approved;
+    if (epochs_.handovers().size() + handovers_reserved >= handovers_max) {
+        return unexpected{input_error("this chain has had " +
+                                          std::to_string(epochs_.handovers().size()) + " of its " +
+                                          std::to_string(handovers_max) +
+                                          " handovers, and the rest are kept for lost signers",
+                                      "keep these signers, or create a new network")};
+    }
+    const Signers absent = absent_of(change.next);
+    const bool is_any_node_too_old = absent_of({PublicKey{}}).empty();
+    if (is_any_node_too_old ||
+        (!position_in(absent, change.next.front()) &&
+         change.next.size() - absent.size() >= quorum_of(change.next.size())))
+        return {};
+    return unexpected{input_error(
+        "payments would wait after this handover, because no node runs with " + short_keys(absent),
+        "start each with --sign and its key, and with --connect to this node; then submit again")};
+}
+
+Result<void> SignedChain::check_approvals(const SignerChange& change) const {
     const Epoch& epoch = epochs_.current();
     if (change.epoch != epoch.id || change.current != epoch.signers)
         return unexpected{input_error("the change is for other signers than this chain has now",
@@ -156,77 +206,17 @@ Result<void> SignedChain::check_force(const Signers& signers) const {
 Result<void> SignedChain::check_resume() const {
     if (!record_)
         return unexpected{input_error("this node has no key to sign with", "start it with --sign")};
-    // A closed epoch opens again for one who has withdrawn her consent, and whose peers have stayed
-    // in it.
     const bool needs_peer = !signs_alone() || has_closed_epoch() || !self_.peers.greeted().empty();
-    if (ahead_ || accepted_ || is_behind_record() || (needs_peer && !has_heard_peer()) ||
-        (has_closed_epoch() && has_peer_with_other_signers()))
-        return unexpected{input_error(
-            "this node may lack signed blocks",
-            "connect it to a node that has them or, if none is left, use 'bezant signers force'")};
+    if (ahead_ || accepted_ || is_behind_record() || (needs_peer && !has_heard_peer()))
+        return unexpected{
+            input_error("this node may lack signed blocks",
+                        "connect it to the other nodes; 'bezant signers show' says more")};
+    // A closed epoch opens again for one who has withdrawn her consent, and whose peers have, too.
+    if (has_closed_epoch() && has_peer_with_other_signers())
+        return unexpected{
+            input_error("this key has left these signers, and a peer has left them, too",
+                        "accept the club's handover, or let that peer withdraw first")};
     return {};
-}
-
-bool SignedChain::signs_alone() const {
-    return position() && epochs_.current().signers.size() == 1;
-}
-
-/// Whether the record shows blocks or a proposal that the node does not have.
-bool SignedChain::is_behind_record() const {
-    if (!record_) return false;
-    const auto last = record_->votes.find(epochs_.current().id);
-    return last != record_->votes.end() &&
-           last->second.height > (open_ ? next(tip().height) : tip().height);
-}
-
-bool SignedChain::has_closed_epoch() const {
-    const EpochId& epoch = epochs_.current().id;
-    return record_ && record_->votes.contains(epoch) && record_->votes.at(epoch).is_closed;
-}
-
-bool SignedChain::is_named(PeerId peer) const {
-    const Peer* const found = self_.peers.find(peer);
-    return found != nullptr && found->purpose == ConnectionPurpose::ordered;
-}
-
-bool SignedChain::has_heard_named_peer() const {
-    return std::ranges::any_of(peers_, [this](const auto& each) { return is_named(each.first); });
-}
-
-bool SignedChain::lacks_blocks() const {
-    if (is_halted()) return false;
-    if (!has_heard_peer() && !signs_alone() && !self_.peers.greeted().empty()) return true;
-    return accepted_ || is_behind_record() || has_closed_epoch() ||
-           (ahead_ && (!asked_ || ahead_->decision.block.height.value >
-                                      tip().height.value + blocks_behind_max));
-}
-
-bool SignedChain::has_peer_with_other_signers() const {
-    return std::ranges::any_of(
-        peers_, [&](const auto& each) { return unaccepted_height(each.second).has_value(); });
-}
-
-SigningStop SignedChain::stop(Time now) const {
-    using enum SigningStop;
-    if (is_halted()) return conflict;
-    // Anybody can force a handover, so only a peer that the operator has named is reported.
-    for (const auto& [id, view] : peers_)
-        if (is_named(id) && unaccepted_height(view)) return other_signers;
-    if (lacks_blocks()) return missing_blocks;
-    if (rival_ && is_late(now)) return split;
-    if (position() && record_.value().doubt != VoteRecord::Doubt::none)
-        return record_.value().doubt == VoteRecord::Doubt::was_missing ? no_record : unknown_vote;
-    return is_late(now) ? waiting : none;
-}
-
-Signers SignedChain::awaited() const {
-    const Signers& all = epochs_.current().signers;
-    const bool is_alone = position() && !has_heard_peer();
-    if (!open_ && !is_alone) return {all.front()};
-    Signers keys;
-    for (std::size_t i = 0; i < all.size(); ++i)
-        if (open_ ? !open_->votes.votes.contains(i) : i != position()) keys.push_back(all[i]);
-    return keys.empty() ? all : keys;
 }
 
 }  // namespace bezant

@@ -18,7 +18,8 @@ Decision SignedChain::next_decision() const {
 }
 
 bool SignedChain::may_vote(const Decision& decision) const {
-    return position() && !accepted_ && !ahead_ && !is_halted() && record_.value().allows(decision);
+    return position() && start_ == Start::over && !accepted_ && !ahead_ && !is_halted() &&
+           record_.value().allows(decision);
 }
 
 bool SignedChain::is_vote_due() const {

@@ -36,7 +36,20 @@ struct SignedBlocks {
     friend bool operator==(const SignedBlocks&, const SignedBlocks&) = default;
 };
 
-using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks>;
+/// The keys with which nodes near the sender run. It replaces the one before. Nothing proves it, so
+/// it guards only against accidents.
+struct RunningKeys {
+    static constexpr std::size_t count_max = 64;
+    static constexpr std::uint8_t distance_max = 2;
+
+    /// The number of connections from the sender to each key's node. The key of zeros stands for a
+    /// node whose version cannot tell.
+    std::map<PublicKey, std::uint8_t> distances;
+
+    friend bool operator==(const RunningKeys&, const RunningKeys&) = default;
+};
+
+using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks, RunningKeys>;
 
 /// A message may be so much longer than a block.
 inline constexpr std::size_t signing_overhead_max =

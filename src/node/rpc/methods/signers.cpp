@@ -36,6 +36,8 @@ Answer get_signing_info(const Call& call) {
         {"state", to_text(status.state)},
         {"stop", node::to_text(status.stop)},
         {"advice", status.advice},
+        {"way_out", node::to_text(way_out_of(status.hindrance))},
+        {"handovers_left", handovers_max - chain.epochs().handovers().size()},
         {"awaited", keys_in_json(chain.is_late(call.node.now()) ? chain.awaited() : Signers{})}};
     if (const auto& record = chain.record()) info["key"] = to_hex(record->key.view());
     if (const auto& proof = chain.proof()) info["proof"] = to_hex(file_with(*proof));
@@ -147,7 +149,9 @@ std::vector<Method> signer_methods() {
          "claims), `disputed` (a peer follows a forced handover that was not accepted here), "
          "`signers` (public keys, the "
          "proposer first), `quorum`, `state` and `advice` as in getblockchaininfo, "
-         "[`stop`](signed.md#stops) or `none`, `awaited` (the keys for which payments wait), and "
+         "[`stop`](signed.md#stops) or `none`, `way_out` (the first step of the advice: `none`, "
+         "`wait`, `connect`, `resume`, `accept`, `refetch` or `force`), `handovers_left`, "
+         "`awaited` (the keys for which payments wait), and "
          "if there is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). "
          "On such a network, blocks also have `signed_by`, and getblockchaininfo has `signers`.",
          {cannot_sign},
@@ -155,7 +159,7 @@ std::vector<Method> signer_methods() {
          get_signing_info},
         {"resumesigning",
          signers_group,
-         "Lets a key sign again whose record was missing or old",
+         "Lets a key sign again whose record was missing or old, or that waits for peers",
          {},
          "That of getsigninginfo. [Read first](signed.md#accidents) when this is safe.",
          {cannot_sign},
@@ -172,7 +176,7 @@ std::vector<Method> handover_methods() {
          "Lets the proposer make a handover that the signers have approved",
          {{"change", text, "the file of `bezant signers change`, in hexadecimal"}},
          "That of getsigninginfo, before the handover. A node that stops before it has proposed "
-         "the change forgets it.",
+         "the change forgets it. It is refused unless the new proposer and a quorum run.",
          {cannot_sign, {ErrorCode::deserialization_error, "the file is damaged"}},
          "89425a48",
          change_signers},

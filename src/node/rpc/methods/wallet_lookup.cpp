@@ -33,12 +33,17 @@ boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const
         const auto wallet = wallet_of(call);
         const Participant& participant = call.node.participant();
         const Duration age = call.node.now() - call.node.about().started_at;
-        const bool is_dialling = age >= Duration{} && age < seconds(5) &&
-                                 call.node.role() != node::NodeRole::only_node &&
-                                 !participant.has_peers() && !call.node.dialled().empty();
-        if (!wallet || ((*wallet)->state() <= unsure && !is_dialling)) co_return wallet;
+        const SignedChain* const signing = participant.signed_chain();
+        const auto start = signing != nullptr ? signing->start() : SignedChain::Start::over;
+        const bool expects_peer =
+            (start == SignedChain::Start::awaits_peer && signing->signs_alone()) ||
+            (call.node.role() != node::NodeRole::only_node && !participant.has_peers() &&
+             !call.node.dialled().empty());
+        const bool is_starting = start == SignedChain::Start::listens ||
+                                 (expects_peer && age >= Duration{} && age < seconds(5));
+        if (!wallet || ((*wallet)->state() <= unsure && !is_starting)) co_return wallet;
         // A signed chain has stopped, which only people can end.
-        if ((*wallet)->state() == catching_up && !participant.lacks_blocks() && !is_dialling)
+        if ((*wallet)->state() == catching_up && !participant.lacks_blocks() && !is_starting)
             co_return wallet;
         if (participant.lacks_blocks() &&
             (!participant.has_peers() || std::chrono::steady_clock::now() >= end))

@@ -175,6 +175,14 @@ TEST_F(MessagesDocument, FeeFloor) {
     shows("fee_floor", FeeFloor{.fee_per_kilobyte = Amount{1'000}});
 }
 
+TEST_F(MessagesDocument, InventoryWindow) {
+    begin(MessageKind::inventory_window);
+    expected.u64(7'500, "limit");
+    expected.u8(0, "again");
+    payment_id();
+    shows("inventory_window", InventoryWindow{.limit = 7'500, .deferred = {payment}});
+}
+
 TEST_F(MessagesDocument, Clock) {
     begin(MessageKind::clock);
     expected.u64(1'767'225'600'000'000, "time");

@@ -222,7 +222,7 @@ TEST_F(PoolOfTwo, FetchesAnOrphanAgainThatWasEvictedWithItsParent) {
 }
 
 // A change that is sent soon always comes within half of the interval; others come later, too.
-TEST_F(PoolOfTwo, IsInNoHurryToTellARiseByAThirdOrAFallByAQuarter) {
+TEST_F(PoolOfTwo, IsInNoHurryToTellARiseByAThirdButTellsOfRoomAtOnce) {
     std::vector<std::shared_ptr<Stranger>> peers;
     while (peers.size() < 20) peers.push_back(new_peer());
     const auto told_soon = [&](Amount floor) {
@@ -241,7 +241,7 @@ TEST_F(PoolOfTwo, IsInNoHurryToTellARiseByAThirdOrAFallByAQuarter) {
     overfill(1'500);
     EXPECT_LT(told_soon(Amount{4 * 2'048}), 20);
     network.mine(0);
-    EXPECT_LT(told_soon(Amount{3 * 2'048}), 20);
+    EXPECT_EQ(told_soon(Amount{3 * 2'048}), 20);
 }
 
 TEST_F(PoolOfTwo, SetsNoTimerForAChangeOfItsFloorThatRoundingHides) {

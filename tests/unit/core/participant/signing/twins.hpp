@@ -56,6 +56,8 @@ public:
         Disk disk;
         std::vector<Timer> timers;
         std::size_t side = 0;
+        std::uint64_t identity = 0;
+        bool is_asleep = false;  ///< its connections stay, but nothing happens to it
         std::optional<std::size_t>
             steps_to_crash;  ///< each write has a step before and one after it
     };
@@ -86,7 +88,7 @@ public:
         }
     }
 
-    void start(Machine& machine) {
+    void start(Machine& machine, bool awaits_peers = false) {
         if (machine.participant) return;
         const ParticipantOptions options{
             .announce_interval = {}, .ping_interval = {}, .mines = true};
@@ -94,14 +96,19 @@ public:
             std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
                                           Random{random.next()}, machine.disk.chain);
         give(machine, Started{});
-        for (const auto& [kind, bytes] : Disk{machine.disk}.files)
-            give(machine, SigningInput{kind, bytes});
+        if (awaits_peers) give(machine, SigningInput::awaiting(AwaitedPeer::known));
+        using enum SigningInput::Kind;
+        const auto files = machine.disk.files;
+        for (const SigningInput::Kind kind : {conflict, notes, record, consent})
+            if (files.contains(kind)) give(machine, SigningInput{kind, files.at(kind)});
     }
 
     /// What it has sent still arrives.
     void stop(Machine& machine) {
         machine.participant.reset();
         machine.timers.clear();
+        listening.erase(&machine);
+        machine.is_asleep = false;
         machine.steps_to_crash.reset();
         cables_.remove_if([&](const Cable& cable) { return cable.to == &machine; });
         for (Cable& cable : cables_)
@@ -124,9 +131,9 @@ public:
             std::vector<Cable*> busy;
             std::vector<Machine*> timed;
             for (Cable& cable : cables_)
-                if (!cable.messages.empty()) busy.push_back(&cable);
+                if (!cable.messages.empty() && !cable.to->is_asleep) busy.push_back(&cable);
             for (Machine& machine : machines)
-                if (!machine.timers.empty()) timed.push_back(&machine);
+                if (!machine.timers.empty() && !machine.is_asleep) timed.push_back(&machine);
             if (busy.empty() && timed.empty()) return true;
             const std::size_t choice = random.index_below(busy.size() + timed.size());
             choice < busy.size() ? deliver(*busy[choice]) : fire(*timed[choice - busy.size()]);
@@ -153,10 +160,16 @@ public:
     void change(Machine& proposer, const std::vector<std::size_t>& list,
                 const std::vector<std::size_t>& approving) {
         if (!proposer.participant) return;
+        give(proposer, SigningInput{SigningInput::Kind::change,
+                                    file_with(change_at(proposer, list, approving))});
+    }
+
+    static SignerChange change_at(const Machine& proposer, const std::vector<std::size_t>& list,
+                                  const std::vector<std::size_t>& approving) {
         const Epoch& epoch = proposer.signing().epochs().current();
         SignerChange wanted{epoch.id, epoch.signers, keys_of_members(list)};
         for (const std::size_t each : approving) wanted.approve(club_member(each).key);
-        give(proposer, SigningInput{SigningInput::Kind::change, file_with(wanted)});
+        return wanted;
     }
 
     void accept(Machine& machine, const std::string& epoch) {
@@ -179,6 +192,11 @@ public:
     std::size_t blames = 0;
     /// May change the bytes that a machine sends.
     std::function<void(const Machine&, Bytes&)> tamper;
+    /// Sees each file before it is written, and may change it.
+    std::function<void(const Machine&, SigningInput&)> before_keeping;
+    /// Machines whose timer `listen` runs. `run` does not fire it, as it outlasts all messages.
+    std::set<const Machine*> listening;
+    bool names_peers = true;  ///< one side of each connection was ordered by its operator
     std::set<std::size_t> trusted_keys;  ///< which have one machine, and no accident
 
 private:
@@ -204,7 +222,11 @@ private:
             step();
         }
         void keep(const SigningInput& file) override {
-            write([&] { machine_.disk.files[file.kind] = file.bytes; });
+            write([&] {
+                SigningInput kept = file;
+                if (world_.before_keeping) world_.before_keeping(machine_, kept);
+                machine_.disk.files[kept.kind] = kept.bytes;
+            });
         }
         void send(PeerId peer, Message message) override {
             world_.check_vote(machine_, message);
@@ -219,7 +241,10 @@ private:
                 if (cable.id == peer) close(cable);
         }
         void set_timer(Timer timer, Time /*at*/) override {
-            if (!timer.has_peer()) machine_.timers.push_back(timer);
+            if (timer.kind == TimerKind::listen)
+                world_.listening.insert(&machine_);
+            else if (!timer.has_peer())
+                machine_.timers.push_back(timer);
         }
         void store(BlockIndex /*block*/) override {}
         void mine(const MiningJob& /*job*/) override { ADD_FAILURE() << "nobody mines"; }
@@ -242,14 +267,15 @@ private:
     }
 
     void connect(Machine& one, Machine& other) {
-        if (!one.participant || !other.participant || one.side != other.side ||
-            std::ranges::any_of(
-                cables_, [&](const Cable& each) { return each.from == &one && each.to == &other; }))
+        if (!one.participant || !other.participant || one.side != other.side || one.is_asleep ||
+            other.is_asleep || std::ranges::any_of(cables_, [&](const Cable& each) {
+                return each.from == &one && each.to == &other;
+            }))
             return;
         const PeerId id{connections_++};
         cables_.insert(cables_.end(), {{&one, &other, id}, {&other, &one, id}});
-        give(one, PeerConnected{id, true});
-        give(other, PeerConnected{id, false});
+        give(one, PeerConnected{id, names_peers, {}, other.identity});
+        give(other, PeerConnected{id, false, {}, one.identity});
     }
 
     void deliver(Cable& cable) {

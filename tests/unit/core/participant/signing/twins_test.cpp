@@ -74,9 +74,12 @@ void expect_named_and_settled(Twins& world) {
     const std::string epoch = force_with(world, world.machines[2], {2, 3});
     EXPECT_EQ(stop_of(world, 3), SigningStop::conflict) << "without consent";
     for (Twins::Machine& machine : world.machines) {
-        machine.steps_to_crash = 1 + world.random.index_below(12);  // after the consent is stored
-        world.accept(machine, epoch);
-        world.heal();
+        // A crash before the consent is stored leaves nothing done.
+        while (!machine.disk.files.contains(SigningInput::Kind::consent)) {
+            machine.steps_to_crash = world.random.index_below(14);
+            world.accept(machine, epoch);
+            world.heal();
+        }
     }
     expect_progress(world, world.machines[2]);
 }

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the operator of a node on a signed network is told.
+#include <algorithm>
+
+#include "core/participant/participant_state.hpp"
+#include "core/participant/signing/signed_chain.hpp"
+
+namespace bezant {
+
+bool SignedChain::signs_alone() const {
+    return position() && epochs_.current().signers.size() == 1;
+}
+
+/// Whether the record shows blocks or a proposal that the node does not have.
+bool SignedChain::is_behind_record() const {
+    if (!record_) return false;
+    const auto last = record_->votes.find(epochs_.current().id);
+    return last != record_->votes.end() &&
+           last->second.height > (open_ ? next(tip().height) : tip().height) &&
+           (start_ == Start::over || !has_own_child(last->second.height));
+}
+
+bool SignedChain::has_closed_epoch() const {
+    const EpochId& epoch = epochs_.current().id;
+    return record_ && record_->votes.contains(epoch) && record_->votes.at(epoch).is_closed;
+}
+
+bool SignedChain::is_named(PeerId peer) const {
+    const Peer* const found = self_.peers.find(peer);
+    return found != nullptr && found->purpose == ConnectionPurpose::ordered;
+}
+
+bool SignedChain::lacks_blocks() const {
+    if (is_halted()) return false;
+    if (!has_heard_peer() && !signs_alone() && !self_.peers.greeted().empty()) return true;
+    return accepted_ || is_behind_record() || has_closed_epoch() ||
+           (ahead_ && (!asked_ || ahead_->decision.block.height.value >
+                                      tip().height.value + blocks_behind_max));
+}
+
+bool SignedChain::has_peer_with_other_signers() const {
+    return std::ranges::any_of(
+        peers_, [&](const auto& each) { return unaccepted_height(each.second).has_value(); });
+}
+
+bool SignedChain::is_followed(const EpochId& epoch) const {
+    return std::ranges::any_of(peers_, [&](const auto& each) {
+        return std::ranges::count(each.second.epochs, epoch) > 0;
+    });
+}
+
+std::optional<EpochId> SignedChain::lost_epoch() const {
+    if (accepted_ || !has_closed_epoch()) return std::nullopt;
+    std::optional<EpochId> found;
+    for (const auto& [epoch, last] : record_.value().votes)
+        if (!last.is_closed && epochs_.find(epoch) == nullptr && (!found || is_followed(epoch)))
+            found = epoch;
+    return found;
+}
+
+/// Whether a peer has reached, by ordinary handovers alone, a list that the conflict does not stop.
+bool SignedChain::is_conflict_settled_elsewhere() const {
+    return std::ranges::any_of(peers_, [this](const auto& each) {
+        const PeerView& view = each.second;
+        if (view.epochs.empty() || unaccepted_height(view) ||
+            epochs_.find(view.epochs.back()) != nullptr)
+            return false;
+        if (!view.checked_epochs)
+            view.checked_epochs =
+                epochs_.replaced_by(view.status.handovers.value()).value_or(epochs_);
+        return !view.checked_epochs->is_stopped_by(proof_.value().conflict);
+    });
+}
+
+Hindrance SignedChain::hindrance(Time now) const {
+    using enum Hindrance;
+    if (is_halted()) return is_conflict_settled_elsewhere() ? settled_conflict : conflict;
+    const bool is_asking = asked_ || (!has_heard_peer() && !self_.peers.greeted().empty());
+    if (lacks_blocks() && is_asking) return fetching;
+    if (!accepted_ && has_closed_epoch() && (has_peer_with_other_signers() || check_resume()))
+        return lost_consent;
+    if (start() != Start::over && !other_epochs_.empty()) return other_signers;
+    if (lacks_blocks()) return lost_blocks;
+    if (!signs_alone() && !has_heard_peer()) return no_peer;
+    if (start() != Start::over) return start_ == Start::listens ? listening : no_known_peer;
+    if (position() && record_.value().doubt != VoteRecord::Doubt::none)
+        return record_.value().doubt == VoteRecord::Doubt::was_missing ? no_record : unknown_vote;
+    if (!is_late(now)) return none;
+    if (rival_) return split;
+    const std::size_t signers = epochs_.current().signers.size();
+    const std::size_t absent = absent_of(awaited()).size();
+    return absent > (open_ ? signers - quorum_of(signers) : 0) ? absent_signers : stopped_signers;
+}
+
+SigningStop SignedChain::stop(Time now) const {
+    using enum SigningStop;
+    if (is_halted()) return conflict;
+    // Anybody can force a handover. So once the start is over, only a named peer's counts as a
+    // stop.
+    if (start() != Start::over && !other_epochs_.empty()) return other_signers;
+    for (const auto& [id, view] : peers_)
+        if (is_named(id) && unaccepted_height(view)) return other_signers;
+    if (lacks_blocks()) return missing_blocks;
+    if (rival_ && is_late(now)) return split;
+    if (position() && record_.value().doubt != VoteRecord::Doubt::none)
+        return record_.value().doubt == VoteRecord::Doubt::was_missing ? no_record : unknown_vote;
+    return is_late(now) ? waiting : none;
+}
+
+Signers SignedChain::awaited() const {
+    const Signers& all = epochs_.current().signers;
+    const bool is_alone = position() && !has_heard_peer();
+    if (!open_ && !is_alone) return {all.front()};
+    Signers keys;
+    for (std::size_t i = 0; i < all.size(); ++i)
+        if (open_ ? !open_->votes.votes.contains(i) : i != position()) keys.push_back(all[i]);
+    return keys.empty() ? all : keys;
+}
+
+}  // namespace bezant

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/participant/signing/signer_notes.hpp"
+
+#include <algorithm>
+
+#include "core/ledger/list_codec.hpp"
+
+namespace bezant {
+
+bool SignerNotes::add(const SignedBlock& block) {
+    if (std::ranges::count(blocks, block) > 0) return false;
+    blocks.push_back(block);
+    std::size_t bytes = 0;
+    for (const SignedBlock& each : blocks) bytes += encoded_size(each.block);
+    while (blocks.size() > blocks_max || bytes > block_bytes_max) {
+        bytes -= encoded_size(blocks.front().block);
+        blocks.erase(blocks.begin());
+    }
+    return true;
+}
+
+void SignerNotes::encode(Encoder& out) const {
+    out.size(peers.size());
+    for (const std::uint64_t peer : peers) out.u64(peer);
+    write_list(out, blocks);
+}
+
+SignerNotes SignerNotes::decode(Decoder& in) {
+    SignerNotes notes;
+    for (auto left = in.number("peer count", peers_max); left > 0; --left)
+        notes.peers.insert(in.u64("peer"));
+    notes.blocks = read_list(in, "block count", blocks_max, decode_signed_block);
+    return notes;
+}
+
+}  // namespace bezant

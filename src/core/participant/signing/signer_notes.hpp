@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <set>
+
+#include "core/ledger/certificate.hpp"
+#include "core/ledger/file_frame.hpp"
+
+namespace bezant {
+
+/// What a signer remembers in order to recover from accidents. Unlike its VoteRecord, this seldom
+/// changes, and losing it never makes the key vote twice for a height that its record has.
+struct SignerNotes {
+    static constexpr FileMagic magic{0x89, 'B', 'Z', 'N', '\r', '\n', 0x1a, '\n'};
+    static constexpr std::size_t peers_max = 32;
+    static constexpr std::size_t blocks_max = 16;
+    static constexpr std::size_t block_bytes_max = 64'000'000;  ///< of all together
+
+    /// The identities of peers that it has had. Further ones displace none, so
+    /// strangers cause few writes.
+    std::set<std::uint64_t> peers{};
+    /// Blocks that perhaps no store has, oldest first: its forced handovers, and its last proposal
+    /// in each epoch that it has left by consent, which a withdrawal needs.
+    std::vector<SignedBlock> blocks{};
+
+    /// Adds a block, and drops the oldest beyond the limits. Returns false if it was there.
+    bool add(const SignedBlock& block);
+
+    void encode(Encoder& out) const;
+    [[nodiscard]] static SignerNotes decode(Decoder& in);
+};
+
+}  // namespace bezant

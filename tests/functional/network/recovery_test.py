@@ -1,0 +1,119 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Two accidents in a row, and only the commands that the nodes advise. operators_test.cpp searches for further ones."""
+import re
+import shutil
+import signal
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.light_wallets import PASSWORD, url_of  # noqa: E402
+from support.program import INPUT, bezant  # noqa: E402
+from support.signed_club import ClubTest  # noqa: E402
+
+
+class LoneSigner(ClubTest):
+    """Ada signs, and names no peer. Ben's node only dials hers."""
+
+    def setUp(self):
+        super().setUp()
+        self.found("ada")
+        self.ada = self.start("ada")
+        self.ben = self.start("ben", self.ada)
+        self.join(self.ben)
+        self.pay(self.ada, 20)
+        self.wait_for(self.ben, blocks=1)
+
+    def test_a_backup_at_a_new_address_signed_a_second_history(self):
+        self.ada.stop()
+        shutil.copytree(self.folder / "ada", self.folder / "old")
+        ada = self.start("ada", listen=self.ada.address)
+        self.pay(ada, 50)
+        self.wait_for(self.ben, blocks=2)
+        ada.kill()
+        old = self.start("old")
+        self.wait_for(self.start("cy", old), state="up_to_date")
+        self.assert_refused(INPUT, "start or connect one", "wallet", "send", self.mia, 5, *PASSWORD, "--data", "old/data")
+        self.wait_for(old, state="alone", way_out="connect")
+        self.at(self.ben, "rpc", "addnode", old.address, "add")
+        self.wait_for(old, way_out="resume", blocks=2)
+        self.at(old, "signers", "resume", "--yes")
+        self.pay(old, 5)
+        self.wait_for(self.ben, blocks=3, stop="none")
+        self.assertEqual(self.balance(), 75)
+
+    def test_a_peer_that_has_left_holds_up_one_start(self):
+        self.ben.stop()
+        self.ada.stop()
+        ada = self.start("ada")
+        self.assertIn("signers resume", self.ask(ada, "getsigninginfo")["advice"])
+        self.at(ada, "signers", "resume", "--yes")
+        self.pay(ada, 1, height=2)
+        ada.stop()
+        self.pay(self.start("ada"), 1, height=3)
+
+    def test_a_replaced_signer_went_on_silently(self):
+        epoch = self.force(self.ben, "ben")
+        self.ada.wait_for(r"warn.*a peer follows signers that were not accepted")
+        self.assertIn("a peer follows", self.ask(self.ada, "getblockchaininfo")["advice"])
+        self.assertIn("a peer follows", self.at(self.ada, "wallet", "balance"))
+        self.assertIn("a peer follows other signers",
+                      bezant("wallet", "balance", "--wallet", self.folder / "mia.bzw", "--server", url_of(self.ada)).stderr)
+        self.assertIn("a peer follows", bezant("wallet", "send", self.mia, 1, *PASSWORD, "--data", "ada/data",
+                                               folder=self.folder).stderr)
+        self.ada.stop()
+        ada = self.start("ada", listen=self.ada.address)
+        self.wait_for(ada, stop="other_signers", way_out="accept")
+        self.assert_refused(INPUT, "does not sign", "wallet", "send", self.mia, 5, *PASSWORD, "--data", "ada/data")
+        self.at(ada, "signers", "accept", epoch, "--yes")
+        self.wait_for(ada, epoch=epoch, state="up_to_date")
+
+    def test_a_proposer_whose_disk_died_after_her_force_was_told_to_force(self):
+        epoch = self.force(self.ada, "ada")
+        self.wait_for(self.ben, disputed=True)
+        self.at(self.ben, "signers", "accept", epoch, "--yes")
+        self.wait_for(self.ben, blocks=2)
+        self.ada.kill()
+        shutil.rmtree(self.folder / "ada/data")
+        ada = self.start("ada", listen=self.ada.address)
+        self.wait_for(ada, way_out="accept")
+        advice = self.ask(ada, "getsigninginfo")["advice"]
+        self.assertNotIn("signers force", advice)
+        self.at(ada, "signers", "accept", re.search(r"accept (\w{32})", advice)[1], "--yes")
+        self.pay(ada, 1, height=3)
+
+    def test_a_handover_to_a_key_that_never_ran_stopped_the_club(self):
+        self.at(self.ada, "signers", "change", "next.bzh", "--signer", "ada/own.key", "--signer", "cy/own.key")
+        refusal = bezant("signers", "submit", "next.bzh", "--data", "ada/data", folder=self.folder)
+        self.assertIn(f"no node runs with {self.keys['cy'][:8]}", refusal.stderr)
+        self.wait_for(self.start("cy", self.ada), state="up_to_date")
+        self.at(self.ada, "signers", "submit", "next.bzh")
+
+
+class TwoSigners(ClubTest):
+    def test_a_withdrawn_force_stopped_the_club(self):
+        self.found("ada", "ben")
+        ada = self.start("ada")
+        ben = self.start("ben", ada)
+        self.join(ben)
+        self.pay(ada, 1, height=1)
+        ben.process.send_signal(signal.SIGSTOP)
+        self.pay(ada, 2)
+        self.wait_for(ada, stop="waiting")
+        self.force(ada, "ada")
+        self.wait_for(ada, blocks=3)
+        ada.stop()
+        ben.process.send_signal(signal.SIGCONT)
+        shutil.rmtree(self.folder / "ada/data/store")
+        (self.folder / "ada/data/consent").unlink()
+        ada = self.start("ada", ben)
+        self.wait_for(ada, way_out="accept")
+        self.at(ada, "signers", "resume", "--yes")
+        self.wait_for(ada, blocks=2, state="up_to_date")
+        self.assertEqual(self.balance(), 3)
+
+
+if __name__ == "__main__":
+    unittest.main()

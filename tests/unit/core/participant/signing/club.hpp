@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "tests/unit/core/participant/signing/twins.hpp"
+
+namespace bezant::test {
+
+/// Five members with a node and a key each, and what docs/signed.md lets them do. Nobody names a
+/// peer or gives a flag. It knows what they cannot: which blocks are gone for good, and which
+/// running node had a final block when a key voted for its rival.
+class Club {
+public:
+    using Machine = Twins::Machine;
+    using Kind = SigningInput::Kind;
+    static constexpr std::size_t size = 5;
+
+    /// How release 50e74a1 behaved, so that tests can show that they would notice.
+    struct Faults {
+        bool signs_at_once = false;
+        bool forgets_left_proposals = false;
+    };
+
+    struct Member {
+        Twins::Disk backup;
+        std::uint64_t identity_in_backup = 0;
+        bool is_gone = false;  ///< with her key
+        /// The heights up to which the chains of others were within her node's reach in time.
+        std::array<std::uint32_t, size> in_reach{};
+        bool has_force_in_reach = false;  ///< the announced one, at her node's start
+    };
+
+    Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults faults)
+        : world(seed, signers, {0, 1, 2, 3, 4}), faults_(faults) {
+        world.names_peers = false;
+        world.before_keeping = [this](const Machine& machine, SigningInput& file) {
+            inspect(machine, file);
+        };
+        for (std::size_t i = 0; i < size; ++i) {
+            world.stop(world.machines[i]);
+            world.machines[i].identity = ++identities_;
+            back_up(i);
+            start(i);
+        }
+    }
+
+    [[nodiscard]] Machine& operator[](std::size_t i) { return world.machines[i]; }
+    [[nodiscard]] bool is_up(std::size_t i) const {
+        return world.machines[i].participant && !world.machines[i].is_asleep;
+    }
+    [[nodiscard]] Hindrance hindrance(std::size_t i) const {
+        return world.machines[i].signing().hindrance(world.now);
+    }
+
+    /// Starts a node, or wakes it.
+    void start(std::size_t i) {
+        Machine& machine = world.machines[i];
+        machine.is_asleep = false;
+        if (machine.participant || members[i].is_gone) return;
+        world.start(machine, !faults_.signs_at_once);
+        members[i].has_force_in_reach = false;
+        for (std::size_t other = 0; other < size; ++other) {
+            if (other == i) continue;
+            members[other].in_reach.at(i) = 0;
+            members[i].in_reach.at(other) = is_up(other) ? world.machines[other].height() : 0;
+            if (is_up(other) && has_announced(other)) members[i].has_force_in_reach = true;
+        }
+    }
+
+    void stop(std::size_t i) {
+        world.stop(world.machines[i]);
+        leave_reach(i);
+    }
+
+    void sleep(std::size_t i) {
+        world.machines[i].is_asleep = is_up(i) || world.machines[i].is_asleep;
+        leave_reach(i);
+    }
+
+    /// Lets some seconds pass, in which all nodes connect and say all that they have to say.
+    void pass_time() {
+        for (int turn = 0; turn < 2; ++turn) {
+            world.rewire();
+            if (!world.run()) breach = "the network does not come to rest";
+            world.now = world.now + listening_time;
+            for (std::size_t i = 0; i < size; ++i)
+                if (is_up(i) && world.listening.erase(&world.machines[i]) > 0)
+                    world.give(world.machines[i],
+                               TimerFired{{.kind = TimerKind::listen, .peer = {}}});
+        }
+        world.run();
+        world.now = world.now + signing_patience;
+        for (std::size_t i = 0; i < size; ++i) {
+            for (std::size_t other = 0; other < size; ++other)
+                if (is_up(i) && is_up(other) &&
+                    world.machines[i].side == world.machines[other].side)
+                    members[i].in_reach.at(other) = world.machines[other].height();
+        }
+    }
+
+    void back_up(std::size_t i) {
+        members[i].backup = world.machines[i].disk;
+        members[i].identity_in_backup = world.machines[i].identity;
+    }
+
+    /// A new machine may have a new address, which no peer finds until people tell it. A lone
+    /// signer that has never had a peer cannot know of that, as the manual says.
+    void restore(std::size_t i, bool has_new_address) {
+        Machine& machine = world.machines[i];
+        replace_disk(i, members[i].backup);
+        machine.identity = members[i].identity_in_backup;
+        start(i);
+        if (has_new_address && machine.participant && !faults_.signs_at_once &&
+            !world.listening.contains(&machine))
+            machine.side = 1 + i;
+    }
+
+    /// Moves files out of the data folder, and the store with them.
+    void clear_folder(std::size_t i, std::initializer_list<Kind> files) {
+        Twins::Disk rest{.chain = {}, .files = world.machines[i].disk.files};
+        for (const Kind kind : files) rest.files.erase(kind);
+        replace_disk(i, rest);
+    }
+
+    void lose_data_folder(std::size_t i) {
+        clear_folder(i, {Kind::consent, Kind::conflict});
+        world.machines[i].identity = ++identities_;
+    }
+
+    void lose_key(std::size_t i) {
+        replace_disk(i, {});
+        members[i].is_gone = true;
+    }
+
+    /// Gives an order, during which the node may crash. Returns once it runs again.
+    void order(std::size_t i, const SigningInput& input,
+               std::optional<std::size_t> steps_to_crash) {
+        Machine& machine = world.machines[i];
+        leave_reach(i);
+        machine.steps_to_crash = steps_to_crash;
+        world.give(machine, input);
+        machine.steps_to_crash.reset();
+        start(i);
+    }
+
+    /// Returns the new epoch's name, or nothing if the node has crashed before it began.
+    std::string force(std::size_t i, const std::vector<std::size_t>& list,
+                      std::optional<std::size_t> steps_to_crash = {}) {
+        const std::string before = consent_of(i);
+        order(i, {Kind::force, encoded(keys_of_members(list))}, steps_to_crash);
+        std::string name = consent_of(i);
+        if (name == before) return {};
+        if (world.machines[i].signing().epochs().named(name) == nullptr)
+            breach = "a crash has left a force half done";
+        return name;
+    }
+
+    /// Returns false if the node has the epoch, or no peer has.
+    bool accept(std::size_t i, const std::string& name,
+                std::optional<std::size_t> steps_to_crash = {}) {
+        const SignedChain& chain = world.machines[i].signing();
+        const auto target = chain.epochs_up_to(name);
+        if (!target || chain.epochs().named(name) != nullptr || consent_of(i) == name) return false;
+        order(i, {Kind::consent, file_with(Consent{target->handovers()})}, steps_to_crash);
+        return true;
+    }
+
+    [[nodiscard]] std::string consent_of(std::size_t i) const {
+        const auto& files = world.machines[i].disk.files;
+        if (!files.contains(Kind::consent)) return {};
+        return epoch_name(
+            epoch_after(content_in<Consent>(files.at(Kind::consent))->handovers.back().decision));
+    }
+
+    [[nodiscard]] bool has_announced(std::size_t i) const {
+        return !announced.empty() &&
+               world.machines[i].signing().epochs().named(announced) != nullptr;
+    }
+
+    Twins world;
+    std::array<Member, size> members;
+    std::string announced;           ///< the forced epoch on which the club has agreed last
+    std::set<std::string> mistakes;  ///< forced epochs on which it has not
+    bool has_lost_block = false;     ///< that was signed; since the last announced handover
+    std::string breach;              ///< of an invariant
+
+private:
+    void leave_reach(std::size_t i) {
+        for (Member& member : members) {
+            member.in_reach.at(i) = 0;
+            member.has_force_in_reach = false;
+        }
+    }
+
+    /// Returns the blocks of a disk's store, without those of mistaken epochs.
+    [[nodiscard]] std::set<BlockHash> stored_by(const Machine& machine) const {
+        std::set<BlockHash> blocks;
+        for (const BlockIndex block : machine.disk.chain) {
+            const Decision decision = machine.archive.certificate(block).value().decision;
+            if (decision.is_forced() && mistakes.contains(epoch_name(epoch_after(decision)))) break;
+            blocks.insert(decision.block.hash);
+        }
+        return blocks;
+    }
+
+    void replace_disk(std::size_t i, const Twins::Disk& disk) {
+        Machine& machine = world.machines[i];
+        stop(i);
+        if (members[i].is_gone) return;
+        std::set<BlockHash> blocks = stored_by(machine);
+        const Bytes record = machine.disk.files.at(Kind::record);
+        const auto proposal = content_in<VoteRecord>(record)->proposal;
+        if (proposal &&
+            (!disk.files.contains(Kind::record) || disk.files.at(Kind::record) != record))
+            blocks.insert(proposal->certificate.decision.block.hash);
+        machine.disk = disk;
+        for (const Machine& each : world.machines)
+            for (const BlockHash& block : stored_by(each)) blocks.erase(block);
+        has_lost_block = has_lost_block || !blocks.empty();
+    }
+
+    void inspect(const Machine& machine, SigningInput& file) {
+        if (file.kind == Kind::notes && faults_.forgets_left_proposals) {
+            SignerNotes notes = content_in<SignerNotes>(file.bytes).value();
+            std::erase_if(notes.blocks, [](const SignedBlock& each) {
+                return !each.certificate.decision.is_forced();
+            });
+            file.bytes = file_with(notes);
+        }
+        if (file.kind != Kind::record) return;
+        if (VoteRecord record = content_in<VoteRecord>(file.bytes).value();
+            faults_.forgets_left_proposals && record.proposal &&
+            record.votes.at(record.proposal->certificate.decision.epoch).is_closed) {
+            record.proposal.reset();
+            file.bytes = file_with(record);
+        }
+        const auto proposal = content_in<VoteRecord>(file.bytes)->proposal;
+        if (proposal &&
+            proposal != content_in<VoteRecord>(machine.disk.files.at(Kind::record))->proposal)
+            inspect_vote(machine, *proposal);
+    }
+
+    void inspect_vote(const Machine& voter, const SignedBlock& proposal) {
+        const Decision& decision = proposal.certificate.decision;
+        const Member& member = members.at(voter.key);
+        if (member.has_force_in_reach && !has_announced(voter.key) &&
+            !mistakes.contains(consent_of(voter.key)))
+            breach = "a replaced key has signed after its start";
+        for (std::size_t other = 0; other < size; ++other) {
+            const Machine& witness = world.machines[other];
+            if (other == voter.key || !is_up(other) ||
+                std::min(member.in_reach.at(other), witness.height()) < decision.block.height.value)
+                continue;
+            const BlockIndex block = witness.participant->chain().block_at(decision.block.height);
+            if (contradict(witness.archive.certificate(block).value().decision, decision) &&
+                witness.archive.blocks()[block].header.previous == proposal.block.header.previous)
+                breach = "a key has signed the rival of a block that a running node has";
+        }
+    }
+
+    Faults faults_;
+    std::uint64_t identities_ = 0;
+};
+
+}  // namespace bezant::test
