@@ -83,7 +83,11 @@ void test("a phone warns of a link and a voucher of unknown signers, but not aft
   await mia.open("about:blank");
   await founder.run(["signers", "change", "next.bzh", "--signer", "ada.key", "--signer", (await founder.run(["signers", "key", "ben.key"])).trim()]);
   for (const key of ["ada.key", "ben.key"]) await founder.run(["signers", "approve", "next.bzh", key, "--yes"]);
-  await founder.run(["signers", "submit", "next.bzh"]);
+  const address = `127.0.0.1:${await freePort()}`;
+  const ben = founder.run(["node", "--network", "chess-club.toml", "--sign", "ben.key", "--data", "ben", "--listen", address, "--rpc-listen", "127.0.0.1:0"]);
+  context.after(() => Promise.all([founder.run(["rpc", "--data", "ben", "stop"]), ben]));
+  await founder.run(["rpc", "--network", "chess-club.toml", "addnode", address, "add"]);
+  await eventually(async () => assert.match(await founder.run(["signers", "submit", "next.bzh", "--network", "chess-club.toml"]), /These sign now/));
   const next = await request("--amount", "3");
   assert.match(next, /epoch=/);
   await mia.open(next);
