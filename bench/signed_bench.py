@@ -1,21 +1,24 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Measures four signers on this machine, and the same four nodes with a mined network. Needs Debian's python3-nacl."""
+"""Measures four signers on this machine, beside etcd and the same nodes with a mined network. Needs Debian's python3-nacl."""
 import argparse
 import base64
 import hashlib
 import json
 import os
 import re
+import signal
 import statistics
 import struct
 import subprocess
 import tempfile
 import time
+from collections.abc import Callable
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
 
+from etcd_members import EtcdMembers
 from measured_node import Node
 from nacl.signing import SigningKey
 from serving_bench import address_of
@@ -47,12 +50,22 @@ class Payer:
         return (head + bytes(self.key.sign(tagged("signature", genesis + head + tail + spent)).signature) + tail).hex()
 
 
+class Caller:
+    """One connection to a node."""
+
+    def __init__(self, node: Node) -> None:
+        address, cookie = ((Path(node.folder) / name).read_text().strip() for name in ("rpc.address", ".cookie"))
+        self.connection = HTTPConnection(address)
+        self.headers = {"Authorization": "Basic " + base64.b64encode(cookie.encode()).decode()}
+
+    def call_each(self, method: str, calls: list[list[object]]) -> list[Any]:
+        body = [{"jsonrpc": "2.0", "id": 0, "method": method, "params": each} for each in calls]
+        self.connection.request("POST", "/", json.dumps(body), self.headers)
+        return [each.get("result") for each in json.load(self.connection.getresponse())]
+
+
 def call_each(node: Node, method: str, calls: list[list[object]]) -> list[Any]:
-    address, cookie = ((Path(node.folder) / name).read_text().strip() for name in ("rpc.address", ".cookie"))
-    connection = HTTPConnection(address)
-    body = [{"jsonrpc": "2.0", "id": 0, "method": method, "params": each} for each in calls]
-    connection.request("POST", "/", json.dumps(body), {"Authorization": "Basic " + base64.b64encode(cookie.encode()).decode()})
-    return [each.get("result") for each in json.load(connection.getresponse())]
+    return Caller(node).call_each(method, calls)
 
 
 def call(node: Node, method: str, *arguments: object) -> Any:
@@ -60,15 +73,16 @@ def call(node: Node, method: str, *arguments: object) -> Any:
 
 
 class Club:
-    """Four nodes that are all connected. The first makes the blocks, the second serves wallets, the last gets the payments."""
+    """Nodes that are all connected. All sign, or the first mines. The second serves wallets, and the last gets the payments."""
 
-    def __init__(self, program: str, folder: Path, is_signed: bool) -> None:
+    def __init__(self, program: str, folder: Path, is_signed: bool, size: int = 4) -> None:
         self.program, self.folder, self.payers = program, folder, [Payer() for _ in range(PAYERS)]
-        rules = [f"--signer={i}.key" for i in range(4)] if is_signed else ["--block-seconds=1", "--hash-rate=10000"]
+        rules = [f"--signer={i}.key" for i in range(size)] if is_signed else ["--block-seconds=1", "--hash-rate=10000"]
         self.run("network", "create", "club.toml", *rules, *(f"--owner={address_of(each.owner)}=1" for each in self.payers))
         self.nodes: list[Node] = []
+        self.height = 0
         peers: list[str] = []
-        for i in range(4):
+        for i in range(size):
             role = [f"--sign={folder}/{i}.key"] if is_signed else ["--mine=1", "--hash-rate=10000"] * (i == 0)
             serving = ["--index", "--serve-wallets=127.0.0.1:0"] * (i == 1)
             self.nodes.append(Node(program, folder / str(i), f"--network={folder}/club.toml", "--no-advertise", *role, *serving,
@@ -100,6 +114,30 @@ class Club:
         assert call(entry, "gettxoutsetinfo")["txouts"] >= PAYERS + count, "all are confirmed"
         return count / seconds
 
+    def seconds_of_payment(self, member: int) -> float:
+        """From handing a payment to a node until that node has it in a certified block, over an open connection."""
+        self.payers.append(self.payers.pop(0))
+        payment, caller = self.payers[-1].pay(self.genesis, os.urandom(32)), Caller(self.nodes[member])
+        while caller.call_each("getblockchaininfo", [[]])[0]["blocks"] < self.height:
+            time.sleep(0.001)
+        tip = caller.call_each("getbestblockhash", [[]])[0]
+        began = time.monotonic()
+        paid = caller.call_each("sendrawtransaction", [[payment]])[0]
+        block = caller.call_each("waitfornewblock", [[60_000, tip]])[0]
+        seconds = time.monotonic() - began
+        assert paid in caller.call_each("getblock", [[block["hash"]]])[0]["tx"], "the new block has the payment"
+        self.height = block["height"]
+        return seconds
+
+    def bytes_of_payment(self) -> float:
+        """What all nodes together send for a payment, with its aftermath; the median of nine."""
+        totals = []
+        for _ in range(10):
+            self.seconds_of_payment(-1)
+            time.sleep(1)
+            totals.append(sum(call(node, "getnettotals")["totalbytessent"] for node in self.nodes))
+        return statistics.median(later - earlier for earlier, later in zip(totals, totals[1:]))
+
     def seconds_until_final(self) -> list[float]:
         """The payee repeats `bezant wallet history`, so the times include its starts."""
         (self.folder / "password").write_text("a benchmark\n")
@@ -128,15 +166,51 @@ class Club:
             node.stop()
 
 
+def longest_wait_while_frozen(processes: list[subprocess.Popen[bytes]], seconds_of_write: Callable[[int], float]) -> float:
+    """Freezes each member in turn, so also the leader, while another one takes eight writes."""
+    longest = 0.0
+    for frozen, process in enumerate(processes):
+        process.send_signal(signal.SIGSTOP)
+        try:
+            longest = max(longest, *(seconds_of_write((frozen + 1) % 4) for _ in range(8)))
+        finally:
+            process.send_signal(signal.SIGCONT)
+        time.sleep(2)
+    return longest
+
+
+def compare_with_etcd(club: Club, etcd: EtcdMembers) -> None:
+    """The two take turns, with a pause before each write, at each member in turn."""
+    pairs = []
+    for sample in range(205):
+        time.sleep(0.03)
+        own = club.seconds_of_payment(sample % 5 % 4)
+        time.sleep(0.03)
+        pairs.append((own, etcd.seconds_of_write(sample % 5 % 4)))
+    own, rival = (statistics.median(each) for each in zip(*pairs))
+    print(f"until final at a node: median {1000 * own:.1f} ms, a write to etcd {1000 * rival:.1f} ms; "
+          f"ratio {own / rival:.1f}, target at most 5")
+    own = longest_wait_while_frozen([node.process for node in club.nodes], club.seconds_of_payment)
+    rival = longest_wait_while_frozen(etcd.processes, etcd.seconds_of_write)
+    print(f"longest wait with one member frozen: {own:.2f} s, etcd {rival:.2f} s; ratio {own / rival:.1f}, target at most 2")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=lambda name: str(Path(name).resolve()))
+    parser.add_argument("--etcd", help="its program, as from 'micromamba install -c conda-forge etcd'; otherwise no comparison")
     parser.add_argument("--payments", type=int, default=150_000)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--idle-seconds", type=int, default=60)
     flags = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         club = Club(flags.program, Path(folder), is_signed=True)
+        if flags.etcd:
+            etcd = EtcdMembers(flags.etcd, Path(folder))
+            try:
+                compare_with_etcd(club, etcd)
+            finally:
+                etcd.stop()
         times = club.seconds_until_final()
         print(f"until final in a light wallet: median {1000 * statistics.median(times):.0f} ms, target 250; "
               f"longest {1000 * max(times):.0f} ms")
@@ -145,6 +219,10 @@ def main() -> None:
         seconds, size, blocks = (end - start for end, start in zip(club.usage(), before))
         print(f"idle, all four: {seconds / flags.idle_seconds:.2%} of a core, target 1%; "
               f"{size} bytes and {blocks} blocks, target 0")
+        club.stop()
+    with tempfile.TemporaryDirectory() as folder:
+        club = Club(flags.program, Path(folder), is_signed=True, size=16)
+        print(f"sixteen signers send {club.bytes_of_payment() / 1000:.0f} kB for a payment, target at most 675")
         club.stop()
     rates: dict[bool, list[float]] = {True: [], False: []}
     for is_signed in [True, False] * flags.runs:

@@ -12,9 +12,15 @@ namespace bezant {
 namespace {
 
 /// Leaves the frame out, since no mutation would pass its checksum.
-template <class Content>
+template <class Content, std::uint32_t Version = 1>
 auto read_content(ByteView bytes) {
-    auto content = whole(bytes, Content::decode);
+    auto content = whole(
+        bytes, +[](Decoder& in) {
+            if constexpr (HasVersions<Content>)
+                return Content::decode(in, Version);
+            else
+                return Content::decode(in);
+        });
     if (!content) return content;
     Bytes again;
     Encoder out{again};
@@ -32,6 +38,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const ByteView bytes{data + 1, size - 1};
     if (data[0] == 'V') {
         std::ignore = read_content<VoteRecord>(bytes);
+    } else if (data[0] == 'W') {
+        std::ignore = read_content<VoteRecord, 2>(bytes);
     } else if (data[0] == 'A') {
         std::ignore = read_content<Consent>(bytes);
     } else if (data[0] == 'H') {

@@ -11,6 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 sys.path.append(str(Path(__file__).parent / "functional"))
+from support.light_wallets import PASSWORD, url_of  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
 from support.program import INPUT  # noqa: E402
 from support.signed_club import ClubTest  # noqa: E402
@@ -94,7 +95,8 @@ class ReleasedSignerTest(ClubTest):
         self.join(ben)
         self.pay(ada, 20, height=1)
         for height, (proposer, names) in enumerate(((ada, ("ben", "ada")), (ben, ("ada", "ben"))), 1):
-            self.at(proposer, "signers", "change", f"{height}.bzh", *(f"--signer={name}/own.key" for name in names))
+            with released("50e74a1"):
+                self.at(proposer, "signers", "change", f"{height}.bzh", *(f"--signer={name}/own.key" for name in names))
             self.at(proposer, "signers", "submit", f"{height}.bzh")
             self.pay(ada, 1, height=2 * height + 1)
         epoch = self.force(ada, "ada", "ben")
@@ -105,6 +107,53 @@ class ReleasedSignerTest(ClubTest):
         ada.stop()
         self.assertIn("every event had the recorded result", self.run_good("replay", "ada.bzr"))
         self.pay(self.start("ada", ben), 1, height=8)
+
+    def test_a_club_upgrades_node_by_node_takes_turns_and_keeps_its_old_wallets_and_followers(self):
+        names, nodes = ("ada", "ben", "cy", "dee"), {}
+
+        def pay_with_old_wallet(height):
+            with released("50e74a1"):
+                self.run_good("wallet", "send", self.mia, 1, "--wallet", "mia.bzw", "--wait", 60, *PASSWORD)
+                self.wait_for(follower, blocks=height)
+                self.assertEqual(round(self.balance()), 20)
+
+        with released("50e74a1"):
+            self.found(*names)
+            for name in names:
+                nodes[name] = self.start(name, *nodes.values(), flags=("--record", f"{name}.bzr"))
+            (self.folder / "eli").mkdir()
+            self.run_good("signers", "key", "eli/own.key")
+            follower = self.start("eli", *nodes.values())
+            self.join(follower)
+            self.pay(nodes["ada"], 20, height=1)
+        for height, name in enumerate(names, 2):
+            nodes.pop(name).stop()
+            self.assertIn("every event had the recorded result", self.run_good("replay", f"{name}.bzr"))
+            nodes[name] = self.start(name, follower, *nodes.values())
+            self.wait_for(nodes[name], state="up_to_date", rounds=False)
+            pay_with_old_wallet(height)
+        self.assertIn("signers renew", " ".join(self.at(nodes["ben"], "signers", "show").split()))
+        for name in names[1:]:
+            self.at(nodes[name], "signers", "renew", "--yes")
+        self.wait_for(nodes["ben"], rounds=True, blocks=6)
+        nodes["ada"].kill()
+        for height in range(7, 11):
+            pay_with_old_wallet(height)
+        self.assertNotIn("invalid", follower.log())
+        with released("50e74a1"):
+            self.run_good("wallet", "send", self.mia, 1, "--wallet", "mia.bzw", "--server", url_of(nodes["cy"]), *PASSWORD)
+        self.wait_for(nodes["cy"], blocks=11)
+
+    def test_an_old_wallet_joins_a_new_network_whose_signers_take_turns(self):
+        self.found("ada", "ben")
+        ada = self.start("ada")
+        self.start("ben", ada)
+        with released("50e74a1"):
+            self.assert_refused(INPUT, "has no key rounds", "network", "show", "club.toml")
+            self.join(ada)
+        self.pay(ada, 20, height=1)
+        with released("50e74a1"):
+            self.assertEqual(self.balance(), 20)
 
 
 if __name__ == "__main__":

@@ -95,16 +95,20 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
                    "other nodes, and run 'bezant signers resume'";
         case Hindrance::split:
             return fmt::format(
-                "the proposer {} has made two proposals for one height: start all signers, and "
-                "follow "
-                "the advice of each. Only if neither proposal gets a quorum then, {}",
-                short_keys({chain.epochs().current().signers.front()}), way_to_force(chain));
+                "{} for one height: start all signers, and follow the advice of each. Only if "
+                "neither block gets a quorum then, {}",
+                chain.has_rounds()
+                    ? "signers have voted for two blocks"
+                    : fmt::format("the proposer {} has made two proposals",
+                                  short_keys({chain.epochs().current().signers.front()})),
+                way_to_force(chain));
         case Hindrance::absent_signers:
             return fmt::format(
-                "payments wait for the signature of {}: their nodes must run with --sign, be "
-                "connected, "
-                "and have accepted any forced handover. Only if they are lost for good, {}",
-                short_keys(chain.awaited()), way_to_force(chain));
+                "payments wait for the signature of {}: their nodes must run {}with --sign, be "
+                "connected, and have accepted any forced handover. Only if they are lost for good, "
+                "{}",
+                short_keys(chain.awaited()), chain.has_rounds() ? "this release " : "",
+                way_to_force(chain));
         case Hindrance::stopped_signers:
             return fmt::format(
                 "payments wait for the signature of {}, although enough signers are connected: "

@@ -132,22 +132,24 @@ private:
         let_others_catch_up();
         Node& node = note(number, Counted::dead_disk);
         Node& proposer = world_.nodes[list_.front()];
-        SignerChange change{
-            fixed_from_hex<EpochId>(text_in(proposer.call("getsigninginfo").value, "epoch_id"))
-                .value(),
-            signers(),
-            {}};
+        const Answer before = proposer.call("getsigninginfo");
+        const bool has_rounds = before["rounds"] == true;
+        SignerChange change{fixed_from_hex<EpochId>(text_in(before.value, "epoch_id")).value(),
+                            signers(),
+                            {},
+                            {},
+                            has_rounds || luck().chance(1, 2)};
         node.next_loss = Loss::store;
         restart(node, [&] {
             node.disk.put("data/consent", std::nullopt);
             make_key(number);
         });
         await("a new disk gets the chain", [&] { return has_final_block(node); });
-        if (&node == &proposer || list_.size() < 4) return force();
+        if ((&node == &proposer && !has_rounds) || list_.size() < 4) return force();
         change.next = signers();
         for (const std::size_t each : list_) change.approve(signing_key(keys_[each]));
-        proposer.call("changesigners", json::array{to_hex(file_with(change))});
         await("the signers hand over", [&] {
+            proposer.call("changesigners", json::array{to_hex(file_with(change))});
             return text_in(proposer.call("getsigninginfo").value, "epoch") !=
                    epoch_name(change.epoch);
         });

@@ -43,8 +43,11 @@ export interface ChainInfo {
   time: number;
   supply: number;
   state: "up_to_date" | "catching_up" | "alone" | "old_tip" | "clock_differs" | "stopped";
-  /** Only on a signed network; the first proposes. */
+  /** These three are only on a signed network. */
   signers?: string[];
+  reachable?: string[];
+  /** How many more signers may fail; negative if payments would wait. */
+  may_fail?: number;
   advice: string;
 }
 

@@ -29,6 +29,7 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
           <dd>{activity.peers === 0 ? "none" : `${activity.peers} connected`}</dd>
           <dt>{chain.signers ? "signers" : "mining"}</dt>
           <dd>{chain.signers ? <Keys keys={chain.signers} /> : miningText(activity)}</dd>
+          {chain.signers && <Safety chain={chain} />}
           <dt>all money</dt>
           <dd>{amountText(unitsOf(chain.supply))} BZT</dd>
           <dt>work</dt>
@@ -37,6 +38,24 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
           <dd>Bezant {start.version}</dd>
         </dl>
       </section>
+    </>
+  );
+}
+
+/** Which signers answer, and how many more may fail. */
+function Safety({ chain: { signers = [], reachable = [], may_fail: spare = 0 } }: { chain: ChainInfo }): ReactNode {
+  const absent = signers.filter((key) => !reachable.includes(key));
+  const without = spare === 0 ? "none; payments would wait" : "none; payments wait until a signer returns";
+  return (
+    <>
+      <dt>reachable</dt>
+      <dd>
+        {reachable.length} of {signers.length}
+        {absent.length > 0 && "; not "}
+        <Keys keys={absent} />
+      </dd>
+      <dt>may fail</dt>
+      <dd>{spare > 0 ? `${spare} more, and payments go on` : without}</dd>
     </>
   );
 }

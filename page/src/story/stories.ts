@@ -94,7 +94,7 @@ export function notPaid({ run }: Scene, who: ParticipantNumber, detail: string):
 }
 
 export function mining({ run }: Scene, miners: ParticipantNumber[]): Story {
-  if (run.world.signers > 0) return { title: "The signers take their turn", text: "The first signer proposes a block when payments wait. It is final once more than two thirds have signed it." };
+  if (run.world.signers > 0) return { title: "The signers take their turn", text: "The signers take turns to propose a block when payments wait. It is final once more than two thirds have signed it." };
   const who = miners.length === run.world.participants.length ? "Everyone" : groupText(run.world, miners);
   return {
     title: `${who} ${who === "Everyone" || miners.length === 1 ? "mines" : "mine"}`,
@@ -208,7 +208,7 @@ export function restarted(scene: Scene, who: ParticipantNumber): Story {
 /** While honest participants cannot all reach each other. */
 export function partition(scene: Scene, parts: number, branches: number): Story {
   const ledgers = `Participants follow different branches, so there are ${numberText(branches)} ledgers now.`;
-  const apart = scene.run.world.signers > 0 ? "A part without the proposer and a quorum of signers must wait." : "No part hears what another one pays or mines.";
+  const apart = scene.run.world.signers > 0 ? "A part without a quorum of signers must wait." : "No part hears what another one pays or mines.";
   return {
     title: parts === 2 ? "The network is cut in two" : `The network is cut in ${numberText(parts)} parts`,
     text: `${reachText(scene)} ${branches > 1 ? ledgers : apart}`,

@@ -48,7 +48,7 @@ using NewWallets = std::map<std::string, NewWallet>;
 void explain_blocks(const Parameters& rules) {
     if (rules.is_signed()) {
         print_fact("blocks", "one whenever payments wait; final once it is signed");
-        return print_signers(rules.signers);
+        return print_signers(rules.signers, proposers_of(rules.begins_with_rounds()));
     }
     const double hashes =
         work_of_target(target_from_compact(rules.first_target()).value()).to_double();
@@ -87,7 +87,7 @@ void explain_money(const Parameters& rules) {
     print_fact(
         "subsidy",
         rules.is_signed()
-            ? "none; the proposer gets the fees"
+            ? "none; the signer who proposes a block gets its fees"
             : fmt::format("{} BZT a block, halved every {} blocks; can be spent after {} blocks",
                           to_text(rules.initial_subsidy), rules.halving_interval,
                           rules.coinbase_maturity));
@@ -193,6 +193,7 @@ Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
     const auto signers = signers_named(flags.signers, MissingKey::make);
     if (!signers) return unexpected{signers.error()};
     file.signers = signers->list;
+    file.has_rounds = file.signers.size() > 1;
     return file;
 }
 
@@ -309,7 +310,7 @@ Command add_network(CLI::App& program) {
     CLI::Option* const signer = add_signer_flag(
         *create, flags->signers,
         "Blocks are signed, and not mined: by the key in this file, which is made if it is "
-        "missing, or by this public key; may be repeated, the proposer first");
+        "missing, or by this public key; may be repeated");
     for (std::string key : keys_for_mining()) {
         std::ranges::replace(key, '_', '-');
         signer->excludes(key == "hashes-per-block" ? "--hash-rate" : "--" + key);

@@ -60,6 +60,9 @@ public:
                                 fmt::format("a network with signers has no {}", key),
                                 "remove the line");
         }
+        if (file_.signers.empty() && table.contains("rounds"))
+            return error_at(*table.get("rounds"), "only a network with signers has rounds",
+                            "remove the line");
         for (const char* key :
              {"name", "start", file_.signers.empty() ? "hashes_per_block" : "signers"}) {
             if (table.contains(key)) continue;
@@ -105,6 +108,10 @@ private:
         if (key == "signers")
             return need(take_signers(node),
                         "a list of 1 to 16 different public keys, each of 64 hexadecimal digits");
+        if (key == "rounds") {
+            file_.has_rounds = node.value_exact<bool>().value_or(false);
+            return need(node.is_boolean(), "true or false");
+        }
         if (key == "peers") return need(node.is_array(), R"(a list such as ["ada.example"])");
         if (key == "name") return toml_value::text().read_into(file_.name, key, node);
         if (key == "genesis") return need(node.is_string(), "a string in quotes");
@@ -156,8 +163,8 @@ private:
     }
 
     static Result<void> unknown(std::string_view key, const toml::node& node) {
-        std::vector<std::string> keys{"name",    "start", "schedule", "subsidy",
-                                      "genesis", "peers", "owner",    "signers"};
+        std::vector<std::string> keys{"name",  "start", "schedule", "subsidy", "genesis",
+                                      "peers", "owner", "signers",  "rounds"};
         for (const NetworkNumber& number : network_numbers) keys.emplace_back(number.key);
         return error_at(node, fmt::format("a network file has no key {}", key),
                         suggest_key(key, keys,
@@ -222,6 +229,7 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
     if (!file.signers.empty()) {
         rules.target_limit = first;
         set_signers(rules, file.signers);
+        if (file.has_rounds) set_rounds(rules);
     }
     set_genesis(rules, static_cast<std::uint32_t>(file.start), first, file.owners);
     const auto wrong = invalid_field(rules);
@@ -275,6 +283,10 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
         for (const PublicKey& key : file.signers)
             text += fmt::format("  \"{}\",\n", to_hex(key.view()));
         text += "]\n";
+        if (file.has_rounds)
+            text +=
+                "# They take turns. A program that does not know this key is too old: upgrade "
+                "it\nrounds = true\n";
     } else {
         text += fmt::format("# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
                             to_text(file.subsidy));

@@ -166,8 +166,12 @@ void Archive::forget_buried(Height height, const HeldFacts& held) {
     last_loaded_ = {no_block, no_block};
     facts_.bodies.forget_if([&](BlockIndex block) {
         if (facts_.blocks[block].height > height) return false;
-        const bool may_go = block_violations_.is_valid(block) ? stored_bodies_.contains(block.value)
-                                                              : !held.holds(block);
+        // A proposal that has lost its rounds is valid, but is never stored.
+        const bool has_lost =
+            parameters_.is_signed() && !facts_.blocks.is_ancestor(block, stored_tip_);
+        const bool may_go = block_violations_.is_valid(block)
+                                ? has_lost || stored_bodies_.contains(block.value)
+                                : !held.holds(block);
         if (may_go) recorded_blocks_.erase(block.value);
         return may_go;
     });

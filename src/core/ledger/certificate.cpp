@@ -58,8 +58,11 @@ Hash256 vote_message(const Decision& decision) {
     return tagged_hash("bezant/vote", bytes_of_decision(decision));
 }
 
-Hash256 approval_message(const EpochId& epoch, const Signers& next) {
-    return tagged_hasher("bezant/approve").update(epoch.view()).update(encoded(next)).finish();
+Hash256 approval_message(const EpochId& epoch, const Signers& next, bool has_rounds) {
+    return tagged_hasher(has_rounds ? "bezant/approve-rounds" : "bezant/approve")
+        .update(epoch.view())
+        .update(encoded(next))
+        .finish();
 }
 
 EpochId epoch_after(const Decision& handover) {
@@ -68,11 +71,11 @@ EpochId epoch_after(const Decision& handover) {
 
 std::string epoch_name(const EpochId& epoch) { return to_hex(epoch.view().first(16)); }
 
-void bind_block(Block& block, Decision& decision) {
+void bind_block(Block& block, Decision& decision, bool has_rounds) {
     if (decision.is_handover()) {
         block.transactions.front().inputs.front().previous.transaction = extranonce_for(decision);
         block.header.merkle_root = merkle_root(block);
-        block.header.nonce = 1;
+        block.header.nonce = has_rounds ? 2 : 1;
     }
     decision.block.hash = block_hash(block.header);
 }

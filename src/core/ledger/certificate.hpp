@@ -76,17 +76,20 @@ struct SignedBlock {
 [[nodiscard]] std::string short_keys(const Signers& signers);
 
 [[nodiscard]] Hash256 vote_message(const Decision& decision);
-[[nodiscard]] Hash256 approval_message(const EpochId& epoch, const Signers& next);
+[[nodiscard]] Hash256 approval_message(const EpochId& epoch, const Signers& next, bool has_rounds);
 [[nodiscard]] EpochId epoch_after(const Decision& handover);
 /// Returns the name by which people pass an epoch on: the first 16 bytes of its id, in hexadecimal.
 [[nodiscard]] std::string epoch_name(const EpochId& epoch);
 
 /// Lets a block commit to the decision's handover, if there is one, and the decision name the
-/// block.
-void bind_block(Block& block, Decision& decision);
+/// block. `has_rounds` says whether the signers after a handover take turns.
+void bind_block(Block& block, Decision& decision, bool has_rounds = false);
 [[nodiscard]] bool is_bound(const Block& block, const Decision& decision);
 /// On a signed network, the nonce says whether a block is a handover.
 [[nodiscard]] inline bool hands_over(const BlockHeader& header) { return header.nonce != 0; }
+/// Whether the block is a handover to signers who take turns. To a certificate's reader it makes no
+/// difference.
+[[nodiscard]] inline bool begins_rounds(const BlockHeader& header) { return header.nonce == 2; }
 
 void encode(Encoder& out, const BlockName& block);
 void encode(Encoder& out, const Signers& signers);

@@ -26,12 +26,20 @@ std::uint32_t read_beginning(Decoder& in, ByteView file, const FileMagic& magic,
 /// Reads the checksum and checks that the file ends there.
 [[nodiscard]] Result<void, DecodeError> read_end(Decoder& in, ByteView file);
 
-/// Returns a file of version 1 with this content, whose type names its `magic`.
+/// A content with several versions names the `latest_version`, says in `version` which one it
+/// needs, and is given that in `decode`.
+template <class Content>
+concept HasVersions = requires { Content::latest_version; };
+
+/// Returns a file with this content, whose type names its `magic`.
 template <class Content>
 [[nodiscard]] Bytes file_with(const Content& content) {
     Bytes bytes;
     Encoder out{bytes};
-    begin_file(out, Content::magic, 1);
+    if constexpr (HasVersions<Content>)
+        begin_file(out, Content::magic, content.version());
+    else
+        begin_file(out, Content::magic, 1);
     content.encode(out);
     end_file(out, bytes);
     return bytes;
@@ -41,8 +49,15 @@ template <class Content>
 template <class Content>
 [[nodiscard]] Result<Content, DecodeError> content_in(ByteView file) {
     Decoder in{file};
-    read_beginning(in, file, Content::magic, 1);
-    Content content = Content::decode(in);
+    Content content = [&] {
+        if constexpr (HasVersions<Content>) {
+            return Content::decode(
+                in, read_beginning(in, file, Content::magic, Content::latest_version));
+        } else {
+            read_beginning(in, file, Content::magic, 1);
+            return Content::decode(in);
+        }
+    }();
     if (const auto end = read_end(in, file); !end) return unexpected{end.error()};
     return content;
 }

@@ -35,7 +35,7 @@ enum class ProofOfWork : std::uint8_t {
     none,      ///< no: the blocks are signed
 };
 
-/// The keys that sign blocks. The first one proposes them.
+/// The keys that sign blocks, in the order of their turns. Without rounds, the first one proposes.
 using Signers = std::vector<PublicKey>;
 
 /// All settings in which the rules of two networks may differ. They are a value and passed as an
@@ -64,6 +64,11 @@ struct Parameters {
     Signers signers{};  ///< those of the first epoch; none if blocks are mined
 
     [[nodiscard]] bool is_signed() const { return !signers.empty(); }
+    /// Whether the first signers take turns. A signed network needs no half life, so its greatest
+    /// value says that: light wallets of release 50e74a1 would refuse a further field.
+    [[nodiscard]] bool begins_with_rounds() const {
+        return is_signed() && half_life_seconds == UINT32_MAX;
+    }
 
     /// The target of the genesis block, from which every schedule starts.
     [[nodiscard]] CompactTarget first_target() const { return genesis.header.target; }
@@ -73,6 +78,9 @@ struct Parameters {
 
 /// Makes a network a signed one: without work, subsidy, waiting for fees, or a limit on times.
 void set_signers(Parameters& parameters, Signers signers);
+/// Lets the first signers of a signed network take turns. The genesis block must be made
+/// afterwards.
+inline void set_rounds(Parameters& parameters) { parameters.half_life_seconds = UINT32_MAX; }
 
 /// Returns what the coinbase of a block at this height may claim in addition to the fees. It is
 /// zero at height 0, whose allocation is part of the parameters. From height 1 on it is the initial

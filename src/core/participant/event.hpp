@@ -32,11 +32,13 @@ enum class TimerKind : std::uint8_t {
     fetch_signed,       ///< ask another peer for signed blocks
     listen,             ///< end the time in which peers may show later signed blocks
     tell_keys,          ///< tell the peers which signers run, if that has changed
+    end_round,          ///< wish to leave a round of signers
+    flush_votes,        ///< send the votes that were withheld from peers
 };
 
 struct Timer {
     TimerKind kind{};
-    PeerId peer;
+    PeerId peer;  ///< unless `has_peer`, any number that the driver gives back
 
     [[nodiscard]] bool has_peer() const {
         return kind != TimerKind::refresh_template && kind != TimerKind::tend_peers &&
@@ -153,6 +155,8 @@ struct SigningInput {
         notes,  ///< the SignerNotes that Effects::keep was given last; they come before the record
         await,  ///< an AwaitedPeer, before all files: the key signs nothing until peers had their
                 ///< say
+        approve,  ///< an order: the Signers of a list that the key is to approve
+        serve,    ///< the URL at which the node serves wallets, or no bytes; whenever it changes
     };
 
     Kind kind{};

@@ -59,6 +59,8 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
         case TimerKind::fetch_signed:
         case TimerKind::listen:
         case TimerKind::tell_keys:
+        case TimerKind::end_round:
+        case TimerKind::flush_votes:
             return;
     }
 }

@@ -59,7 +59,7 @@ bool Epochs::has_quorum(const Certificate& certificate) const {
     return !list.empty() && certificate.votes.size() >= quorum_of(list.size());
 }
 
-bool Epochs::has_true_votes(const Certificate& certificate) const {
+bool Epochs::has_valid_signatures(const Certificate& certificate) const {
     const auto list = list_for(certificate.decision);
     const Hash256 message = vote_message(certificate.decision);
     return std::ranges::all_of(certificate.votes, [&](const auto& vote) {

@@ -45,10 +45,10 @@ public:
     /// Whether it has enough votes, true or not.
     [[nodiscard]] bool has_quorum(const Certificate& certificate) const;
     /// Verifies its votes, however few.
-    [[nodiscard]] bool has_true_votes(const Certificate& certificate) const;
+    [[nodiscard]] bool has_valid_signatures(const Certificate& certificate) const;
     [[nodiscard]] Signers voters_of(const Certificate& certificate) const;
     [[nodiscard]] bool certifies(const Certificate& certificate) const {
-        return has_quorum(certificate) && has_true_votes(certificate);
+        return has_quorum(certificate) && has_valid_signatures(certificate);
     }
 
     /// Whether the current epoch may make this decision.

@@ -1,26 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/signer_files.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "core/ledger/list_codec.hpp"
 #include "core/ledger/parameters_codec.hpp"
 
 namespace bezant {
 
+SignerChange SignerChange::to(Signers next, const EpochId& epoch, Signers current) {
+    const bool has_rounds = next.size() > 1;
+    return {epoch, std::move(current), std::move(next), {}, has_rounds};
+}
+
 void SignerChange::approve(const Signer& key) {
-    approvals[key.public_key()] = key.sign(approval_message(epoch, next).view());
+    approvals[key.public_key()] = key.sign(approval_message(epoch, next, has_rounds).view());
+}
+
+std::size_t SignerChange::drop_invalid_approvals() {
+    const Hash256 message = approval_message(epoch, next, has_rounds);
+    return std::erase_if(approvals, [&](const auto& each) {
+        return !verify(each.first, message.view(), each.second);
+    });
+}
+
+bool SignerChange::has_quorum() const {
+    const auto approved = std::ranges::count_if(
+        current, [&](const PublicKey& key) { return approvals.contains(key); });
+    return std::cmp_greater_equal(approved, quorum_of(current.size()));
+}
+
+Signers SignerChange::lacking() const {
+    Signers keys = has_quorum() ? Signers{} : current;
+    for (const PublicKey& key : next)
+        if (!position_in(current, key)) keys.push_back(key);
+    std::erase_if(keys, [&](const PublicKey& key) { return approvals.contains(key); });
+    return keys;
 }
 
 Signers SignerChange::awaited() const {
-    const Hash256 message = approval_message(epoch, next);
-    const auto has_approved = [&](const PublicKey& key) {
-        const auto found = approvals.find(key);
-        return found != approvals.end() && verify(key, message.view(), found->second);
-    };
-    Signers keys = current;
-    if (std::erase_if(keys, has_approved) >= quorum_of(current.size())) keys.clear();
-    for (const PublicKey& key : next)
-        if (!position_in(current, key) && !has_approved(key)) keys.push_back(key);
-    return keys;
+    SignerChange verified = *this;
+    verified.drop_invalid_approvals();
+    return verified.lacking();
 }
 
 void SignerChange::encode(Encoder& out) const {
@@ -30,9 +52,18 @@ void SignerChange::encode(Encoder& out) const {
     bezant::encode(out, approvals);
 }
 
-SignerChange SignerChange::decode(Decoder& in) {
+SignerChange SignerChange::decode(Decoder& in, std::uint32_t version) {
     return {in.fixed<EpochId>("epoch"), decode_signers(in), decode_signers(in),
-            decode_approvals(in)};
+            decode_approvals(in), version == 2};
+}
+
+void encode(Encoder& out, const SignerChange& change) {
+    write_flag(out, change.has_rounds);
+    change.encode(out);
+}
+
+SignerChange decode_signer_change(Decoder& in) {
+    return SignerChange::decode(in, read_flag(in, "has rounds") ? 2 : 1);
 }
 
 void Consent::encode(Encoder& out) const { write_list(out, handovers); }

@@ -12,18 +12,39 @@ namespace bezant {
 struct SignerChange {
     static constexpr FileMagic magic{0x89, 'B', 'Z', 'H', '\r', '\n', 0x1a, '\n'};
 
+    static constexpr std::uint32_t latest_version = 2;
+
     EpochId epoch;
     Signers current;  ///< for people: a node takes the list of its own epoch
     Signers next;
     Approvals approvals{};
+    bool has_rounds = false;  ///< whether the next signers take turns; the approvals sign that, too
+
+    /// Returns a new change. Several signers take turns. For a lone one it makes no difference, so
+    /// that change has the form which older programs can approve.
+    [[nodiscard]] static SignerChange to(Signers next, const EpochId& epoch, Signers current);
 
     void approve(const Signer& key);
-    /// Returns the new keys without a true approval and, until they are a quorum, the current ones.
+    /// Verifies the approvals, and removes the false ones. Returns their number.
+    std::size_t drop_invalid_approvals();
+    /// Whether a quorum of the current keys has approvals here. It verifies nothing.
+    [[nodiscard]] bool has_quorum() const;
+    /// Returns the new keys without an approval and, until they are a quorum, the current ones. It
+    /// verifies nothing.
+    [[nodiscard]] Signers lacking() const;
+    /// Returns the same, but counts only true approvals.
     [[nodiscard]] Signers awaited() const;
 
+    [[nodiscard]] std::uint32_t version() const { return has_rounds ? 2 : 1; }
     void encode(Encoder& out) const;
-    [[nodiscard]] static SignerChange decode(Decoder& in);
+    [[nodiscard]] static SignerChange decode(Decoder& in, std::uint32_t version);
+
+    friend bool operator==(const SignerChange&, const SignerChange&) = default;
 };
+
+/// Writes a change as a part of a message or of another file.
+void encode(Encoder& out, const SignerChange& change);
+[[nodiscard]] SignerChange decode_signer_change(Decoder& in);
 
 /// The handovers up to the epoch that a node's operator has accepted.
 struct Consent {

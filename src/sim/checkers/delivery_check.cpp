@@ -8,14 +8,16 @@
 namespace bezant::sim {
 
 void DeliveryCheck::started(ParticipantId who, std::span<const BlockIndex> stored) {
-    // A signer's record has the proposal after its stored blocks.
-    const BlockIndex proposal =
-        archive_.parameters().is_signed()
-            ? archive_.blocks()[stored.empty() ? genesis_index : stored.back()].first_child
-            : no_block;
-    const bool has_proposal = proposal != no_block && has(who, proposal);
+    // A signer's record has one of the proposals after its stored blocks.
+    const BlockTree& blocks = archive_.blocks();
+    std::vector<BlockIndex> proposals;
+    if (archive_.parameters().is_signed()) {
+        for (BlockIndex child = blocks[stored.empty() ? genesis_index : stored.back()].first_child;
+             child != no_block; child = blocks[child].next_sibling)
+            if (has(who, child)) proposals.push_back(child);
+    }
     known_[who] = {};
-    if (has_proposal) add_block(who, proposal);
+    for (const BlockIndex block : proposals) add_block(who, block);
     for (const BlockIndex block : stored) add_block(who, block);
 }
 
@@ -30,10 +32,13 @@ void DeliveryCheck::arriving(ParticipantId who, const Message& message) {
     } else if (const auto* missing = std::get_if<MissingTransactions>(&message)) {
         for (const Transaction& transaction : missing->transactions) add(who, transaction);
     } else if (const auto* signing = std::get_if<SigningMessage>(&message)) {
+        const auto add_signed = [&](const SignedBlock& each) {
+            add_block(who, archive_.blocks().find(each.certificate.decision.block.hash).value());
+        };
         if (const auto* answer = std::get_if<SignedBlocks>(&*signing->content))
-            for (const SignedBlock& each : answer->blocks)
-                add_block(who,
-                          archive_.blocks().find(each.certificate.decision.block.hash).value());
+            for (const SignedBlock& each : answer->blocks) add_signed(each);
+        const auto* votes = std::get_if<RoundVotes>(&*signing->content);
+        if (votes != nullptr && votes->block) add_signed(*votes->block);
     }
 }
 

@@ -49,6 +49,10 @@ struct RelevanceOf {
     Relevance operator()(const MissingTransactions&) const { return always; }
     Relevance operator()(const SigningMessage& message) const {
         if (std::holds_alternative<RunningKeys>(*message.content)) return never;
+        // Each new peer hears that the signers run.
+        if (const auto* votes = std::get_if<RoundVotes>(&*message.content);
+            votes != nullptr && !votes->block && votes->ballots.back().phase == VotePhase::wish)
+            return without_discovery;
         const auto* status = std::get_if<SigningStatus>(&*message.content);
         return status != nullptr && status->handovers ? receiver_behind : always;
     }

@@ -118,6 +118,7 @@ Parameters parameters_of(const Scenario& scenario, std::span<const PublicKeyHash
     for (ParticipantId who = 0; who < settings.signers; ++who)
         signers.push_back(Keys{scenario.seed}.of_participant(who).public_key());
     set_signers(parameters, std::move(signers));
+    if (settings.signers > 1) set_rounds(parameters);
     const Block genesis = parameters.genesis;
     set_genesis(parameters, genesis.header.time, genesis.header.target,
                 genesis.transactions.front().outputs);

@@ -104,7 +104,7 @@ void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*r
     }
     if (chain.empty() && world.archive().parameters().is_signed()) {
         out_ << wrapped(style_, "  Waiting  ",
-                        "No block has reached everybody. One needs a payment, the proposer, and "
+                        "No block has reached everybody. One needs a payment, and "
                         "more than two thirds of the signers.",
                         Tone::accent);
     }
@@ -159,6 +159,14 @@ void RoundReport::print_rivals(const sim::ObservedWorld& world, BlockIndex block
         if (!is_rival || is_refused(rival) || history == nullptr) continue;
         const std::string miner =
             history->miner ? people_.name(*history->miner) : "An unknown miner";
+        if (world.archive().parameters().is_signed()) {
+            out_ << wrapped(style_, "  Passed over  ",
+                            fmt::format("{} proposed another block {}, but no quorum voted for it "
+                                        "in time. So the turn went to the next signer.",
+                                        miner, height.value),
+                            Tone::accent);
+            continue;
+        }
         const std::size_t took = count_reached(*history);
         out_ << wrapped(
             style_, "  Fork  ",

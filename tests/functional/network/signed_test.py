@@ -63,8 +63,9 @@ class Ordinary(ClubTest):
     def test_a_cut_network_forks_if_it_is_mined_and_waits_if_it_is_signed(self):
         self.assertIn("Stale blocks", self.run_good("simulate", "signed", "--set", "network.signers=0"))
         printed = self.run_good("simulate", "signed", "--out", "run")
-        self.assertIn("3 blocks proposed: 3 in the main chain", printed)
-        self.assertRegex(printed, r"waited +29\.\d+ s for the votes")
+        self.assertRegex(printed, r"blocks proposed: 3 in the main chain")
+        self.assertIn("12 payments: 12 confirmed", printed)
+        self.assertNotIn("more work", printed)
         ledger = self.folder / "run/ledger.bzt"
         self.run_good("verify", ledger)
         forged = bytearray(ledger.read_bytes())

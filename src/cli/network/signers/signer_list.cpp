@@ -56,12 +56,15 @@ void print_fact(std::string_view label, std::string_view value) {
                                  fmt::format("  {:<12}  ", label)));
 }
 
-void print_signers(const Signers& signers) {
+void print_signers(const Signers& signers, Proposers proposers) {
     const std::size_t all = signers.size();
+    const bool has_fixed = proposers == Proposers::first && all > 1;
     for (const PublicKey& key : signers)
-        print_fact(key == signers.front() ? "proposer" : "signer", to_hex(key.view()));
-    print_fact("quorum", fmt::format("{} of {}; payments also wait while the proposer is absent",
-                                     quorum_of(all), all));
+        print_fact(has_fixed && key == signers.front() ? "proposer" : "signer", to_hex(key.view()));
+    print_fact("quorum",
+               fmt::format("{} of {}{}{}", quorum_of(all), all,
+                           has_fixed ? "; payments also wait while the proposer is absent" : "",
+                           proposers == Proposers::in_turn ? ", who take turns" : ""));
     print_fact("tolerates",
                fmt::format("{} absent and {} dishonest", all - quorum_of(all), dishonest_max(all)));
 }

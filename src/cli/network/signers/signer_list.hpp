@@ -25,7 +25,14 @@ enum class MissingKey : std::uint8_t { make, refuse };
 
 /// Prints a row of the table that explains a network.
 void print_fact(std::string_view label, std::string_view value);
-/// Prints the keys, and what the list tolerates.
-void print_signers(const Signers& signers);
+
+/// Who proposes the blocks of a list. A light wallet does not know.
+enum class Proposers : std::uint8_t { in_turn, first, unknown };
+/// Prints the keys, the quorum, and the faults that the list tolerates.
+void print_signers(const Signers& signers, Proposers proposers);
+/// Returns who proposes in a list with or without rounds.
+[[nodiscard]] inline Proposers proposers_of(bool has_rounds) {
+    return has_rounds ? Proposers::in_turn : Proposers::first;
+}
 
 }  // namespace bezant::cli

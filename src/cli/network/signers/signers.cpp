@@ -45,11 +45,36 @@ Result<void> show_signers_of_wallet(const SignersFlags& flags) {
     const auto& finality = wallet.stored().finality;
     if (!finality) return unexpected{input_error("this network is mined, and has no signers")};
     print_fact("epoch", epoch_name(finality->epochs.current().id));
-    print_signers(finality->epochs.current().signers);
+    print_signers(finality->epochs.current().signers, Proposers::unknown);
     print_fact("height", std::to_string(wallet.stored().chain.tip().height().value));
     (*driver)->warn();
     const auto proof = wallet.source().proof();
     return show_conflict(flags, proof ? file_with(*proof) : Bytes{});
+}
+
+/// Says who answers, how many more may fail, and how the club could be safer.
+void print_safety(const json::value& info) {
+    if (member_of(info, "may_fail").is_null()) return;  // an older node
+    const Signers all = signers_in(info);
+    const Signers reachable = signers_in(info, "reachable");
+    Signers absent = all;
+    std::erase_if(absent, [&](const PublicKey& key) { return position_in(reachable, key); });
+    print_fact("reachable", fmt::format("{} of {}{}", reachable.size(), all.size(),
+                                        absent.empty() ? "" : "; not " + short_keys(absent)));
+    const std::int64_t spare = count_in(info, "may_fail");
+    print_fact("may fail", spare > 0    ? fmt::format("{} more, and payments go on", spare)
+                           : spare == 0 ? "none; payments would wait"
+                                        : "none; payments wait until a signer returns");
+    if (all.size() == 2 || all.size() == 3) {
+        print_fact("note",
+                   fmt::format("each of {} signers can stop the club. Add more to have four, "
+                               "or keep one, and let the other nodes follow",
+                               all.size()));
+    } else if (all.size() > 1 && proposers_in(info) == Proposers::first) {
+        print_fact("note",
+                   "the proposer can stop the club. Upgrade all signers' nodes, and run 'bezant "
+                   "signers renew' at a quorum of them: then they take turns");
+    }
 }
 
 Result<void> show_signers(const SignersFlags& flags) {
@@ -57,7 +82,9 @@ Result<void> show_signers(const SignersFlags& flags) {
     const auto info = ask_node(flags, "getsigninginfo");
     if (!info) return with_advice_of_wallet(info.error());
     print_fact("epoch", text_in(*info, "epoch"));
-    print_signers(signers_in(*info));
+    print_signers(signers_in(*info), proposers_in(*info));
+    print_safety(*info);
+    print_changes(*info);
     print_fact("height", std::to_string(count_in(*info, "blocks")));
     const auto key = fixed_from_hex<PublicKey>(text_in(*info, "key"));
     print_fact("own key", !key ? "none"
@@ -100,11 +127,17 @@ struct SignersCommand {
 constexpr auto signers_commands = std::to_array<SignersCommand>({
     {"key", "Print the public key of a signer's file, which is made if it is missing", "ben.key",
      print_signer_key},
-    {"show", "Say who signs, and for whom payments wait", "--network club.toml", show_signers},
-    {"change", "Write the file in which signers approve a new list",
+    {"show", "Say who signs, who is reachable, and for whom payments wait", "--network club.toml",
+     show_signers},
+    {"add", "Approve further signers; they sign once a quorum has done so", "KEY", add_signer_keys},
+    {"remove", "Approve that signers leave; they do once a quorum has done so", "KEY",
+     remove_signer_keys},
+    {"renew", "Approve a new epoch of the same signers, in turns; it voids pending changes",
+     "--network club.toml", renew_signers},
+    {"change", "Write a new list into a file, for keys that have no running node",
      "next.bzh --network club.toml --signer ada.key --signer ben.key", begin_change},
     {"approve", "Add an approval to that file", "next.bzh ben.key", approve_change},
-    {"submit", "Give the approved file to the proposer's node, which hands over",
+    {"submit", "Give the approved file to a node, and wait for the handover",
      "next.bzh --network club.toml", submit_change},
     {"force", "Name new signers without the old ones; each member must accept that",
      "--network club.toml --signer ben.key", force_signers},
@@ -126,6 +159,10 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
         each->add_option("KEY", flags.key, "File of a signer's key, such as ben.key")
             ->required()
             ->check(allow_signer());
+    for (CLI::App* each : of({"add", "remove"}))
+        each->add_option("KEY", flags.signers,
+                         "Public keys or their files; to remove one, its first eight digits do")
+            ->required();
     app.get_subcommand("accept")
         ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
         ->required();
@@ -133,8 +170,7 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
         ->add_option("--proof", flags.file, "Save the proof of a conflict, for 'bezant verify'")
         ->option_text("FILE");
     for (CLI::App* each : of({"change", "force"}))
-        add_signer_flag(*each, flags.signers,
-                        "File or public key of each signer of the new list, the proposer first")
+        add_signer_flag(*each, flags.signers, "File or public key of each signer of the new list")
             ->required();
     for (CLI::App* each : of({"show", "accept"})) {
         CLI::Option* const wallet =
@@ -142,9 +178,10 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
                 ->option_text("FILE");
         add_server_flag(*each, flags.servers, "Add this server to the wallet")->needs(wallet);
     }
-    for (CLI::App* each : of({"approve", "force", "accept", "resume"}))
+    for (CLI::App* each : of({"add", "remove", "renew", "approve", "force", "accept", "resume"}))
         each->add_flag("--yes", flags.yes, "Do not ask");
-    for (CLI::App* each : of({"show", "change", "submit", "force", "accept", "resume"}))
+    for (CLI::App* each :
+         of({"show", "add", "remove", "renew", "change", "submit", "force", "accept", "resume"}))
         add_node_location(*each, flags.node);
 }
 
@@ -179,9 +216,13 @@ unexpected<Error> with_advice_of_wallet(Error failure) {
     return unexpected{std::move(failure)};
 }
 
-Signers signers_in(const json::value& answer) {
+Proposers proposers_in(const json::value& info) {
+    return proposers_of(member_of(info, "rounds") == json::value(true));
+}
+
+Signers signers_in(const json::value& answer, std::string_view member) {
     Signers signers;
-    for (const json::value& each : items_of(member_of(answer, "signers")))
+    for (const json::value& each : items_of(member_of(answer, member)))
         if (const auto key =
                 each.is_string() ? fixed_from_hex<PublicKey>(each.get_string()) : std::nullopt)
             signers.push_back(*key);

@@ -27,12 +27,25 @@ struct SignersFlags {
 void print_advice(const json::value& info);
 /// Adds --wallet to the advice of a failed call, for the commands that take a light wallet.
 [[nodiscard]] unexpected<Error> with_advice_of_wallet(Error failure);
-/// Returns the member `signers` of a node's answer.
-[[nodiscard]] Signers signers_in(const json::value& answer);
+/// Returns a list of keys in a node's answer.
+[[nodiscard]] Signers signers_in(const json::value& answer, std::string_view member = "signers");
+/// Returns who proposes, by an answer of getsigninginfo.
+[[nodiscard]] Proposers proposers_in(const json::value& info);
 /// Succeeds with --yes, or if the person at the terminal agrees.
 [[nodiscard]] Result<void> ask_consent(const SignersFlags& flags, std::string_view question);
 
-// An ordinary handover (signers_change.cpp).
+// An ordinary handover, whose approvals the nodes collect (signers_approval.cpp).
+[[nodiscard]] Result<void> add_signer_keys(const SignersFlags& flags);
+[[nodiscard]] Result<void> remove_signer_keys(const SignersFlags& flags);
+[[nodiscard]] Result<void> renew_signers(const SignersFlags& flags);
+/// Returns getsigninginfo once this epoch has ended, the node says what it waits for, no change has
+/// all that it needs, or ten seconds have passed.
+[[nodiscard]] Result<json::value> await_handover(const SignersFlags& flags,
+                                                 const std::string& epoch);
+/// Prints the pending changes in an answer of getsigninginfo, and what each waits for.
+void print_changes(const json::value& info);
+
+// One whose approvals people collect in a file (signers_change.cpp).
 [[nodiscard]] Result<void> begin_change(const SignersFlags& flags);
 [[nodiscard]] Result<void> approve_change(const SignersFlags& flags);
 [[nodiscard]] Result<void> submit_change(const SignersFlags& flags);

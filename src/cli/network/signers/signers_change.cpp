@@ -2,8 +2,6 @@
 // `bezant signers change`, `approve` and `submit`.
 #include <fmt/format.h>
 
-#include <thread>
-
 #include "cli/network/signers/signers.hpp"
 #include "core/base/hex.hpp"
 #include "core/rules/signer_files.hpp"
@@ -35,8 +33,7 @@ Result<void> write_change(const std::string& path, const SignerChange& change,
             "file on for: bezant signers approve {} KEY\n",
             quorum_of(change.current.size()), change.current.size(), short_keys(keys), path);
     } else {
-        fmt::print("It is approved. With the node of {}: bezant signers submit {}\n",
-                   short_keys({change.current.front()}), path);
+        fmt::print("It is approved. At any node: bezant signers submit {}\n", path);
     }
     return {};
 }
@@ -48,12 +45,15 @@ Result<void> begin_change(const SignersFlags& flags) {
     if (!named) return unexpected{named.error()};
     const auto info = ask_node(flags, "getsigninginfo");
     if (!info) return unexpected{info.error()};
-    SignerChange change{fixed_from_hex<EpochId>(text_in(*info, "epoch_id")).value_or(EpochId{}),
-                        signers_in(*info), named->list};
-    if (change.current == change.next)
+    SignerChange change = SignerChange::to(
+        named->list, fixed_from_hex<EpochId>(text_in(*info, "epoch_id")).value_or(EpochId{}),
+        signers_in(*info));
+    // An older node could not read a change to rounds.
+    if (member_of(*info, "rounds").is_null()) change.has_rounds = false;
+    if (change.current == change.next && proposers_in(*info) == proposers_of(change.has_rounds))
         return unexpected{usage_error("these are the signers already", "name another list")};
     for (const SigningKey& key : named->at_hand) change.approve(key);
-    print_signers(change.next);
+    print_signers(change.next, proposers_of(change.has_rounds));
     return write_change(flags.file, change, system::Existing::keep);
 }
 
@@ -69,7 +69,7 @@ Result<void> approve_change(const SignersFlags& flags) {
         return unexpected{input_error(flags.key + " is not the file of a present or new signer",
                                       "name your own key's file")};
     fmt::print("After the epoch {}, these are to sign:\n", epoch_name(change->epoch));
-    print_signers(change->next);
+    print_signers(change->next, proposers_of(change->has_rounds));
     if (auto agreed = ask_consent(flags, "An approval cannot be withdrawn. Approve?"); !agreed)
         return agreed;
     std::erase_if(change->approvals, [&](const auto& each) { return is_stranger(each.first); });
@@ -81,20 +81,21 @@ Result<void> submit_change(const SignersFlags& flags) {
     const auto change = read_change(flags.file);
     if (!change) return unexpected{change.error()};
     auto info = settled_info(flags);
-    const auto is_open = [&] { return info && signers_in(*info) != change->next; };
+    const auto is_open = [&] {
+        return info && (signers_in(*info) != change->next ||
+                        text_in(*info, "epoch") == epoch_name(change->epoch));
+    };
     if (is_open()) info = ask_node(flags, "changesigners", {to_hex(file_with(*change))});
-    // Within seconds, the node hands over or says what it waits for.
-    while (is_open() && text_in(*info, "state") == "up_to_date" &&
-           text_in(*info, "epoch") == epoch_name(change->epoch)) {
-        std::this_thread::sleep_for(std::chrono::milliseconds{50});
-        info = ask_node(flags, "getsigninginfo");
-    }
+    if (is_open()) info = await_handover(flags, epoch_name(change->epoch));
     if (!info) return unexpected{info.error()};
+    if (is_open() && text_in(*info, "epoch") != epoch_name(change->epoch))
+        return unexpected{environment_error("another change of signers has come first",
+                                            "look at 'bezant signers show', and begin a new one")};
     if (is_open())
         return unexpected{environment_error(
             "the handover is not signed yet; repeat this command to see when it is",
             text_in(*info, "advice"))};
-    print_signers(change->next);
+    print_signers(change->next, proposers_of(change->has_rounds));
     fmt::print("These sign now. Nodes and wallets follow by themselves.\n");
     return {};
 }

@@ -27,7 +27,7 @@ Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch)
     const auto terms = ask_node(flags, "acceptepoch", {epoch});
     if (!terms) return with_advice_of_wallet(terms.error());
     if (member_of(*terms, "known") == json::value(true)) return say_accepted(true);
-    print_signers(signers_in(*terms));
+    print_signers(signers_in(*terms), Proposers::unknown);
     const auto blocks = count_in(*terms, "undone_blocks");
     print_fact("undoes",
                blocks == 0
@@ -77,7 +77,7 @@ Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link
         return unexpected{environment_error("no server of this wallet follows that epoch",
                                             "ask for the newest invitation")};
     }
-    print_signers(terms->signers);
+    print_signers(terms->signers, Proposers::unknown);
     print_undone(*terms, source.books());
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (auto accepted = source.accept_handover(terms->undone.size()); !accepted) return accepted;
@@ -92,7 +92,7 @@ Result<void> force_signers(const SignersFlags& flags) {
     if (!named) return unexpected{named.error()};
     auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
-    print_signers(named->list);
+    print_signers(named->list, Proposers::unknown);
     print_fact("keeps",
                fmt::format("the chain of this node, up to height {}", count_in(*info, "blocks")));
     print_fact("undoes", text_in(*info, "stop") == "missing_blocks"

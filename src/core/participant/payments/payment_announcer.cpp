@@ -54,10 +54,27 @@ void start_timer(Turn& turn, Peer& peer) {
               turn.self.random.exponential(turn.self.options.announce_interval));
 }
 
+/// Returns the least time between two announcements to a peer of a signed network. It grows with
+/// the mempool, so that a lone payment leaves at once, and a burst in large messages.
+Duration spacing_of_announcements(const ParticipantState& self) {
+    const Duration spacing{2'000 + 20 * static_cast<std::int64_t>(self.pool.size())};
+    return std::min(spacing, self.options.announce_interval);
+}
+
 void schedule(Turn& turn, Peer& peer) {
-    if (peer.announcing || !has_announcements(turn.self.relay, peer)) return;
-    turn.self.options.announce_interval > Duration{} ? start_timer(turn, peer)
-                                                     : announce_payments(turn, peer);
+    const ParticipantState& self = turn.self;
+    if (peer.announcing || !has_announcements(self.relay, peer)) return;
+    if (self.options.announce_interval <= Duration{}) return announce_payments(turn, peer);
+    // A peer that sleeps would take a long backlog of small announcements for a flood.
+    constexpr std::uint32_t unanswered_max = 100;
+    if (!self.is_signed || self.options.version < window_protocol_version ||
+        peer.unanswered_announcements >= unanswered_max)
+        return start_timer(turn, peer);
+    const Duration spacing = spacing_of_announcements(self);
+    const Duration since = turn.now - peer.announced_at;
+    if (since < Duration{} || since >= spacing) return announce_payments(turn, peer);
+    peer.announcing = true;
+    turn.wake(TimerKind::announce_payments, peer, spacing - since);
 }
 
 }  // namespace
@@ -82,6 +99,10 @@ void announce_payments(Turn& turn, Peer& peer) {
             relay.take_unknown(peer.slot, peer.announced_up_to, count, is_wanted);
         if (payments.empty()) continue;
         peer.payments_announced += payments.size();
+        if (turn.self.is_signed) {
+            peer.announced_at = turn.now;
+            ++peer.unanswered_announcements;
+        }
         turn.send(peer, Inventory{.payments = std::move(payments)});
     }
 }

@@ -153,6 +153,14 @@ void give_up_payments(Turn& turn, Peer& peer) {
     ask_all_waiting(turn);
 }
 
+void give_up_payments_after(Turn& turn, Duration patience) {
+    for (Peer& peer : turn.self.peers.greeted()) {
+        const auto& asked = peer.payments_asked;
+        if (asked.is_asking() && turn.now - asked.waiting_since() >= patience)
+            give_up_payments(turn, peer);
+    }
+}
+
 void release_payments(Turn& turn, Peer& peer) {
     CHECK(peer.dropped, "a peer is marked as dropped before its payments are reassigned");
     turn.self.payment_requests.forget_peer(peer.id);

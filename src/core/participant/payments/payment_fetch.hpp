@@ -33,6 +33,8 @@ void reassign_payments(Turn& turn, Peer& peer, std::span<const TransactionIndex>
 
 /// Gives up the overdue requests to this peer, and asks others.
 void give_up_payments(Turn& turn, Peer& peer);
+/// Does that for each peer that has answered no request for so long.
+void give_up_payments_after(Turn& turn, Duration patience);
 
 /// Ends the requests to a peer that has disconnected, and asks others.
 void release_payments(Turn& turn, Peer& peer);

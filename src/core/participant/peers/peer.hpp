@@ -125,6 +125,9 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint64_t repeated_up_to = 0;  ///< where the next repetition begins
     std::uint64_t round_end = 0;       ///< there it begins anew, however many payments follow
 
+    Time announced_at;  ///< when payments were last announced to it, on a signed network
+    std::uint32_t unanswered_announcements = 0;  ///< there, since its last signing message
+
     // Deferred payments (core/participant/payments/payment_deferral.hpp).
     Retry retry = Retry::never;  ///< for those that were returned to it
     /// The end of the relay when it was last asked again, unless payments have lacked room since.

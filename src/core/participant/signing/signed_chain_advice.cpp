@@ -14,26 +14,44 @@ bool SignedChain::signs_alone() const {
 /// Whether the record shows blocks or a proposal that the node does not have.
 bool SignedChain::is_behind_record() const {
     if (!record_) return false;
-    const auto last = record_->votes.find(epochs_.current().id);
-    return last != record_->votes.end() &&
-           last->second.height > (open_ ? next(tip().height) : tip().height) &&
-           (start_ == Start::over || !has_own_child(last->second.height));
-}
-
-bool SignedChain::has_closed_epoch() const {
     const EpochId& epoch = epochs_.current().id;
-    return record_ && record_->votes.contains(epoch) && record_->votes.at(epoch).is_closed;
+    const auto voted = record_->rounds.find(epoch);
+    if (voted != record_->rounds.end() && voted->second.height > next(tip().height)) return true;
+    const auto last = record_->votes.find(epoch);
+    if (last == record_->votes.end()) return false;
+    const bool has_block =
+        has_rounds() ? rounds()->held(last->second.message) != nullptr : open_proposal() != nullptr;
+    return last->second.height > (has_block ? next(tip().height) : tip().height) &&
+           (wait_.stage == Start::over || !has_own_child(last->second.height));
 }
 
+/// Whether the key has left the present epoch by a consent.
+bool SignedChain::has_closed_epoch() const {
+    return record_ && record_->is_closed(epochs_.current().id);
+}
+
+/// Whether votes that cannot be withdrawn are divided between two blocks.
+bool SignedChain::is_split() const {
+    return has_rounds() ? rounds()->is_split() : std::get<FixedChoice>(choice_).rival.has_value();
+}
+
+/// Whether the awaited keys that are not known to run are too many to do without.
+bool SignedChain::lacks_running_signers() const {
+    const std::size_t signers = epochs_.current().signers.size();
+    const bool awaits_proposer = !has_rounds() && open_proposal() == nullptr;
+    return absent_of(awaited()).size() > (awaits_proposer ? 0 : signers - quorum_of(signers));
+}
+
+/// Whether the operator has named this peer, so that it is no stranger.
 bool SignedChain::is_named(PeerId peer) const {
     const Peer* const found = self_.peers.find(peer);
     return found != nullptr && found->purpose == ConnectionPurpose::ordered;
 }
 
 bool SignedChain::lacks_blocks() const {
-    if (is_halted()) return false;
+    if (course() == Course::halted) return false;
     if (!has_heard_peer() && !signs_alone() && !self_.peers.greeted().empty()) return true;
-    return accepted_ || is_behind_record() || has_closed_epoch() ||
+    return rejoining_ || is_behind_record() || has_closed_epoch() ||
            (ahead_ && (!asked_ || ahead_->decision.block.height.value >
                                       tip().height.value + blocks_behind_max));
 }
@@ -50,7 +68,7 @@ bool SignedChain::is_followed(const EpochId& epoch) const {
 }
 
 std::optional<EpochId> SignedChain::lost_epoch() const {
-    if (accepted_ || !has_closed_epoch()) return std::nullopt;
+    if (rejoining_ || !has_closed_epoch()) return std::nullopt;
     std::optional<EpochId> found;
     for (const auto& [epoch, last] : record_.value().votes)
         if (!last.is_closed && epochs_.find(epoch) == nullptr && (!found || is_followed(epoch)))
@@ -74,34 +92,33 @@ bool SignedChain::is_conflict_settled_elsewhere() const {
 
 Hindrance SignedChain::hindrance(Time now) const {
     using enum Hindrance;
-    if (is_halted()) return is_conflict_settled_elsewhere() ? settled_conflict : conflict;
+    if (course() == Course::halted)
+        return is_conflict_settled_elsewhere() ? settled_conflict : conflict;
     const bool is_asking = asked_ || (!has_heard_peer() && !self_.peers.greeted().empty());
     if (lacks_blocks() && is_asking) return fetching;
-    if (!accepted_ && has_closed_epoch() && (has_peer_with_other_signers() || check_resume()))
+    if (!rejoining_ && has_closed_epoch() && (has_peer_with_other_signers() || check_resume()))
         return lost_consent;
-    if (start() != Start::over && !other_epochs_.empty()) return other_signers;
+    if (start() != Start::over && !wait_.other_epochs.empty()) return other_signers;
     if (lacks_blocks()) return lost_blocks;
     if (!signs_alone() && !has_heard_peer()) return no_peer;
-    if (start() != Start::over) return start_ == Start::listens ? listening : no_known_peer;
+    if (start() != Start::over) return wait_.stage == Start::listens ? listening : no_known_peer;
     if (position() && record_.value().doubt != VoteRecord::Doubt::none)
         return record_.value().doubt == VoteRecord::Doubt::was_missing ? no_record : unknown_vote;
     if (!is_late(now)) return none;
-    if (rival_) return split;
-    const std::size_t signers = epochs_.current().signers.size();
-    const std::size_t absent = absent_of(awaited()).size();
-    return absent > (open_ ? signers - quorum_of(signers) : 0) ? absent_signers : stopped_signers;
+    if (is_split()) return split;
+    return lacks_running_signers() ? absent_signers : stopped_signers;
 }
 
 SigningStop SignedChain::stop(Time now) const {
     using enum SigningStop;
-    if (is_halted()) return conflict;
+    if (course() == Course::halted) return conflict;
     // Anybody can force a handover. So once the start is over, only a named peer's counts as a
     // stop.
-    if (start() != Start::over && !other_epochs_.empty()) return other_signers;
+    if (start() != Start::over && !wait_.other_epochs.empty()) return other_signers;
     for (const auto& [id, view] : peers_)
         if (is_named(id) && unaccepted_height(view)) return other_signers;
     if (lacks_blocks()) return missing_blocks;
-    if (rival_ && is_late(now)) return split;
+    if (is_split() && is_late(now)) return split;
     if (position() && record_.value().doubt != VoteRecord::Doubt::none)
         return record_.value().doubt == VoteRecord::Doubt::was_missing ? no_record : unknown_vote;
     return is_late(now) ? waiting : none;
@@ -109,11 +126,21 @@ SigningStop SignedChain::stop(Time now) const {
 
 Signers SignedChain::awaited() const {
     const Signers& all = epochs_.current().signers;
+    const HeightRounds* const present = rounds();
+    const FixedChoice::Proposal* const open = open_proposal();
     const bool is_alone = position() && !has_heard_peer();
-    if (!open_ && !is_alone) return {all.front()};
+    if (present == nullptr && open == nullptr && !is_alone) return {all.front()};
+    const Signers absent = absent_of(all);
+    const auto is_awaited = [&](std::size_t signer) {
+        if (present == nullptr)
+            return open != nullptr ? !open->votes.votes.contains(signer) : signer != position();
+        // A key that has voted in this round and then stopped is needed for the next phase.
+        return (position_in(absent, all[signer]) && !present->is_decided()) ||
+               present->awaits(signer, present->round(position()));
+    };
     Signers keys;
     for (std::size_t i = 0; i < all.size(); ++i)
-        if (open_ ? !open_->votes.votes.contains(i) : i != position()) keys.push_back(all[i]);
+        if (is_awaited(i)) keys.push_back(all[i]);
     return keys.empty() ? all : keys;
 }
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the operator of a node on a signed network orders.
+// The files that a node of a signed network starts with, and what its operator orders.
 #include <algorithm>
 
 #include "core/mempool/block_template.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/signing/signed_chain.hpp"
-#include "core/participant/turn.hpp"
 
 namespace bezant {
 
@@ -24,14 +23,15 @@ std::map<Height, BlockHash> blocks_named_in(const Epochs& epochs) {
 
 }  // namespace
 
+/// Takes a file or an order. One that its check refuses has no effect.
 void SignedChain::obey(Turn& turn, const SigningInput& input) {
     switch (input.kind) {
         case SigningInput::Kind::record:
             if (auto record = content_in<VoteRecord>(input.bytes);
                 record && record->key == self_.wallet.public_key())
                 record_ = *std::move(record);
-            if (tip_) watch_own_vote(turn, *tip_);
-            have_keys_changed_ = true;
+            if (tip_certificate_) detect_unknown_seal(turn, *tip_certificate_);
+            presence_.has_changed = true;
             break;
         case SigningInput::Kind::conflict:
             if (auto proof = content_in<ConflictProof>(input.bytes)) proof_ = *std::move(proof);
@@ -41,8 +41,22 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             break;
         case SigningInput::Kind::change:
             if (auto change = content_in<SignerChange>(input.bytes);
-                change && check_approvals(*change))
-                change_ = *std::move(change);
+                change && check_approvals(*change)) {
+                if (self_.options.version < window_protocol_version) changes_.clear();
+                (void)changes_.merge(*std::move(change), epochs_.current(), true);
+            }
+            break;
+        case SigningInput::Kind::approve:
+            if (const auto signers = whole(input.bytes, decode_signers);
+                signers && check_approve(*signers))
+                approve(turn, *signers);
+            break;
+        case SigningInput::Kind::serve:
+            if (std::string url{input.bytes.begin(), input.bytes.end()}; ServerNotice::fits(url)) {
+                const std::uint64_t last = presence_.own_server ? presence_.own_server->number : 0;
+                serve_at(std::max(last + 1, static_cast<std::uint64_t>(turn.now.microseconds)),
+                         std::move(url));
+            }
             break;
         case SigningInput::Kind::force:
             if (const auto signers = whole(input.bytes, decode_signers);
@@ -55,27 +69,32 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
         case SigningInput::Kind::notes:
             if (auto notes = content_in<SignerNotes>(input.bytes)) {
                 notes_ = *std::move(notes);
-                has_kept_notes_ = true;
+                wait_.has_kept_notes = true;
+                restore_changes();
             }
             break;
         case SigningInput::Kind::await:
             if (input.bytes.size() != 1 || AwaitedPeer{input.bytes[0]} > AwaitedPeer::any) break;
-            if (!awaited_peer_) start_ = Start::awaits_peer;
-            if (awaited_peer_ != AwaitedPeer::nobody) awaited_peer_ = AwaitedPeer{input.bytes[0]};
+            if (!wait_.awaited_peer) wait_.stage = Start::awaits_peer;
+            if (wait_.awaited_peer != AwaitedPeer::nobody)
+                wait_.awaited_peer = AwaitedPeer{input.bytes[0]};
             break;
         case SigningInput::Kind::evidence:
-            if (const auto shown = whole(input.bytes, decode_evidence)) (void)examine(turn, *shown);
+            if (const auto shown = whole(input.bytes, decode_evidence))
+                (void)learn_from(turn, *shown);
             return;
     }
-    is_review_due_ = true;
+    agenda_.is_review_due = true;
 }
 
+/// Stores a block that perhaps no other node has in the notes.
 void SignedChain::note_block(Turn& turn, const SignedBlock& block) {
     if (notes_.add(block)) keep_notes(turn);
 }
 
-// The stored consent is the point of no return: what is written before it has no effect, and each
-// start gives it again, and does the rest.
+/// Turns to the epoch that the operator has accepted, closes the others in the record, and undoes
+/// the blocks that are known not to lead there. The stored consent is the point of no return: what
+/// is written before it has no effect, and each start gives it again, and does the rest.
 void SignedChain::accept(Turn& turn, const Consent& consent) {
     const auto target = epochs_.replaced_by(consent.handovers);
     if (!target || epochs_.find(target->current().id) != nullptr) return;
@@ -88,17 +107,18 @@ void SignedChain::accept(Turn& turn, const Consent& consent) {
         record_->votes[target->current().id].is_closed = false;
         keep_record(turn);
     }
-    accepted_ = target;
-    other_epochs_.clear();
-    required_ = blocks_named_in(*target);
+    rejoining_ = Rejoining{*target, blocks_named_in(*target)};
+    wait_.other_epochs.clear();
     for (auto& [id, view] : peers_) view.is_exhausted = view.has_caused_cut = false;
     // A chain that may merely be behind keeps its blocks.
-    const bool has_left = std::ranges::any_of(required_, [&](const auto& block) {
+    const bool has_left = std::ranges::any_of(rejoining_->required, [&](const auto& block) {
         return block.first <= tip().height && !is_on_chain({block.first, block.second});
     });
     cut_at(turn, has_left ? height_kept_by(*target) : tip().height);
 }
 
+/// Makes a forced handover on the tip, and accepts it. The new list has rounds, unless one of its
+/// keys may run on an older node.
 void SignedChain::force(Turn& turn, const Signers& signers) {
     const Signer& key = self_.wallet.key();
     const Mempool empty{self_.archive, {}};
@@ -110,12 +130,14 @@ void SignedChain::force(Turn& turn, const Signers& signers) {
     const BlockTree& blocks = self_.archive.blocks();
     for (const BlockIndex block : blocks.locator(self_.chain.tip()))
         decision.kept.push_back({blocks[block].height, blocks[block].hash});
-    bind_block(forced.block, decision);
+    bind_block(forced.block, decision,
+               signers.size() > 1 && self_.options.version >= window_protocol_version &&
+                   (!sees_old_node() || absent_of(signers).empty()));
     forced.certificate.votes[0] = key.sign(vote_message(decision).view());
     note_block(turn, forced);
     // The key has signed nothing in the new epoch, so no peer can know better.
     record_.value().doubt = VoteRecord::Doubt::none;
-    start_ = Start::over;
+    wait_.stage = Start::over;
     Consent consent{epochs_.handovers()};
     consent.handovers.push_back(forced.certificate);
     accept(turn, consent);
@@ -126,8 +148,8 @@ void SignedChain::force(Turn& turn, const Signers& signers) {
 void SignedChain::resume(Turn& turn) {
     stop_awaiting(turn);
     VoteRecord& record = record_.value();
-    has_declined_ = has_declined_ || !other_epochs_.empty();
-    for (const EpochId& epoch : std::exchange(other_epochs_, {}))
+    wait_.has_declined = wait_.has_declined || !wait_.other_epochs.empty();
+    for (const EpochId& epoch : std::exchange(wait_.other_epochs, {}))
         record.votes[epoch].is_closed = true;
     while (const auto withdrawn = lost_epoch()) record.votes[*withdrawn].is_closed = true;
     record.votes[epochs_.current().id].is_closed = false;
@@ -156,40 +178,6 @@ Height SignedChain::height_kept_by(const Epochs& target) const {
     return kept;
 }
 
-Result<void> SignedChain::check_change(const SignerChange& change) const {
-    if (auto approved = check_approvals(change); !approved) return approved;
-    if (epochs_.handovers().size() + handovers_reserved >= handovers_max) {
-        return unexpected{input_error("this chain has had " +
-                                          std::to_string(epochs_.handovers().size()) + " of its " +
-                                          std::to_string(handovers_max) +
-                                          " handovers, and the rest are kept for lost signers",
-                                      "keep these signers, or create a new network")};
-    }
-    const Signers absent = absent_of(change.next);
-    const bool is_any_node_too_old = absent_of({PublicKey{}}).empty();
-    if (is_any_node_too_old ||
-        (!position_in(absent, change.next.front()) &&
-         change.next.size() - absent.size() >= quorum_of(change.next.size())))
-        return {};
-    return unexpected{input_error(
-        "payments would wait after this handover, because no node runs with " + short_keys(absent),
-        "start each with --sign and its key, and with --connect to this node; then submit again")};
-}
-
-Result<void> SignedChain::check_approvals(const SignerChange& change) const {
-    const Epoch& epoch = epochs_.current();
-    if (change.epoch != epoch.id || change.current != epoch.signers)
-        return unexpected{input_error("the change is for other signers than this chain has now",
-                                      "begin a new one")};
-    if (position() != 0U)
-        return unexpected{input_error(
-            "this node is not the proposer",
-            "give the change to the node that signs with " + short_keys({epoch.signers.front()}))};
-    if (const Signers keys = change.awaited(); !keys.empty())
-        return unexpected{input_error("the change lacks approvals", "ask " + short_keys(keys))};
-    return check_force(epoch.signers);
-}
-
 Result<void> SignedChain::check_force(const Signers& signers) const {
     if (!is_valid_list(signers))
         return unexpected{
@@ -197,6 +185,10 @@ Result<void> SignedChain::check_force(const Signers& signers) const {
     if (!record_ || record_->key != signers.front())
         return unexpected{input_error("this node does not have the first key of the list",
                                       "start it with --sign and that key")};
+    return check_room();
+}
+
+Result<void> SignedChain::check_room() const {
     if (epochs_.handovers().size() < handovers_max) return {};
     return unexpected{
         input_error("this chain has had all its " + std::to_string(handovers_max) + " handovers",
@@ -207,7 +199,7 @@ Result<void> SignedChain::check_resume() const {
     if (!record_)
         return unexpected{input_error("this node has no key to sign with", "start it with --sign")};
     const bool needs_peer = !signs_alone() || has_closed_epoch() || !self_.peers.greeted().empty();
-    if (ahead_ || accepted_ || is_behind_record() || (needs_peer && !has_heard_peer()))
+    if (ahead_ || rejoining_ || is_behind_record() || (needs_peer && !has_heard_peer()))
         return unexpected{
             input_error("this node may lack signed blocks",
                         "connect it to the other nodes; 'bezant signers show' says more")};

@@ -7,27 +7,28 @@
 
 #include "core/participant/participant_state.hpp"
 #include "core/participant/signing/signed_chain.hpp"
-#include "core/participant/turn.hpp"
 
 namespace bezant {
 
+/// Begins to listen once the awaited peer is there, and remembers peers for the next start.
 void SignedChain::advance_start(Turn& turn) {
-    if (start() != Start::over && !has_declined_) note_other_epochs();
-    if (start_ == Start::awaits_peer && has_met_awaited_peer() && other_epochs_.empty()) {
-        start_ = Start::listens;
+    if (start() != Start::over && !wait_.has_declined) note_other_epochs();
+    if (wait_.stage == Start::awaits_peer && has_met_awaited_peer() && wait_.other_epochs.empty()) {
+        wait_.stage = Start::listens;
         turn.effects.set_timer({.kind = TimerKind::listen, .peer = {}}, turn.now + listening_time);
     }
     // A stranger that comes during the wait must not end the next one.
-    if (start_ != Start::awaits_peer && (awaited_peer_ || signs_alone())) remember_peers(turn);
+    if (wait_.stage != Start::awaits_peer && (wait_.awaited_peer || signs_alone()))
+        remember_peers(turn);
 }
 
 /// One of several signers can sign nothing without peers, so any will do. A lone one needs a peer
 /// that may have its blocks, and not just a new node.
 bool SignedChain::has_met_awaited_peer() const {
-    if (!signs_alone() || awaited_peer_ == AwaitedPeer::any) return has_heard_peer();
-    if (awaited_peer_ == AwaitedPeer::nobody) return true;
-    if (awaited_peer_ == AwaitedPeer::known && notes_.peers.empty())
-        return has_heard_peer() || has_kept_notes_ || self_.addresses.size() == 0;
+    if (!signs_alone() || wait_.awaited_peer == AwaitedPeer::any) return has_heard_peer();
+    if (wait_.awaited_peer == AwaitedPeer::nobody) return true;
+    if (wait_.awaited_peer == AwaitedPeer::known && notes_.peers.empty())
+        return has_heard_peer() || wait_.has_kept_notes || self_.addresses.size() == 0;
     return std::ranges::any_of(peers_, [this](const auto& each) {
         return is_named(each.first) ||
                notes_.peers.contains(self_.peers.find(each.first)->identity);
@@ -39,17 +40,19 @@ bool SignedChain::has_met_awaited_peer() const {
 void SignedChain::note_other_epochs() {
     constexpr std::size_t epochs_max = 16;
     for (const auto& [id, view] : peers_) {
-        for (std::size_t i = 0; i < view.epochs.size() && other_epochs_.size() < epochs_max; ++i) {
+        for (std::size_t i = 0; i < view.epochs.size() && wait_.other_epochs.size() < epochs_max;
+             ++i) {
             const EpochId& epoch = view.epochs[i];
             if (!view.status.handovers.value()[i].decision.is_forced() ||
-                (accepted_ ? *accepted_ : epochs_).find(epoch) != nullptr)
+                (rejoining_ ? rejoining_->epochs : epochs_).find(epoch) != nullptr)
                 continue;
-            if (!record_.value().votes.contains(epoch)) other_epochs_.insert(epoch);
+            if (!record_.value().votes.contains(epoch)) wait_.other_epochs.insert(epoch);
             break;
         }
     }
 }
 
+/// Adds new peers to the notes, as far as these have room.
 void SignedChain::remember_peers(Turn& turn) {
     const std::size_t before = notes_.peers.size();
     for (auto& [id, view] : peers_) {
@@ -61,14 +64,14 @@ void SignedChain::remember_peers(Turn& turn) {
 
 /// The operator says that the awaited peers are gone, so later starts do not wait for them either.
 void SignedChain::stop_awaiting(Turn& turn) {
-    if (start_ != Start::awaits_peer || !signs_alone() || has_met_awaited_peer()) return;
-    awaited_peer_ = AwaitedPeer::nobody;
+    if (wait_.stage != Start::awaits_peer || !signs_alone() || has_met_awaited_peer()) return;
+    wait_.awaited_peer = AwaitedPeer::nobody;
     notes_.peers.clear();
     keep_notes(turn);
 }
 
 void SignedChain::keep_notes(Turn& turn) {
-    has_kept_notes_ = true;
+    wait_.has_kept_notes = true;
     turn.effects.keep({SigningInput::Kind::notes, file_with(notes_)});
 }
 

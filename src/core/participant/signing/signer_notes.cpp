@@ -19,10 +19,19 @@ bool SignerNotes::add(const SignedBlock& block) {
     return true;
 }
 
+bool SignerNotes::add(const SignerChange& change) {
+    if (std::ranges::count(changes, change) > 0) return false;
+    std::erase_if(changes, [&](const SignerChange& each) { return each.epoch != change.epoch; });
+    if (changes.size() == changes_max) changes.erase(changes.begin());
+    changes.push_back(change);
+    return true;
+}
+
 void SignerNotes::encode(Encoder& out) const {
     out.size(peers.size());
     for (const std::uint64_t peer : peers) out.u64(peer);
     write_list(out, blocks);
+    write_list(out, changes);
 }
 
 SignerNotes SignerNotes::decode(Decoder& in) {
@@ -30,6 +39,7 @@ SignerNotes SignerNotes::decode(Decoder& in) {
     for (auto left = in.number("peer count", peers_max); left > 0; --left)
         notes.peers.insert(in.u64("peer"));
     notes.blocks = read_list(in, "block count", blocks_max, decode_signed_block);
+    notes.changes = read_list(in, "change count", changes_max, decode_signer_change);
     return notes;
 }
 

@@ -3,8 +3,7 @@
 
 #include <set>
 
-#include "core/ledger/certificate.hpp"
-#include "core/ledger/file_frame.hpp"
+#include "core/rules/signer_files.hpp"
 
 namespace bezant {
 
@@ -14,6 +13,7 @@ struct SignerNotes {
     static constexpr FileMagic magic{0x89, 'B', 'Z', 'N', '\r', '\n', 0x1a, '\n'};
     static constexpr std::size_t peers_max = 32;
     static constexpr std::size_t blocks_max = 16;
+    static constexpr std::size_t changes_max = 16;
     static constexpr std::size_t block_bytes_max = 64'000'000;  ///< of all together
 
     /// The identities of peers that it has had. Further ones displace none, so
@@ -22,9 +22,14 @@ struct SignerNotes {
     /// Blocks that perhaps no store has, oldest first: its forced handovers, and its last proposal
     /// in each epoch that it has left by consent, which a withdrawal needs.
     std::vector<SignedBlock> blocks{};
+    /// The changes that it has approved through its node, each with only that approval.
+    std::vector<SignerChange> changes{};
 
     /// Adds a block, and drops the oldest beyond the limits. Returns false if it was there.
     bool add(const SignedBlock& block);
+    /// Adds a change, and drops those of other epochs, or the oldest. Returns false if it was
+    /// there.
+    bool add(const SignerChange& change);
 
     void encode(Encoder& out) const;
     [[nodiscard]] static SignerNotes decode(Decoder& in);

@@ -25,20 +25,7 @@ RunningKeys decode_running_keys(Decoder& in) {
     return keys;
 }
 
-}  // namespace
-
-void encode(Encoder& out, const SigningContent& content) {
-    out.size(content.index());
-    if (const auto* request = std::get_if<GetSignedBlocks>(&content))
-        return encode(out, request->after);
-    if (const auto* answer = std::get_if<SignedBlocks>(&content))
-        return write_list(out, answer->blocks);
-    if (const auto* keys = std::get_if<RunningKeys>(&content)) {
-        out.size(keys->distances.size());
-        for (const auto& [key, distance] : keys->distances) out.fields(key, distance);
-        return;
-    }
-    const auto& status = std::get<SigningStatus>(content);
+void encode_content(Encoder& out, const SigningStatus& status) {
     write_flag(out, status.handovers.has_value());
     if (status.handovers) write_list(out, *status.handovers);
     write_optional(out, status.tip);
@@ -46,13 +33,50 @@ void encode(Encoder& out, const SigningContent& content) {
     write_list(out, status.evidence);
 }
 
+void encode_content(Encoder& out, const GetSignedBlocks& request) { encode(out, request.after); }
+
+void encode_content(Encoder& out, const SignedBlocks& answer) { write_list(out, answer.blocks); }
+
+void encode_content(Encoder& out, const RunningKeys& keys) {
+    out.size(keys.distances.size());
+    for (const auto& [key, distance] : keys.distances) out.fields(key, distance);
+}
+
+void encode_content(Encoder& out, const RoundVotes& message) {
+    write_list(out, message.ballots);
+    write_optional(out, message.block);
+}
+
+void encode_content(Encoder& out, const GetProposedBlock& request) { out.fields(request.subject); }
+
+void encode_content(Encoder& out, const SignerChange& change) { encode(out, change); }
+
+void encode_content(Encoder& out, const WalletServers& servers) {
+    write_optional(out, servers.own);
+    write_list(out, servers.of_signers);
+}
+
+}  // namespace
+
+void encode(Encoder& out, const SigningContent& content) {
+    out.size(content.index());
+    std::visit([&](const auto& each) { encode_content(out, each); }, content);
+}
+
 SigningContent decode_signing_content(Decoder& in) {
-    const std::uint64_t form = in.number("form", 3);
-    if (form == 3) return decode_running_keys(in);
+    const std::uint64_t form = in.number("form", std::variant_size_v<SigningContent> - 1);
     if (form == 1) return GetSignedBlocks{decode_block_name(in)};
     if (form == 2)
         return SignedBlocks{
             read_list(in, "block count", SignedBlocks::count_max, decode_signed_block)};
+    if (form == 3) return decode_running_keys(in);
+    if (form == 4)
+        return RoundVotes{decode_ballots(in), read_optional(in, "has block", decode_signed_block)};
+    if (form == 5) return GetProposedBlock{in.fixed<Hash256>("subject")};
+    if (form == 6) return decode_signer_change(in);
+    if (form == 7)
+        return WalletServers{read_optional(in, "has server", decode_server_notice),
+                             read_list(in, "server count", signers_max, decode_server_notice)};
     return SigningStatus{read_optional(in, "has handovers", decode_handovers),
                          read_optional(in, "has tip", decode_certificate),
                          read_optional(in, "has proposal", decode_certificate),

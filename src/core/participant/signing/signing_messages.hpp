@@ -3,7 +3,9 @@
 
 #include <variant>
 
-#include "core/ledger/certificate.hpp"
+#include "core/participant/signing/rounds/ballot.hpp"
+#include "core/rules/server_notice.hpp"
+#include "core/rules/signer_files.hpp"
 
 namespace bezant {
 
@@ -14,7 +16,7 @@ namespace bezant {
 struct SigningStatus {
     std::optional<std::vector<Certificate>> handovers{};  ///< left out if they are as before
     std::optional<Certificate> tip{};                     ///< genesis has none
-    std::optional<Certificate> open{};  ///< the votes for a proposal that the sender has
+    std::optional<Certificate> open{};  ///< the votes for a fixed proposer's block that it has
     std::vector<Certificate> evidence{};
 
     friend bool operator==(const SigningStatus&, const SigningStatus&) = default;
@@ -49,7 +51,31 @@ struct RunningKeys {
     friend bool operator==(const RunningKeys&, const RunningKeys&) = default;
 };
 
-using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks, RunningKeys>;
+/// Votes for the height above the receiver's tip. The sender holds each block that they name.
+struct RoundVotes {
+    std::vector<Ballot> ballots{};
+    std::optional<SignedBlock> block{};  ///< the sender's proposal, or one that was asked for
+
+    friend bool operator==(const RoundVotes&, const RoundVotes&) = default;
+};
+
+/// Asks for a block that the receiver has sent votes for.
+struct GetProposedBlock {
+    Hash256 subject;  ///< the `vote_message` of its decision
+
+    friend bool operator==(const GetProposedBlock&, const GetProposedBlock&) = default;
+};
+
+/// Where the sender and the present signers serve wallets. It replaces the one before.
+struct WalletServers {
+    std::optional<ServerNotice> own{};
+    std::vector<ServerNotice> of_signers{};
+
+    friend bool operator==(const WalletServers&, const WalletServers&) = default;
+};
+
+using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks, RunningKeys,
+                                    RoundVotes, GetProposedBlock, SignerChange, WalletServers>;
 
 /// A message may be so much longer than a block.
 inline constexpr std::size_t signing_overhead_max =

@@ -13,6 +13,26 @@ bool VoteRecord::allows(const Decision& decision) const {
                                        last->second.message == vote_message(decision));
 }
 
+bool VoteRecord::allows_rounds(const Decision& decision) const {
+    return doubt == Doubt::none && !is_closed(decision.epoch) && !has_passed(decision);
+}
+
+bool VoteRecord::has_passed(const Decision& decision) const {
+    const auto is_later_in = [&](const auto& lasts) {
+        const auto last = lasts.find(decision.epoch);
+        return last != lasts.end() && last->second.height > decision.block.height;
+    };
+    return is_later_in(votes) || is_later_in(rounds);
+}
+
+bool VoteRecord::is_closed(const EpochId& epoch) const {
+    return votes.contains(epoch) && votes.at(epoch).is_closed;
+}
+
+void VoteRecord::note_unknown_vote() {
+    if (doubt == Doubt::none) doubt = Doubt::unknown_vote;
+}
+
 bool VoteRecord::covers(const Decision& decision) const {
     const auto last = votes.find(decision.epoch);
     return last != votes.end() && (decision.block.height < last->second.height ||
@@ -33,9 +53,15 @@ void VoteRecord::encode(Encoder& out) const {
         write_flag(out, last.is_closed);
     }
     write_optional(out, proposal);
+    if (rounds.empty()) return;
+    out.size(rounds.size());
+    for (const auto& [epoch, last] : rounds) {
+        out.fields(epoch, last.height.value);
+        write_list(out, last.ballots);
+    }
 }
 
-VoteRecord VoteRecord::decode(Decoder& in) {
+VoteRecord VoteRecord::decode(Decoder& in, std::uint32_t version) {
     VoteRecord record{in.fixed<PublicKey>("signer"), static_cast<Doubt>(in.number("doubt", 2))};
     for (std::size_t left = in.size("epoch count", EpochId::size_bytes); left > 0; --left) {
         const auto epoch = in.fixed<EpochId>("epoch");
@@ -45,6 +71,14 @@ VoteRecord VoteRecord::decode(Decoder& in) {
                                read_flag(in, "closed")};
     }
     record.proposal = read_optional(in, "has proposal", decode_signed_block);
+    if (version == 1) return record;
+    for (std::size_t left = in.size("epoch count", EpochId::size_bytes); left > 0; --left) {
+        const auto epoch = in.fixed<EpochId>("epoch");
+        if (record.rounds.lower_bound(epoch) != record.rounds.end())
+            in.fail(DecodeReason::bad_value, "epoch");
+        record.rounds[epoch] = {Height{in.u32("height")}, decode_ballots(in)};
+    }
+    if (record.rounds.empty()) in.fail(DecodeReason::bad_value, "epoch count");
     return record;
 }
 

@@ -5,6 +5,7 @@
 
 #include <string_view>
 
+#include "core/participant/signing/signed_chain.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 
 namespace bezant::rpc {
@@ -47,6 +48,17 @@ void add_state(Page& page, node::NodeState state) {
     page.begin("state", "gauge", "1 for the state of the node; /health says what to do.");
     for (const std::string_view name : node::node_state_names)
         page.sample(name == to_text(state) ? 1 : 0, fmt::format(R"({{state="{}"}})", name));
+}
+
+void add_signers(Page& page, const SignedChain& chain) {
+    const Signers reachable = chain.reachable();
+    page.begin("signer_reachable", "gauge", "1 if the signer with this key answers.");
+    for (const PublicKey& key : chain.epochs().current().signers)
+        page.sample(position_in(reachable, key) ? 1 : 0,
+                    fmt::format(R"({{key="{}"}})", short_keys({key})));
+    page.gauge("signers_may_fail",
+               "Further signers that may fail; negative if payments would wait.",
+               chain.failures_tolerated());
 }
 
 void add_peers(Page& page, node::RunningNode& node) {
@@ -123,6 +135,8 @@ std::string metrics_text(node::RunningNode& node, const Statistics& statistics,
     Page page;
     add_chain(page, node);
     add_state(page, node.status().state);
+    if (const SignedChain* const chain = node.participant().signed_chain())
+        add_signers(page, *chain);
     add_peers(page, node);
     add_work(page, node);
     add_calls(page, statistics);

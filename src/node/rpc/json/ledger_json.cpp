@@ -161,8 +161,11 @@ json::object chain_in_json(node::RunningNode& node) {
                         {"pruned", false},
                         {"state", to_text(status.state)},
                         {"advice", status.advice}};
-    if (const SignedChain* const signing = node.participant().signed_chain())
+    if (const SignedChain* const signing = node.participant().signed_chain()) {
         object["signers"] = keys_in_json(signing->epochs().current().signers);
+        object["reachable"] = keys_in_json(signing->reachable());
+        object["may_fail"] = signing->failures_tolerated();
+    }
     return object;
 }
 

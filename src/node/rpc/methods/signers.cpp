@@ -21,6 +21,17 @@ const SignedChain& signed_chain_of(const Call& call) {
     return *call.node.participant().signed_chain();
 }
 
+json::array changes_in_json(const SignedChain& chain) {
+    json::array changes;
+    for (const auto& [change, stamp] : chain.changes().entries()) {
+        const auto safe = chain.check_safe(change);
+        changes.push_back({{"signers", keys_in_json(change.next)},
+                           {"awaited", keys_in_json(change.lacking())},
+                           {"advice", safe ? "" : to_text(safe.error())}});
+    }
+    return changes;
+}
+
 Answer get_signing_info(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const Epoch& epoch = chain.epochs().current();
@@ -33,6 +44,10 @@ Answer get_signing_info(const Call& call) {
         {"disputed", chain.has_peer_with_other_signers()},
         {"signers", keys_in_json(epoch.signers)},
         {"quorum", quorum_of(epoch.signers.size())},
+        {"rounds", chain.has_rounds()},
+        {"reachable", keys_in_json(chain.reachable())},
+        {"may_fail", chain.failures_tolerated()},
+        {"changes", changes_in_json(chain)},
         {"state", to_text(status.state)},
         {"stop", node::to_text(status.stop)},
         {"advice", status.advice},
@@ -60,7 +75,7 @@ Answer change_signers(const Call& call) {
                       {SigningInput::Kind::change, file});
 }
 
-Answer force_handover(const Call& call) {
+Result<Signers, RpcError> signers_given(const Call& call) {
     Signers signers;
     for (const std::string& text : call.arguments.texts(0)) {
         const auto key = fixed_from_hex<PublicKey>(text);
@@ -69,8 +84,25 @@ Answer force_handover(const Call& call) {
                         "a signer's key has 64 hexadecimal digits");
         signers.push_back(*key);
     }
-    return give_order(call, signed_chain_of(call).check_force(signers),
-                      {SigningInput::Kind::force, encoded(signers)});
+    return signers;
+}
+
+Answer approve_signers(const Call& call) {
+    const auto signers = signers_given(call);
+    if (!signers) return unexpected{signers.error()};
+    const SignedChain& chain = signed_chain_of(call);
+    if (call.arguments.text(1) != epoch_name(chain.epochs().current().id))
+        return fail(ErrorCode::miscellaneous,
+                    "this is not the present epoch; look again at who signs now");
+    return give_order(call, chain.check_approve(*signers),
+                      {SigningInput::Kind::approve, encoded(*signers)});
+}
+
+Answer force_handover(const Call& call) {
+    const auto signers = signers_given(call);
+    if (!signers) return unexpected{signers.error()};
+    return give_order(call, signed_chain_of(call).check_force(*signers),
+                      {SigningInput::Kind::force, encoded(*signers)});
 }
 
 Answer resume_signing(const Call& call) {
@@ -104,7 +136,7 @@ Answer accept_epoch(const Call& call) {
     if (!target)
         return fail(
             ErrorCode::miscellaneous,
-            "no peer has this epoch; check its name, and connect this node to the new proposer");
+            "no peer has this epoch; check its name, and connect this node to a new signer");
     const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
     const Height kept = chain.height_kept_by(*target);
     json::object terms{{"known", chain.epochs().find(target->current().id) != nullptr},
@@ -147,13 +179,18 @@ std::vector<Method> signer_methods() {
          {},
          "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
          "claims), `disputed` (a peer follows a forced handover that was not accepted here), "
-         "`signers` (public keys, the "
-         "proposer first), `quorum`, `state` and `advice` as in getblockchaininfo, "
+         "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
+         "proposes every block), [`reachable`](signed.md#how-safe-is-it) (those of them that "
+         "answer), "
+         "`may_fail` (how many more, whichever they are; negative if payments would wait), "
+         "`changes` (pending lists, each with `signers`, the `awaited` approvals, and `advice` if "
+         "something else holds it up), `state` and `advice` as in getblockchaininfo, "
          "[`stop`](signed.md#stops) or `none`, `way_out` (the first step of the advice: `none`, "
          "`wait`, `connect`, `resume`, `accept`, `refetch` or `force`), `handovers_left`, "
          "`awaited` (the keys for which payments wait), and "
          "if there is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). "
-         "On such a network, blocks also have `signed_by`, and getblockchaininfo has `signers`.",
+         "On such a network, blocks also have `signed_by`, and getblockchaininfo has `signers`, "
+         "`reachable` and `may_fail`.",
          {cannot_sign},
          "",
          get_signing_info},
@@ -171,12 +208,23 @@ std::vector<Method> signer_methods() {
 std::vector<Method> handover_methods() {
     using enum ParameterType;
     return {
+        {"approvesigners",
+         signers_group,
+         "Lets this node's key approve a list of signers",
+         {{"signers", texts, "all public keys of the new list, in their order"},
+          {"epoch", text, "the name of the present epoch, which the list is to follow"}},
+         "That of getsigninginfo. The nodes collect the approvals, and hand over once a quorum has "
+         "approved and the new signers run. An approval lasts as long as the epoch.",
+         {cannot_sign, {ErrorCode::invalid_address_or_key, "a key is malformed"}},
+         R"('["00000000000000000000000000000000000000000000000000000000000000ff"]' )"
+         "000000000000000000000000000000ff",
+         approve_signers},
         {"changesigners",
          signers_group,
-         "Lets the proposer make a handover that the signers have approved",
+         "Passes a change that the signers have approved in a file on to them",
          {{"change", text, "the file of `bezant signers change`, in hexadecimal"}},
-         "That of getsigninginfo, before the handover. A node that stops before it has proposed "
-         "the change forgets it. It is refused unless the new proposer and a quorum run.",
+         "That of getsigninginfo, before the handover. Nodes that all stop before that forget "
+         "the change. It is refused unless a quorum of the new signers runs.",
          {cannot_sign, {ErrorCode::deserialization_error, "the file is damaged"}},
          "89425a48",
          change_signers},

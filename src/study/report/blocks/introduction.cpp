@@ -78,10 +78,13 @@ struct Introduction {
                 : "Each signs its payments and blocks with a secret key, and the others check that "
                   "with its public key.";
         if (const std::size_t signers = people.world().archive().parameters().signers.size()) {
+            if (signers == 1)
+                return text + fmt::format(" Nobody mines: a block is final when {} has signed it.",
+                                          people.name(0));
             return text + fmt::format(
-                              " Nobody mines: {} proposes each block, and it is final when {} of "
-                              "the first {} have signed it.",
-                              people.name(0), quorum_of(signers), signers);
+                              " Nobody mines: the first {} take turns to propose a block, and it "
+                              "is final when {} of them have signed it.",
+                              signers, quorum_of(signers));
         }
         if (people.world().archive().parameters().proof_of_work == ProofOfWork::searched)
             return text + " A miner tries nonces until the hash of its block is below the target.";

@@ -29,8 +29,9 @@ public:
         bool has_force_in_reach = false;  ///< the announced one, at her node's start
     };
 
-    Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults faults)
-        : world(seed, signers, {0, 1, 2, 3, 4}), faults_(faults) {
+    Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults faults,
+         bool has_rounds = false)
+        : world(seed, signers, {0, 1, 2, 3, 4}, has_rounds), faults_(faults) {
         world.names_peers = false;
         world.before_keeping = [this](const Machine& machine, SigningInput& file) {
             inspect(machine, file);
@@ -229,7 +230,7 @@ private:
         if (file.kind != Kind::record) return;
         if (VoteRecord record = content_in<VoteRecord>(file.bytes).value();
             faults_.forgets_left_proposals && record.proposal &&
-            record.votes.at(record.proposal->certificate.decision.epoch).is_closed) {
+            record.is_closed(record.proposal->certificate.decision.epoch)) {
             record.proposal.reset();
             file.bytes = file_with(record);
         }

@@ -28,7 +28,7 @@ inline Signers keys_of_members(const std::vector<std::size_t>& numbers) {
 
 /// Unmodified participants of which several may have one key (Bano et al., "Twins"). Each has its
 /// own archive, and messages are bytes. A seed chooses the order of messages and timers. It checks
-/// that no machine sends its key's new vote before its disk has it.
+/// that no machine sends its key's new vote before its disk has it, or votes twice.
 class Twins {
 public:
     struct Disk {
@@ -55,6 +55,10 @@ public:
         std::unique_ptr<Participant> participant;
         Disk disk;
         std::vector<Timer> timers;
+        /// Those of rounds, which outlast all messages unless the world `is_hasty`.
+        std::multimap<Time, Timer> slow_timers;
+        bool cheats = false;   ///< it signs on although it has seen the votes of its twin
+        bool censors = false;  ///< it hears of no payment of others
         std::size_t side = 0;
         std::uint64_t identity = 0;
         bool is_asleep = false;  ///< its connections stay, but nothing happens to it
@@ -64,12 +68,13 @@ public:
 
     /// `keys` has the member of each machine.
     Twins(std::uint64_t seed, const std::vector<std::size_t>& signers,
-          const std::vector<std::size_t>& keys)
+          const std::vector<std::size_t>& keys, bool has_rounds = false)
         : random(seed), rules(built_in_parameters("local").value()) {
         std::vector<Output> coins;
         for (std::size_t each = 0; each < 5; ++each)
             coins.insert(coins.end(), 2, {bezants(10), club_member(each).owner});
         set_signers(rules, keys_of_members(signers));
+        if (has_rounds) set_rounds(rules);
         set_genesis(rules, 0, rules.first_target(), coins);
         for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
     }
@@ -79,10 +84,13 @@ public:
         Carrier effects{*this, machine};
         try {
             machine.participant->handle(event, now, effects);
-            std::vector<BlockIndex> chain;
-            for (Height at{1}; at.value <= machine.height(); at = next(at))
-                chain.push_back(machine.participant->chain().block_at(at));
-            if (chain != machine.disk.chain) effects.write([&] { store(machine, chain); });
+            const std::vector<BlockIndex>& stored = machine.disk.chain;
+            if (machine.participant->chain().tip() !=
+                (stored.empty() ? genesis_index : stored.back()))
+                effects.write([&] { store(machine); });
+            if (const auto& record = machine.signing().record();
+                machine.cheats && record && record->doubt != VoteRecord::Doubt::none)
+                machine.participant->handle(SigningInput{SigningInput::Kind::resume}, now, effects);
         } catch (const Crash&) {
             stop(machine);
         }
@@ -91,7 +99,7 @@ public:
     void start(Machine& machine, bool awaits_peers = false) {
         if (machine.participant) return;
         const ParticipantOptions options{
-            .announce_interval = {}, .ping_interval = {}, .mines = true};
+            .announce_interval = announce_interval, .ping_interval = {}, .mines = true};
         machine.participant =
             std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
                                           Random{random.next()}, machine.disk.chain);
@@ -107,6 +115,7 @@ public:
     void stop(Machine& machine) {
         machine.participant.reset();
         machine.timers.clear();
+        machine.slow_timers.clear();
         listening.erase(&machine);
         machine.is_asleep = false;
         machine.steps_to_crash.reset();
@@ -115,10 +124,13 @@ public:
             if (cable.from == &machine) close(cable);
     }
 
-    /// Connects exactly the running machines of each side.
+    /// Connects exactly the running machines of each side, or each of them to the `hub`.
     void rewire() {
-        for (Cable& cable : cables_)
-            if (cable.from != nullptr && cable.from->side != cable.to->side) close(cable);
+        for (Cable& cable : cables_) {
+            if (cable.from == nullptr || are_neighbours(*cable.from, *cable.to)) continue;
+            if (is_hasty) cable.messages.clear();
+            close(cable);
+        }
         for (std::size_t one = 0; one < machines.size(); ++one)
             for (std::size_t other = 0; other < one; ++other)
                 connect(machines[one], machines[other]);
@@ -128,20 +140,25 @@ public:
     bool run(std::size_t steps = 100'000) {
         for (; steps > 0; --steps) {
             now = now + milliseconds(1);
-            std::vector<Cable*> busy;
-            std::vector<Machine*> timed;
-            for (Cable& cable : cables_)
-                if (!cable.messages.empty() && !cable.to->is_asleep) busy.push_back(&cable);
-            for (Machine& machine : machines)
-                if (!machine.timers.empty() && !machine.is_asleep) timed.push_back(&machine);
-            if (busy.empty() && timed.empty()) return true;
-            const std::size_t choice = random.index_below(busy.size() + timed.size());
-            choice < busy.size() ? deliver(*busy[choice]) : fire(*timed[choice - busy.size()]);
+            std::size_t choices = 0;
+            for (const Cable& cable : cables_) choices += is_busy(cable) ? 1U : 0U;
+            for (const Machine& machine : machines) choices += has_timers(machine) ? 1U : 0U;
+            if ((choices == 0 || (is_hasty && random.chance(1, 8))) && fire_slow()) continue;
+            if (choices == 0) return true;
+            take_choice(random.index_below(choices));
         }
         return false;
     }
 
+    /// Runs until the machine's chain has grown, or nothing is left to do.
+    void run_until_block(const Machine& machine) {
+        const std::uint32_t before = machine.height();
+        for (int left = 100'000; left > 0 && machine.height() == before;)
+            left = run(1) ? 0 : left - 1;
+    }
+
     void heal() {
+        is_hasty = false;
         for (Machine& machine : machines) {
             machine.side = 0;
             machine.steps_to_crash.reset();
@@ -164,10 +181,13 @@ public:
                                     file_with(change_at(proposer, list, approving))});
     }
 
+    /// The next signers take turns if the present ones do, or if the first ones did.
     static SignerChange change_at(const Machine& proposer, const std::vector<std::size_t>& list,
                                   const std::vector<std::size_t>& approving) {
         const Epoch& epoch = proposer.signing().epochs().current();
         SignerChange wanted{epoch.id, epoch.signers, keys_of_members(list)};
+        wanted.has_rounds = list.size() > 1 && (proposer.signing().has_rounds() ||
+                                                proposer.archive.parameters().begins_with_rounds());
         for (const std::size_t each : approving) wanted.approve(club_member(each).key);
         return wanted;
     }
@@ -190,6 +210,13 @@ public:
     std::deque<Machine> machines;
     bool has_forked = false;  ///< two blocks of one height have been on disks
     std::size_t blames = 0;
+    /// Rounds may end at any moment, and a cut connection loses what is on its way.
+    bool is_hasty = false;
+    Duration announce_interval;  ///< for machines that start; its timers never fire
+    Duration waited;             ///< in all, for timers of rounds
+    const Machine* hub = nullptr;
+    TransactionIndex last_payment =
+        no_transaction;  ///< that `pay` has made, in its payer's archive
     /// May change the bytes that a machine sends.
     std::function<void(const Machine&, Bytes&)> tamper;
     /// Sees each file before it is written, and may change it.
@@ -240,9 +267,12 @@ private:
             for (Cable& cable : world_.cables_)
                 if (cable.id == peer) close(cable);
         }
-        void set_timer(Timer timer, Time /*at*/) override {
+        void set_timer(Timer timer, Time at) override {
             if (timer.kind == TimerKind::listen)
                 world_.listening.insert(&machine_);
+            else if (timer.kind >= TimerKind::end_round ||
+                     (timer.kind == TimerKind::sign && at - world_.now > milliseconds(20)))
+                machine_.slow_timers.emplace(at, timer);
             else if (!timer.has_peer())
                 machine_.timers.push_back(timer);
         }
@@ -250,7 +280,10 @@ private:
         void mine(const MiningJob& /*job*/) override { ADD_FAILURE() << "nobody mines"; }
         void stop_mining() override {}
         void charge(Verification /*work*/) override {}
-        void notice(const Notice& /*notice*/) override {}
+        void notice(const Notice& notice) override {
+            if (const auto* paid = std::get_if<OrderPaid>(&notice))
+                world_.last_payment = paid->payment;
+        }
         void dial(const NetworkAddress& /*address*/) override {}
 
     private:
@@ -266,11 +299,46 @@ private:
         if (std::exchange(cable.from, nullptr) != nullptr) cable.messages.emplace_back();
     }
 
+    [[nodiscard]] bool are_neighbours(const Machine& one, const Machine& other) const {
+        return one.side == other.side && (hub == nullptr || hub == &one || hub == &other);
+    }
+    static bool is_busy(const Cable& cable) {
+        return !cable.messages.empty() && !cable.to->is_asleep;
+    }
+    static bool has_timers(const Machine& machine) {
+        return !machine.timers.empty() && !machine.is_asleep;
+    }
+
+    void take_choice(std::size_t choice) {
+        for (Cable& cable : cables_)
+            if (is_busy(cable) && choice-- == 0) return deliver(cable);
+        for (Machine& machine : machines)
+            if (has_timers(machine) && choice-- == 0) return fire(machine);
+    }
+
+    /// Fires the first timer of rounds, if there is one, and lets the time pass until then.
+    bool fire_slow() {
+        Machine* first = nullptr;
+        for (Machine& machine : machines) {
+            if (machine.slow_timers.empty() || machine.is_asleep) continue;
+            if (first == nullptr ||
+                machine.slow_timers.begin()->first < first->slow_timers.begin()->first)
+                first = &machine;
+        }
+        if (first == nullptr) return false;
+        const auto [at, timer] = *first->slow_timers.begin();
+        first->slow_timers.erase(first->slow_timers.begin());
+        waited = waited + std::max(at - now, Duration{});
+        now = std::max(now, at);
+        give(*first, TimerFired{timer});
+        return true;
+    }
+
     void connect(Machine& one, Machine& other) {
-        if (!one.participant || !other.participant || one.side != other.side || one.is_asleep ||
-            other.is_asleep || std::ranges::any_of(cables_, [&](const Cable& each) {
-                return each.from == &one && each.to == &other;
-            }))
+        if (!one.participant || !other.participant || !are_neighbours(one, other) ||
+            one.is_asleep || other.is_asleep ||
+            std::ranges::any_of(
+                cables_, [&](const Cable& each) { return each.from == &one && each.to == &other; }))
             return;
         const PeerId id{connections_++};
         cables_.insert(cables_.end(), {{&one, &other, id}, {&other, &one, id}});
@@ -282,6 +350,7 @@ private:
         const Bytes bytes = std::move(cable.messages.front());
         cable.messages.pop_front();
         if (bytes.empty()) return give(*cable.to, PeerDisconnected{cable.id});
+        if (cable.to->censors && MessageKind{bytes[0]} == MessageKind::inventory) return;
         give(*cable.to, MessageArrived{cable.id, decode_message(bytes, cable.to->archive)});
     }
 
@@ -292,9 +361,11 @@ private:
         give(machine, TimerFired{timer});
     }
 
-    void store(Machine& machine, const std::vector<BlockIndex>& chain) {
-        machine.disk.chain = chain;
-        for (const BlockIndex block : chain) {
+    void store(Machine& machine) {
+        machine.disk.chain.clear();
+        for (Height at{1}; at.value <= machine.height(); at = next(at)) {
+            const BlockIndex block = machine.participant->chain().block_at(at);
+            machine.disk.chain.push_back(block);
             const BlockNode& node = machine.archive.blocks()[block];
             if (final_.emplace(node.height, node.hash).first->second != node.hash)
                 has_forked = true;
@@ -303,29 +374,43 @@ private:
 
     void check_vote(const Machine& machine, const Message& message) {
         const auto* signing = std::get_if<SigningMessage>(&message);
-        const auto* status =
-            signing != nullptr ? std::get_if<SigningStatus>(&*signing->content) : nullptr;
-        if (status == nullptr || !trusted_keys.contains(machine.key)) return;
-        for (const auto& votes : {status->tip, status->open}) {
-            if (!votes || votes->decision.is_forced() ||
-                !position_in(machine.signing().epochs().voters_of(*votes),
-                             club_member(machine.key).public_key))
-                continue;
-            const Decision& decision = votes->decision;
-            const auto [first, is_new] = votes_.emplace(
-                std::tuple{machine.key, decision.epoch, decision.block.height}, decision);
-            EXPECT_TRUE(first->second == decision) << "a key votes once";
-            EXPECT_TRUE(!is_new ||
-                        content_in<VoteRecord>(machine.disk.files.at(SigningInput::Kind::record))
-                            ->covers(decision))
-                << "a vote is stored first";
+        if (signing == nullptr || !trusted_keys.contains(machine.key)) return;
+        if (const auto* status = std::get_if<SigningStatus>(&*signing->content)) {
+            for (const auto& votes : {status->tip, status->open})
+                if (votes) check_vote(machine, {VotePhase::seal, 0, votes->decision, votes->votes});
+        } else if (const auto* votes = std::get_if<RoundVotes>(&*signing->content)) {
+            for (const Ballot& ballot : votes->ballots) check_vote(machine, ballot);
         }
+    }
+
+    void check_vote(const Machine& machine, const Ballot& ballot) {
+        const Decision& decision = ballot.decision;
+        if (ballot.phase == VotePhase::wish || decision.is_forced() ||
+            !position_in(machine.signing().epochs().voters_of({decision, ballot.votes}),
+                         club_member(machine.key).public_key))
+            return;
+        const auto [first, is_new] = votes_.try_emplace(
+            {machine.key, decision.epoch, decision.block.height, ballot.phase, ballot.round},
+            decision);
+        EXPECT_TRUE(first->second == decision) << "a key votes once";
+        if (!is_new) return;
+        VoteRecord record =
+            content_in<VoteRecord>(machine.disk.files.at(SigningInput::Kind::record)).value();
+        // A later vote of the same phase binds the key no less.
+        const auto binds = [&](const Ballot& kept) {
+            return kept.phase == ballot.phase &&
+                   (kept.round > ballot.round || kept.topic() == ballot.topic());
+        };
+        EXPECT_TRUE(record.covers(decision) ||
+                    (ballot.phase != VotePhase::seal &&
+                     std::ranges::any_of(record.rounds[decision.epoch].ballots, binds)))
+            << "a vote is stored first";
     }
 
     std::list<Cable> cables_;
     std::uint32_t connections_ = 0;
     std::map<Height, BlockHash> final_;
-    std::map<std::tuple<std::size_t, EpochId, Height>, Decision> votes_;
+    std::map<std::tuple<std::size_t, EpochId, Height, VotePhase, RoundNumber>, Decision> votes_;
 };
 
 }  // namespace bezant::test

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The invariants of docs/design/signed.md. With BEZANT_SEEDS=5000, the first two tests run 10,000
-// seeds each.
+// The invariants of docs/design/signed.md, mostly with a fixed proposer; rounds_test.cpp has those
+// of rounds. With BEZANT_SEEDS=5000, the first two tests run 10,000 seeds each.
 #include "tests/unit/core/participant/signing/twins.hpp"
 
 #include "tests/seeds.hpp"
@@ -90,7 +90,7 @@ TEST(TwinSigners, TwoWithTheProposerCanForkAreNamedAndAForcedHandoverEndsIt) {
          ++seed) {
         SCOPED_TRACE(seed);
         ASSERT_TRUE(forks > 0 || seed < 1'000);
-        Twins world{seed, {0, 1, 2, 3}, {0, 1, 2, 3, 0, 1}};
+        Twins world{seed, {0, 1, 2, 3}, {0, 1, 2, 3, 0, 1}, seed % 4 == 3};
         world.trusted_keys = {2, 3};
         shake(world);
         EXPECT_EQ(world.blames, 0U);
@@ -106,7 +106,7 @@ TEST(SignedChains, CrashesAloneStopNoListOfAnySize) {
         SCOPED_TRACE(seed);
         std::vector<std::size_t> signers{0, 1, 2, 3};
         signers.resize(1 + seed % 4);
-        Twins world{seed, signers, {0, 1, 2, 3}};
+        Twins world{seed, signers, {0, 1, 2, 3}, seed / 4 % 2 == 0};
         world.trusted_keys = {0, 1, 2, 3};
         shake(world);
         expect_progress(world, world.machines[3]);
@@ -119,7 +119,7 @@ TEST(SignedChains, APeerThatChangesAnyBitForksNothingAndStopsNobody) {
     std::size_t blames = 0;
     for (std::uint64_t seed = 0; seed < seeds_to_try(100) && !HasFailure(); ++seed) {
         SCOPED_TRACE(seed);
-        Twins world{seed, {0, 1, 2, 3}, {3, 0, 1, 2}};
+        Twins world{seed, {0, 1, 2, 3}, {3, 0, 1, 2}, seed % 2 == 0};
         world.tamper = [&](const Twins::Machine& from, Bytes& bytes) {
             if (from.key == 3 && MessageKind{bytes[0]} == MessageKind::signing &&
                 world.random.chance(1, 3))

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant signers add`, `remove` and `renew`.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <thread>
+
+#include "cli/network/signers/signers.hpp"
+#include "core/base/hex.hpp"
+#include "node/rpc/json/ledger_json.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// Returns the keys of one list that the other lacks.
+Signers keys_only_in(const Signers& given, const Signers& other) {
+    Signers list = given;
+    std::erase_if(list, [&](const PublicKey& key) { return position_in(other, key); });
+    return list;
+}
+
+std::string difference_of(const Signers& current, const Signers& next) {
+    const Signers added = keys_only_in(next, current);
+    const Signers removed = keys_only_in(current, next);
+    if (added.empty() && removed.empty()) return "renew";
+    return fmt::format("{}{}{}", added.empty() ? "" : "add " + short_keys(added),
+                       added.empty() || removed.empty() ? "" : " and ",
+                       removed.empty() ? "" : "remove " + short_keys(removed));
+}
+
+bool is_ready(const json::value& change) {
+    return signers_in(change, "awaited").empty() && text_in(change, "advice").empty();
+}
+
+/// Returns the keys that the flags name: by file, in full, or by the first digits of a present one.
+Result<Signers> keys_named(const SignersFlags& flags, const Signers& current) {
+    constexpr std::size_t digits_min = 8;
+    std::vector<std::string> names = flags.signers;
+    for (std::string& name : names) {
+        const auto begins = [&](const PublicKey& key) {
+            return name.size() >= digits_min && to_hex(key.view()).starts_with(name);
+        };
+        if (std::ranges::count_if(current, begins) == 1)
+            name = to_hex(std::ranges::find_if(current, begins)->view());
+        if (!fixed_from_hex<PublicKey>(name) && name.find_first_of("./") == std::string::npos)
+            return unexpected{usage_error(
+                fmt::format("'{}' is no public key, and begins that of no signer", name),
+                "give all 64 digits of a new key; 'bezant signers show' lists the present ones")};
+    }
+    const auto named = signers_named(names, MissingKey::refuse);
+    if (!named) return unexpected{named.error()};
+    return named->list;
+}
+
+/// Lets the node's key approve the list, and says what the handover still needs.
+Result<void> approve_list(const SignersFlags& flags, const json::value& before,
+                          const Signers& next) {
+    const std::string epoch = text_in(before, "epoch");
+    print_signers(next, proposers_of(next.size() > 1));
+    if (auto agreed = ask_consent(flags, "An approval cannot be withdrawn. Approve these signers?");
+        !agreed)
+        return agreed;
+    auto info = ask_node(flags, "approvesigners", {json_text(rpc::keys_in_json(next)), epoch});
+    if (info) info = await_handover(flags, epoch);
+    if (!info) return unexpected{info.error()};
+    if (text_in(*info, "epoch") == epoch) {
+        fmt::print("Approved. The nodes hand over by themselves once nothing is missing:\n");
+        print_changes(*info);
+        print_advice(*info);
+        return {};
+    }
+    if (signers_in(*info) != next)
+        return unexpected{environment_error("another change of signers has come first",
+                                            "look at 'bezant signers show', and approve again")};
+    fmt::print("These sign now. Nodes and wallets follow by themselves.\n");
+    return {};
+}
+
+/// Approves the list that `edit` makes of the present one and the named keys.
+Result<void> approve_edited(const SignersFlags& flags,
+                            Signers (*edit)(const Signers&, const Signers&)) {
+    const auto info = settled_info(flags);
+    if (!info) return unexpected{info.error()};
+    const Signers current = signers_in(*info);
+    const auto named = keys_named(flags, current);
+    if (!named) return unexpected{named.error()};
+    const Signers next = edit(current, *named);
+    if (!is_valid_list(next))
+        return unexpected{usage_error(fmt::format("that would leave {} signers", next.size()),
+                                      fmt::format("a network has 1 to {}", signers_max))};
+    if (next != current) return approve_list(flags, *info, next);
+    print_signers(current, proposers_in(*info));
+    fmt::print("These are the signers already, so nothing was approved.\n");
+    return {};
+}
+
+}  // namespace
+
+// A new key approves by itself, which takes a moment after the quorum's last approval.
+Result<json::value> await_handover(const SignersFlags& flags, const std::string& epoch) {
+    constexpr int idle_polls_max = 10;
+    constexpr int polls_max = 200;
+    for (int polls = 0, idle_polls = 0;; ++polls) {
+        auto info = ask_node(flags, "getsigninginfo");
+        if (!info || polls == polls_max || text_in(*info, "epoch") != epoch ||
+            text_in(*info, "state") != "up_to_date")
+            return info;
+        // An older node lists no changes.
+        const json::value& changes = member_of(*info, "changes");
+        if (!changes.is_null() && std::ranges::none_of(items_of(changes), is_ready) &&
+            ++idle_polls > idle_polls_max)
+            return info;
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
+    }
+}
+
+void print_changes(const json::value& info) {
+    const Signers current = signers_in(info);
+    for (const json::value& change : items_of(member_of(info, "changes"))) {
+        const Signers awaited = signers_in(change, "awaited");
+        const Signers added = keys_only_in(awaited, current);
+        const Signers present = keys_only_in(awaited, added);
+        std::string needs = text_in(change, "advice");
+        if (!present.empty()) {
+            needs = fmt::format("needs the approval of {} more of {}",
+                                present.size() - (current.size() - quorum_of(current.size())),
+                                short_keys(present));
+        } else if (!added.empty()) {
+            needs = "needs a connected node that runs with " + short_keys(added);
+        }
+        print_fact("pending", fmt::format("{}: {}", difference_of(current, signers_in(change)),
+                                          needs.empty() ? "is being signed" : needs));
+    }
+}
+
+// The new keys are sorted, so that each approver may name them in another order.
+Result<void> add_signer_keys(const SignersFlags& flags) {
+    return approve_edited(flags, [](const Signers& current, const Signers& named) {
+        Signers next = keys_only_in(named, current);
+        std::ranges::sort(next);
+        next.insert(next.begin(), current.begin(), current.end());
+        return next;
+    });
+}
+
+Result<void> remove_signer_keys(const SignersFlags& flags) {
+    return approve_edited(flags, keys_only_in);
+}
+
+Result<void> renew_signers(const SignersFlags& flags) {
+    const auto info = settled_info(flags);
+    if (!info) return unexpected{info.error()};
+    return approve_list(flags, *info, signers_in(*info));
+}
+
+}  // namespace bezant::cli
