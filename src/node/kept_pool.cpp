@@ -108,6 +108,9 @@ Result<void> KeptPool::save(Time now) {
         out.u64(static_cast<std::uint64_t>(noted_at_.at(fact.id).microseconds));
         bezant::encode(out, fact.transaction);
     }
+    // An idle node writes nothing.
+    if (payments.empty() && system::read_file(file_, bytes.size()).value_or(Bytes{}) == bytes)
+        return {};
     return system::write_file(file_, bytes);
 }
 

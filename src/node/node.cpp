@@ -41,6 +41,12 @@ NetworkLimits limits_for(const NodeOptions& options) {
 
 std::filesystem::path store_folder(const NodeOptions& options) { return options.folder / "store"; }
 
+/// Whether the book is saved whenever its `book_progress` changes.
+bool is_small(const AddressBook& book) { return book.size() <= addresses_per_message_max; }
+
+/// Returns a number that grows when an address is learned, and when one first answers.
+std::size_t book_progress(const AddressBook& book) { return book.size() + book.tried_count(); }
+
 /// Returns the listening address that most peers can reach.
 NetworkAddress address_to_advertise(const Acceptors& acceptors) {
     std::vector<NetworkAddress> all;
@@ -89,6 +95,11 @@ ParticipantOptions default_participant_options(const Parameters& parameters) {
     options.inbound_slots = default_inbound_slots;
     options.address_realm =
         is_public(parameters) ? AddressRealm::internet : AddressRealm::private_network;
+    // Signers must not depend on a node between them, and must soon be back after a failure.
+    if (parameters.is_signed()) {
+        options.outbound_slots = signers_max;
+        options.dial_interval = seconds(1);
+    }
     return options;
 }
 
@@ -169,7 +180,7 @@ Result<void> Node::begin(const NodeOptions& options) {
     restore_pool();
     for (const PeerName& name : options.dial) network_->keep_dialling(name);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
-    saved_addresses_ = participant().addresses().size();
+    saved_addresses_ = book_progress(participant().addresses());
     tidy_up_later();
     watch_later();
     return {};
@@ -285,7 +296,9 @@ void Node::tidy_up_later() {
     tidying_.expires_after(real(tidy_interval));
     tidying_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive) return;
-        driver_->save_addresses();
+        // An idle signed network writes nothing.
+        if (participant().signed_chain() == nullptr || !is_small(participant().addresses()))
+            driver_->save_addresses();
         pool_->expire(now());
         save_pool();
         tidy_up_later();
@@ -300,8 +313,8 @@ void Node::watch_later() {
         const Participant& unflushed = driver_->participant();
         log_.note_status(status_of(unflushed, driver_->archive(), now(), role()));
         if (wallet_) wallet_->watch();
-        const std::size_t known = unflushed.addresses().size();
-        if (known <= addresses_per_message_max && std::exchange(saved_addresses_, known) != known)
+        const std::size_t known = book_progress(unflushed.addresses());
+        if (is_small(unflushed.addresses()) && std::exchange(saved_addresses_, known) != known)
             driver_->save_addresses();
         watch_later();
     });

@@ -16,6 +16,13 @@ namespace {
 constexpr std::int64_t rest_seconds = 60;
 constexpr std::uint32_t rest_doublings_max = 8;
 
+/// Whether the network is small and signed, so that payments wait while its nodes are apart.
+/// Earlier versions make no difference, and their records must replay.
+bool is_in_club(const ParticipantState& self) {
+    return self.is_signed && self.is_on_small_network() &&
+           self.options.version >= window_protocol_version;
+}
+
 bool fills_slot(const Peer& peer) {
     return peer.purpose == ConnectionPurpose::slot && !peer.dropped;
 }
@@ -64,6 +71,9 @@ bool is_resting(const Turn& turn, const NetworkAddress& address) {
     const KnownAddress* known = turn.self.addresses.find(address);
     if (known == nullptr) return false;
     const std::int64_t since = std::int64_t{seconds_of(turn.now)} - std::int64_t{known->tried_at};
+    // A member that has answered before is dialled every second. Other addresses may be our own, or
+    // those of nodes that refuse us, and each attempt there costs a handshake.
+    if (is_in_club(turn.self) && known->succeeded_at != 0) return since == 0;
     const std::uint32_t doublings_max = turn.self.is_on_small_network() ? 0 : rest_doublings_max;
     const std::int64_t rest = rest_seconds << std::min(known->failures, doublings_max);
     return since >= 0 && since < rest;
@@ -115,8 +125,20 @@ std::optional<NetworkAddress> draw(const Turn& turn, AddressBook::Among among, S
     return std::nullopt;
 }
 
+/// Looks at each address of a small book. A draw would seldom find one that has just failed.
+std::optional<NetworkAddress> next_member(const Turn& turn) {
+    ParticipantState& self = turn.self;
+    if (self.addresses.size() > addresses_per_message_max) return std::nullopt;
+    for (const HeardAddress& heard :
+         self.addresses.sample(addresses_per_message_max, turn.now, self.address_random)) {
+        if (suits_slot(turn, heard.address)) return heard.address;
+    }
+    return std::nullopt;
+}
+
 std::optional<NetworkAddress> next_for_slot(const Turn& turn) {
     if (const auto anchor = next_anchor(turn)) return anchor;
+    if (const auto member = is_in_club(turn.self) ? next_member(turn) : std::nullopt) return member;
     return draw(turn, AddressBook::Among::all,
                 [&](const NetworkAddress& address) { return suits_slot(turn, address); });
 }
@@ -181,7 +203,8 @@ void tend_dials(Turn& turn) {
     if (turn.self.options.outbound_slots == 0) return;
     turn.self.addresses.resolve_collisions(turn.now);
     disconnect_silent_peers(turn);
-    watch_chains(turn);
+    // The watch ends in a request for headers, which is misconduct on a signed network.
+    if (!is_in_club(turn.self)) watch_chains(turn);
     replace_lagging_peer(turn);
     fill_slots(turn);
     consider_feeler(turn);
