@@ -310,11 +310,15 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
     return text;
 }
 
+Result<NetworkFile> network_file_in(std::string_view text, const std::string& source) {
+    return read_toml(text, source,
+                     [](const toml::table& table) { return NetworkFileReader{}.read(table); });
+}
+
 Result<NetworkFile> read_network_file(const std::string& path) {
     const auto text = read_text(system::read_named_file, path, toml_bytes_max);
     if (!text) return unexpected{input_error(text.error().what)};
-    return read_toml(*text, path,
-                     [](const toml::table& table) { return NetworkFileReader{}.read(table); });
+    return network_file_in(*text, path);
 }
 
 }  // namespace bezant::cli

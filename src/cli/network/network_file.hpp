@@ -86,6 +86,8 @@ inline constexpr std::array<NetworkNumber, 7> network_numbers{{
 /// Returns the text of a file with these parameters.
 [[nodiscard]] std::string text_of(const NetworkFile& file, const Parameters& parameters);
 
+/// Reads the text of a file. An error names its source, and its line.
+[[nodiscard]] Result<NetworkFile> network_file_in(std::string_view text, const std::string& source);
 /// Reads a file. An error names it, and its line.
 [[nodiscard]] Result<NetworkFile> read_network_file(const std::string& path);
 

@@ -50,7 +50,9 @@ struct Override {
     std::string_view key;
 };
 
-constexpr std::array<Override, 5> config_overrides{{{"--no-listen", true, "listen"},
+constexpr std::array<Override, 7> config_overrides{{{"--join", std::nullopt, "network"},
+                                                    {"--network", std::nullopt, "join"},
+                                                    {"--no-listen", true, "listen"},
                                                     {"--listen", std::nullopt, "no-listen"},
                                                     {"--no-rpc", true, "rpc-listen"},
                                                     {"--rpc-listen", std::nullopt, "no-rpc"},

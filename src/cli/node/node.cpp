@@ -16,7 +16,9 @@
 #include "cli/common/memory.hpp"
 #include "cli/network/known_network.hpp"
 #include "cli/node/config_file.hpp"
+#include "cli/node/invited_epoch.hpp"
 #include "cli/node/miner_key_warning.hpp"
+#include "cli/node/node_joining.hpp"
 #include "cli/node/node_options.hpp"
 #include "cli/node/service_manager.hpp"
 #include "cli/node/wallet_serving.hpp"
@@ -163,8 +165,14 @@ void return_memory_regularly(boost::asio::steady_timer& timer) {
     });
 }
 
-/// Completes the flags from the configuration, the folder and the wallet, and returns the network.
-Result<ChosenNetwork> apply_settings(CLI::App& app, NodeFlags& flags) {
+/// What the node is to follow.
+struct NodeGoal {
+    ChosenNetwork network;
+    std::string invited_epoch;  ///< empty unless --join names one
+};
+
+/// Completes the flags from the configuration, the invitation, the folder and the wallet.
+Result<NodeGoal> apply_settings(CLI::App& app, NodeFlags& flags) {
     if (!flags.config_file.empty()) {
         const auto empty_lists = read_config_file(app, flags.config_file);
         if (!empty_lists) return unexpected(empty_lists.error());
@@ -174,11 +182,18 @@ Result<ChosenNetwork> apply_settings(CLI::App& app, NodeFlags& flags) {
         if (const auto forbidden = system::forbid_core_files(); !forbidden)
             return unexpected(forbidden.error());
     }
+    const auto epoch =
+        app.count("--join") == 0 ? Result<std::string>{} : apply_invitation(app, flags);
+    if (!epoch) return unexpected(epoch.error());
     const auto name =
         flags.network.empty() ? known_network(flags.folder, flags.wallet_file) : flags.network;
     if (!name) return unexpected(name.error());
     flags.network = *name;
-    return network_named(flags.network);
+    const auto network = network_named(flags.network);
+    if (!network) return unexpected(network.error());
+    if (app.count("--outbound") == 0)
+        flags.outbound = node::default_participant_options(network->parameters).outbound_slots;
+    return NodeGoal{*network, *epoch};
 }
 
 /// What the flags say of the node's servers.
@@ -225,11 +240,12 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
     // A closed pipe would end the node, and a terminal may stop a background job that writes.
     for (const int signal : {SIGPIPE, SIGTTOU}) (void)std::signal(signal, SIG_IGN);
-    const auto network = apply_settings(app, flags);
-    if (!network) return print_failure(network.error());
-    auto options = node_options(flags, *network);
+    const auto goal = apply_settings(app, flags);
+    if (!goal) return print_failure(goal.error());
+    const ChosenNetwork& network = goal->network;
+    auto options = node_options(flags, network);
     if (!options) return print_failure(options.error());
-    auto servers = server_options(flags, *network);
+    auto servers = server_options(flags, network);
     if (!servers) return print_failure(servers.error());
     auto& rpc = servers->rpc;
     if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
@@ -246,7 +262,10 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
     remember_network(options->folder, flags.network);
-    if (network->file) warn_of_risks(*network->file, *options, **node, **log);
+    if (network.file) warn_of_risks(*network.file, *options, **node, **log);
+    if (!flags.invitation.empty()) print_signing_key(**node);
+    // NOLINTNEXTLINE(misc-const-correctness): its timer changes it
+    InvitedEpoch invited_epoch{loop, **node, goal->invited_epoch, **log};
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || servers->stratum.has_value();
@@ -256,6 +275,7 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     if (rpc && *stratum_server) rpc->workers = &(*stratum_server)->workers();
     const auto wallet_server = start_wallet_server(loop, **node, servers->wallets, **log);
     if (!wallet_server) return print_failure(wallet_server.error());
+    if (*wallet_server) admit_joining_nodes(**wallet_server, **node, *options, network);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     NewInvitations new_invitations{**node, wallet_server->get()};
     // NOLINTNEXTLINE(misc-const-correctness): its timer changes it

@@ -182,6 +182,11 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "a ledger file (.bzt), to join the network of that ledger (default: that of --data or "
            "--wallet, or else local)")
         ->check(no_such_network);
+    option(
+        "--join", flags.invitation, "INVITATION",
+        "Join the network of this invitation for wallets, in place of --network. The node also "
+        "keeps an index, serves wallets at 0.0.0.0:7434, and on a signed network makes a key for "
+        "--sign in its folder");
     option("--data", flags.folder, "FOLDER",
            "Folder for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
         ->envname(data_variable);
@@ -226,7 +231,8 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
     app.add_flag("--no-advertise", flags.no_advertise, "Tell peers no address of this node")
         ->group(group);
     option("--outbound", flags.outbound, "NUMBER",
-           "Number of outbound connections to peers that the node chooses itself (default: 8)")
+           "Number of outbound connections to peers that the node chooses itself (default: 8, and "
+           "16 on a signed network)")
         ->check(allow_whole_number(0, 1'000));
     option("--inbound", flags.inbound, "NUMBER", "Maximum inbound connections (default: 117)")
         ->check(allow_whole_number(0, 10'000));

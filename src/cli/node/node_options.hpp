@@ -20,6 +20,7 @@ namespace bezant::cli {
 /// The flags of `bezant node`, as the user wrote them.
 struct NodeFlags {
     std::string network;  ///< empty: see known_network
+    std::string invitation;
     std::string folder;
     std::vector<std::string> listen;
     bool no_listen = false;

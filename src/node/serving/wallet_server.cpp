@@ -41,6 +41,10 @@ std::vector<std::string> WalletServer::invitations() const {
     return links;
 }
 
+void WalletServer::set_joining_reply(std::string reply) {
+    service_->site().joining_reply = std::move(reply);
+}
+
 void WalletServer::set_former_url(std::string url) { service_->site().former_url = std::move(url); }
 
 }  // namespace bezant::serving

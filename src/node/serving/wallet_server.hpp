@@ -38,6 +38,8 @@ public:
 
     /// Lets the page tell members where their wallets were.
     void set_former_url(std::string url);
+    /// Sets what a node that joins is told. Anybody may read it.
+    void set_joining_reply(std::string reply);
 
 private:
     WalletServer() = default;

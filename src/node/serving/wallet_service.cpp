@@ -70,7 +70,9 @@ WalletService::WalletService(const boost::asio::any_io_executor& executor, node:
       share_(executor, other_line + 1) {}
 
 std::optional<system::HttpResponse> WalletService::refuse(const system::RequestHead& head) const {
-    const std::string_view allowed = path_in(head) == light::request_path ? "POST" : "GET";
+    const std::string_view path = path_in(head);
+    const std::string_view allowed =
+        path == light::request_path || path == joining_path ? "POST" : "GET";
     if (head.method == allowed) return std::nullopt;
     return system::HttpResponse{
         .status = 405,
@@ -81,7 +83,7 @@ std::optional<system::HttpResponse> WalletService::refuse(const system::RequestH
 node::Task<system::HttpResponse> WalletService::answer(const system::RequestHead& head,
                                                        std::string_view body) {
     Visit visit{*this, head};
-    if (head.method == "GET") co_return co_await answer_file(head, visit.pause());
+    if (path_in(head) != light::request_path) co_return co_await answer_file(head, visit.pause());
     system::HttpResponse response{.content_type = "application/octet-stream",
                                   .more_headers = {{"Access-Control-Allow-Origin", "*"}}};
     response.body = co_await answer_request(body, visit.pause());

@@ -47,6 +47,7 @@ WalletSite::WalletSite(const WalletFiles& files) {
 
 system::HttpResponse WalletSite::answer(std::string_view path,
                                         const system::RequestHead& head) const {
+    if (path == joining_path) return {.body = joining_reply};
     if (path == "/former")
         return {.body = former_url, .more_headers = {{"Cache-Control", "no-store"}}};
     if (files_.empty() && path == "/") {

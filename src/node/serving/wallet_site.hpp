@@ -8,6 +8,9 @@
 
 namespace bezant::serving {
 
+/// Where a node that joins asks for the network (docs/formats.md, "Joining nodes").
+inline constexpr std::string_view joining_path = "/join";
+
 /// Answers requests for the files of the phone's wallet. A browser keeps them, and asks each time
 /// whether they are still the same, so it never mixes those of two versions.
 class WalletSite {
@@ -18,7 +21,8 @@ public:
     [[nodiscard]] system::HttpResponse answer(std::string_view path,
                                               const system::RequestHead& head) const;
 
-    std::string former_url;  ///< the answer to "/former": where wallets reached this node before
+    std::string former_url;     ///< the answer to "/former": where wallets reached this node before
+    std::string joining_reply;  ///< the answer to `joining_path`
 
 private:
     struct File {

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "cli/node/node_options.hpp"
+#include "node/serving/wallet_server.hpp"
+
+namespace bezant::cli {
+
+/// Sets the flags that --join stands for, unless the user has given them: network, folder, key,
+/// index and the address for wallets. Returns the name of the invitation's epoch, which may be
+/// empty.
+///
+/// The first time, it asks the invitation's server for the network file, which blocks, and writes
+/// that file and a new key into the folder. Later it needs no server.
+[[nodiscard]] Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags);
+
+/// Prints the node's signing key, if it has one, and how that becomes a signer.
+void print_signing_key(const node::RunningNode& node);
+
+/// Lets other nodes join through this server.
+void admit_joining_nodes(serving::WalletServer& server, const node::RunningNode& node,
+                         const node::NodeOptions& options, const ChosenNetwork& network);
+
+}  // namespace bezant::cli
