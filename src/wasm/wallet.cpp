@@ -61,6 +61,11 @@ Answer remove_server(const Call& call) {
     return {};
 }
 
+Answer acknowledge_servers(const Call& call) {
+    call.light().source().acknowledge_servers();
+    return {};
+}
+
 /// A request to pay never asks for consent: the owner expects to press a button there.
 Answer consider_handover(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
@@ -107,6 +112,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/view", view},
     {"/addServer", add_server},
     {"/removeServer", remove_server},
+    {"/acknowledgeServers", acknowledge_servers},
     {"/consider", consider_handover},
     {"/accept", accept_handover},
     {"/invite", invite},

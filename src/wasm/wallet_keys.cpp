@@ -57,6 +57,8 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
     stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
+    if (const std::string stand_in = call.text("standIn"); light::is_server_url(stand_in))
+        stored.servers.push_back({.url = stand_in});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
     if (age == light::KeyAge::used) call.light().apply(changes_of_restoring());
     return {};
@@ -97,17 +99,19 @@ json::value words_of(const keys::WalletSecret& secret) {
 Answer read_link(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
-    return json::value{{"server", link->server},
-                       {"network", link->network},
-                       {"address", link->address},
-                       {"amount", link->amount ? to_text(*link->amount) : ""},
-                       {"note", link->note},
-                       {"claimedName", link->name},
-                       {"epoch", link->epoch},
-                       {"isVoucher", link->voucher.has_value()},
-                       {"kind", to_text(link->kind)},
-                       {"url", link->server + std::string{light::request_path}},
-                       {"body", to_hex(light::network_request(*link))}};
+    return json::value{
+        {"server", link->server},
+        {"furtherServers", json::array(link->further_servers.begin(), link->further_servers.end())},
+        {"network", link->network},
+        {"address", link->address},
+        {"amount", link->amount ? to_text(*link->amount) : ""},
+        {"note", link->note},
+        {"claimedName", link->name},
+        {"epoch", link->epoch},
+        {"isVoucher", link->voucher.has_value()},
+        {"kind", to_text(link->kind)},
+        {"url", link->server + std::string{light::request_path}},
+        {"body", to_hex(light::network_request(*link))}};
 }
 
 Answer read_network(const Call& call) {

@@ -42,6 +42,20 @@ json::array servers_json(const light::LightWallet& light, Time now) {
     return servers;
 }
 
+json::array urls_json(const std::vector<std::string>& urls) {
+    json::array list;
+    for (const std::string& url : urls) list.emplace_back(url);
+    return list;
+}
+
+/// The request has the further servers that the opened link names.
+json::array offers_json(const Call& call) {
+    std::vector<std::string> named;
+    for (const json::value& url : items_of(member_of(call.request, "furtherServers")))
+        if (url.is_string()) named.emplace_back(url.get_string());
+    return urls_json(call.light().source().offered_servers(std::move(named)));
+}
+
 json::array problems_json(const light::LightWallet& light, Time now) {
     json::array problems;
     for (const light::Problem& problem : light.source().problems(now))
@@ -101,8 +115,9 @@ json::array history_json(const Call& call, std::uint64_t count) {
 }  // namespace
 
 json::value request_of(const Call& call, const RequestReport& report) {
-    light::Link link =
-        light::link_to(report, call.light().source().invitation({}), call.parameters());
+    light::Link link = light::link_to(report, call.light().source().invitation(call.text("page")),
+                                      call.parameters());
+    link.server.clear();
     link.name = call.text("ownName");
     json::array ids;
     for (const TransactionId& id : report.payments) ids.emplace_back(to_hex_reversed(id.view()));
@@ -175,6 +190,8 @@ Answer view(const Call& call) {
                          {"target", progress.target.value}}},
                        {"balance", balance_json(light.books().balance())},
                        {"servers", servers_json(light, call.now)},
+                       {"newServers", urls_json(light.source().new_servers())},
+                       {"offeredServers", offers_json(call)},
                        {"history", std::move(history)},
                        {"hasOlder", has_older},
                        {"handover", handover_json(call)},

@@ -6,9 +6,10 @@ import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "re
 import { t } from "../language/language";
 import { LanguageMenu } from "../language/menu";
 import { openRoot } from "../root";
-import { home, replace, screenOf, useScreen, type Screen } from "./navigation";
+import { home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
 import type { Opened, Standing, Words } from "./protocol";
+import { renew } from "./renewal";
 import { consider, consideredLink, Handover } from "./screens/handover";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
@@ -26,7 +27,7 @@ function Stopped({ text, hasLink = false }: { text: string; hasLink?: boolean })
   return (
     <Page title={hasLink ? t("This link does not open") : t("The wallet does not open")} corner={null}>
       <Alert>{text}</Alert>
-      <button type="button" className="primary" onClick={() => location.reload()}>
+      <button type="button" className="primary" onClick={restart}>
         {t("Try again")}
       </button>
       {hasLink && (
@@ -108,10 +109,12 @@ function Start(): ReactNode {
   const [opened, setOpened] = useState<Opened | string | null>(null);
   useEffect(() => {
     if (history.state === null) replace(home);
-    ask("open", { link }).then(
+    const opening = ask("open", { link }).then(
       (answer) => (setOpened(answer), wakeWithPage()),
       (error: unknown) => setOpened(errorText(error)),
     );
+    // A page that has lost its worker's file never opens, and needs the renewal most.
+    Promise.race([opening, new Promise((resolve) => setTimeout(resolve, 10_000))]).then(renew).catch(() => undefined);
   }, []);
   if (standing?.kind === "stopped") return <Stopped text={failureText(standing.failure)} />;
   if (typeof opened === "string") return <Stopped text={opened} hasLink={location.hash !== ""} />;
@@ -125,5 +128,3 @@ function Start(): ReactNode {
 
 document.title = t("Bezant wallet");
 openRoot()(<Start />);
-// Without it, as in a private tab, the page only needs its server to open.
-if (location.protocol === "https:" && "serviceWorker" in navigator) navigator.serviceWorker.register("offline.js").catch(() => undefined);

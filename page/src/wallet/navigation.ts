@@ -2,6 +2,7 @@
 // Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Its only secret
 // is a voucher, until that is used.
 import { useSyncExternalStore } from "react";
+import { recall, remember } from "../storage";
 import type { Order, Payee } from "./protocol";
 
 export type Screen =
@@ -10,6 +11,25 @@ export type Screen =
   | { name: "request"; address: string }
   | { name: "pay"; payee?: Payee }
   | { name: "confirm"; order: Order };
+
+const restartKey = "bezant-wallet-restart";
+
+/** Starts the page anew, with its link and screen. A reload would ask the server, which may be off. */
+export function restart(): void {
+  const place = JSON.stringify([history.state, location.hash]);
+  remember("sessionStorage", restartKey, place);
+  if (recall("sessionStorage", restartKey) !== place) return location.reload();
+  // Browsers take a visit of the same address for a reload.
+  history.replaceState(history.state, "", "#");
+  location.replace(".");
+}
+
+const restarted = recall("sessionStorage", restartKey);
+if (restarted) {
+  remember("sessionStorage", restartKey, null);
+  const [state, hash] = JSON.parse(restarted) as [Screen | null, string];
+  history.replaceState(state, "", hash);
+}
 
 export const home: Screen = { name: "home" };
 const listeners = new Set<() => void>();
@@ -45,7 +65,7 @@ export const orderOf = (payee: Payee, mayRepeat = payee.kind === "standing"): Or
 export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: orderOf(payee) } : { name: "pay", payee });
 
 // A link that differs only after the # does not load the page again. Its entry of the history has no state.
-addEventListener("popstate", ({ state }) => (state ? show(state as Screen) : location.reload()));
+addEventListener("popstate", ({ state }) => (state ? show(state as Screen) : restart()));
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);

@@ -46,6 +46,10 @@ export interface View {
   /** The last two are empty if they are 0. */
   balance: { own: string; incoming: string; immature: string };
   servers: { url: string; isSynced: boolean }[];
+  /** The signers' servers that the wallet has added, until the owner has acknowledged them. */
+  newServers: string[];
+  /** Others that a link or a server names. Nothing verifies them. */
+  offeredServers: string[];
   /** The newest entries, as many as were asked for. */
   history: Entry[];
   hasOlder: boolean;
@@ -125,6 +129,9 @@ export interface Words {
 export interface Opened extends Payee {
   isVoucher: boolean;
   server: string;
+  furtherServers: string[];
+  /** The further server that has told the network because the link's own is off; or empty. */
+  standIn: string;
   /** The fingerprint of the network, and its name. */
   network: string;
   name: string;
@@ -143,6 +150,7 @@ export interface Requests {
   remove: [Nothing, null];
   addServer: [{ link: string }, null];
   removeServer: [{ url: string }, null];
+  acknowledgeServers: [Nothing, null];
   consider: [{ link: string }, null];
   /** With the number of undone payments that the owner has seen. */
   accept: [{ undone: number }, null];
@@ -196,6 +204,7 @@ export interface Turn {
 export interface Link extends Payee {
   isVoucher: boolean;
   server: string;
+  furtherServers: string[];
   network: string;
   url: string;
   body: string;

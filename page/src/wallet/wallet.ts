@@ -3,9 +3,11 @@
 import { useSyncExternalStore } from "react";
 import { ProgramError } from "../channel/channel";
 import { t } from "../language/language";
+import { restart } from "./navigation";
 import type { AnswerOf, FromWorker, Name, RequestOf, Standing } from "./protocol";
+import { version } from "./renewal";
 
-const worker = new Worker("worker.js");
+const worker = new Worker(`worker.js${version}`);
 const pending = new Map<number, { resolve: (answer: never) => void; reject: (error: ProgramError) => void }>();
 const listeners = new Set<() => void>();
 let requests = 0;
@@ -40,7 +42,7 @@ addEventListener("pagehide", () => {
   worker.terminate();
   standing = null;
   notify();
-  addEventListener("pageshow", () => location.reload());
+  addEventListener("pageshow", restart);
 });
 
 /** Rejects with a ProgramError. What the request has changed is shown before it resolves. */

@@ -21,6 +21,10 @@ export class Founder {
   log = "";
   /** The port for wallets; without one, each start takes a free one. */
   port?: number;
+  /** The port for peers; without one, the node accepts none. */
+  peerPort?: number;
+  /** Sends the node's process a signal. */
+  signal: (name: NodeJS.Signals) => unknown = () => undefined;
   end = (): Promise<unknown> => Promise.resolve();
   private readonly place = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
 
@@ -50,13 +54,14 @@ export class Founder {
 
   async serve(host: string, ...flags: string[]): Promise<void> {
     const address = `${host}:${this.port ?? (await freePort())}`;
-    const ports = ["--no-listen", "--rpc-listen", "127.0.0.1:0"];
+    const ports = [...(this.peerPort ? ["--listen", `127.0.0.1:${this.peerPort}`] : ["--no-listen"]), "--rpc-listen", "127.0.0.1:0"];
     const words = [resolve(programPath()), "node", ...flags, "--index", "--serve-wallets", address, ...ports];
     const node = spawn("setpriv", ["--pdeathsig", "TERM", ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
     this.log = "";
     node.stderr.on("data", (text: Buffer) => (this.log += text.toString()));
     const ended = once(node, "close");
     this.end = () => (node.kill(), ended);
+    this.signal = (name) => node.kill(name);
     this.server = `http://${address}`;
     this.invitation = await new Promise((found, failed) => {
       createInterface({ input: node.stdout }).on("line", (line) => /https?:\S+#network=\S+/.exec(line)?.forEach((link) => found(link)));

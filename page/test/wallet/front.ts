@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 
 /** The kinds of questions and replies (docs/formats.md, "Light wallets"). */
-export const kinds = ["network", "status", "headers", "payments", "submit"] as const;
+export const kinds = ["network", "status", "headers", "payments", "submit", "refusal", "servers"] as const;
 export type Kind = (typeof kinds)[number];
 /** A question's kind and fields follow the version and the genesis hash. */
 const kindAt = 33;
@@ -26,7 +26,10 @@ export class Front {
   readonly fileBytes = new Map<string, number>();
   /** The number of questions that are open. */
   held = 0;
+  /** If set, it serves the page as that of another release, whose files have this hash of 24 digits. */
+  release = "";
   private readonly node: string;
+  private version = "";
   private readonly server = createServer((asked, response) => void this.serve(asked, response).catch(() => response.destroy()));
 
   private constructor(node: string) {
@@ -48,20 +51,27 @@ export class Front {
     this.server.close();
   };
 
+  /** The page keeps its length. */
+  private asRelease(page: Buffer): Buffer {
+    return Buffer.from(page.toString().replace(/\?v=\w+/g, (own) => ((this.version = own), `?v=${this.release}`)));
+  }
+
   private async serve(asked: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = await buffer(asked);
     const { method, url = "" } = asked;
     const forward = async (): Promise<IncomingMessage> => {
-      const sent = request(this.node + url.slice(path.length), { method, headers: { "accept-encoding": "gzip" } }).end(body);
+      const sent = request(this.node + url.slice(path.length).replace(/\?v=\w+/, (own) => (own === `?v=${this.release}` ? this.version : own)), { method, headers: { "accept-encoding": "gzip" } }).end(body);
       response.once("close", () => sent.on("error", () => undefined).destroy());
       return ((await once(sent, "response")) as IncomingMessage[])[0];
     };
     if (!url.startsWith(`${path}/`)) return void response.writeHead(404).end();
     if (method !== "POST") {
       const file = await forward();
-      const content = await buffer(file);
+      const isPage = this.release !== "" && file.headers["content-type"]?.startsWith("text/html");
+      const content = isPage ? this.asRelease(await buffer(file)) : await buffer(file);
       this.fileBytes.set(url, content.length);
-      return void response.writeHead(file.statusCode ?? 502, file.headers).end(content);
+      response.writeHead(file.statusCode ?? 502, { ...file.headers, ...(isPage && { etag: `"${this.release}"` }) });
+      return void response.end(content);
     }
     this.held += 1;
     response.once("close", () => (this.held -= 1));

@@ -189,7 +189,7 @@ void test("the wallet speaks its owner's language", async (context) => {
   });
 
   await context.test("failures and rare states are translated", async () => {
-    await page.route("**/wallet.wasm", (route) => route.abort(), { times: 1 });
+    await page.route("**/wallet.wasm*", (route) => route.abort(), { times: 1 });
     await mia.open(founder.invitation);
     await seesAlert("no module");
     await mia.open(founder.invitation);

@@ -132,7 +132,7 @@ void test("a wallet that cannot store says so, and does not pay", async (context
   assert.equal(front.submitted.size, 0);
 
   const ben = await phone("no-storage");
-  await ben.page.route("**/worker.js", async (route) => {
+  await ben.page.route("**/worker.js*", async (route) => {
     const script = await (await fetch(route.request().url())).text();
     await route.fulfill({ contentType: "text/javascript", body: `indexedDB.open = () => { throw new DOMException("", "SecurityError"); };${script}` });
   });

@@ -169,7 +169,7 @@ export class ChromiumPhone extends Phone {
     const errors: string[] = [];
     page.on("pageerror", (error) => errors.push(String(error)));
     // The second is the icon of a page that `open` has just left.
-    const harmless = /Failed to load resource|icon\.svg' from origin 'null'/;
+    const harmless = /Failed to load resource|icon\.svg\S*' from origin 'null'/;
     page.on("console", (message) => message.type() === "error" && !harmless.test(message.text()) && errors.push(message.text()));
     const tab: Tab = {
       errors,

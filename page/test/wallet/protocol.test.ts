@@ -15,7 +15,7 @@ import { Founder } from "./founder";
 /** The compiler demands a member for each request, state and status, and the test that each has occurred. */
 const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
-  view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
+  view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
@@ -119,6 +119,7 @@ void test("the wallet's module answers each request with the members and kinds o
   assert.throws(() => module.ask("unlock", { password: "wrong" }), ProgramError);
   module.ask("addServer", { link: module.ask("invite", { server: `${server}/nowhere` }) });
   module.ask("removeServer", { url: server });
+  module.ask("acknowledgeServers");
   module.ask("wake");
   await syncUntil(module, ({ problems }) => problems.length > 0);
   const signer = new Founder();

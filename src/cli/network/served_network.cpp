@@ -107,10 +107,12 @@ light::Fingerprint fingerprint_of(const NetworkFile& file) {
 
 Result<NetworkFile> fetch_network(const NetworkRequest& request) {
     WebClient client{toml_bytes_max};
-    for (std::size_t i = 0; i < request.servers.size(); ++i)
-        client.post(i, request.servers[i] + std::string{serving::joining_path}, {});
     Error failure;
-    while (!client.is_idle()) {
+    for (std::size_t next = 0; next < request.servers.size() || !client.is_idle();) {
+        if (client.is_idle()) {
+            client.post(next, request.servers[next] + std::string{serving::joining_path}, {});
+            ++next;
+        }
         for (const WebClient::Ended& ended : client.wait(request.patience)) {
             auto file = file_in_reply(request.servers[ended.number], ended.reply, request);
             if (file) return file;

@@ -31,9 +31,9 @@ struct NetworkRequest {
     WebClient::Patience patience;
 };
 
-/// Asks all servers at once, and returns the first file of that network, with the server's node
-/// among its peers. Only its rules are checked: port, least fee and peers are the server's word.
-/// An error names each server with its failure.
+/// Asks one server after the other, and returns the first file of that network, with the server's
+/// node among its peers. Only its rules are checked: port, least fee and peers are the server's
+/// word. An error names each server with its failure.
 [[nodiscard]] Result<NetworkFile> fetch_network(const NetworkRequest& request);
 
 }  // namespace bezant::cli

@@ -18,12 +18,11 @@ constexpr std::chrono::milliseconds epoch_look_interval{250};
 constexpr std::chrono::seconds epoch_patience{3};
 constexpr std::chrono::minutes epoch_warning_interval{10};
 
-/// Whether the node has no past that an old invitation could overrule: no block, no consent, and a
-/// key that has neither voted nor left an epoch.
-bool is_new_node(const node::RunningNode& node) {
+/// Whether the node has no consent, and a key that has neither voted nor left an epoch.
+bool has_no_commitment(const node::RunningNode& node) {
     const auto& record = node.participant().signed_chain()->record();
     const node::SigningFiles files{node.about().data_folder};
-    return node.participant().chain().height() == Height{0} && (!record || record->votes.empty()) &&
+    return (!record || (record->votes.empty() && record->rounds.empty())) &&
            !system::is_taken(files.path_of(SigningInput::Kind::consent));
 }
 
@@ -37,7 +36,8 @@ InvitedEpoch::InvitedEpoch(boost::asio::io_context& loop, node::RunningNode& nod
       log_(log.of(node::LogCategory::chain)),
       warn_at_(std::chrono::steady_clock::now() + epoch_patience) {
     if (name_.empty() || node.participant().signed_chain() == nullptr) return;
-    may_accept_ = is_new_node(node);
+    // An old invitation must overrule nothing that the node has had.
+    may_accept_ = node.participant().chain().height() == Height{0} && has_no_commitment(node);
     look();
 }
 
@@ -52,9 +52,7 @@ void InvitedEpoch::look() {
 }
 
 void InvitedEpoch::accept_if_forced() {
-    // The operator may have accepted another epoch meanwhile.
-    const node::SigningFiles files{node_.about().data_folder};
-    may_accept_ = !system::is_taken(files.path_of(SigningInput::Kind::consent));
+    may_accept_ = has_no_commitment(node_);
     const auto target = node_.participant().signed_chain()->epochs_up_to(name_);
     if (!may_accept_ || !target) return;
     may_accept_ = false;
@@ -70,6 +68,8 @@ void InvitedEpoch::warn_if_stuck() {
     // A chain that grows may be on its way there.
     if (std::exchange(height_, height) != height || now < warn_at_) return;
     warn_at_ = now + epoch_warning_interval;
+    // From now on people may rely on the blocks that it has.
+    may_accept_ = may_accept_ && height == Height{0};
     log_.warn(
         "this node's chain lacks the epoch {0} of its invitation, so do not rely on what it shows. "
         "Connect a node that has it. If your club has announced a forced handover, 'bezant signers "

@@ -277,9 +277,9 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     if (!wallet_server) return print_failure(wallet_server.error());
     if (*wallet_server) admit_joining_nodes(**wallet_server, **node, *options, network);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
-    NewInvitations new_invitations{**node, wallet_server->get()};
+    NewInvitations new_invitations{loop, **node, wallet_server->get()};
     // NOLINTNEXTLINE(misc-const-correctness): its timer changes it
-    UrlWatch url_watch{loop, (*node)->about().data_folder, wallet_server->get(), **log};
+    UrlWatch url_watch{loop, **node, wallet_server->get(), **log};
     if (rpc) rpc->wallets = wallet_server->get();
     const auto service = start_rpc(loop, **node, rpc, servers->access, **log);
     if (!service) return print_failure(service.error());

@@ -52,7 +52,9 @@ Result<light::Link> invitation_in(const NodeFlags& flags) {
 
 /// Returns the URLs of the servers that may hand out the network file.
 std::vector<std::string> servers_to_ask(const light::Link& invitation) {
-    return {invitation.server};
+    std::vector<std::string> servers = invitation.further_servers;
+    servers.insert(servers.begin(), invitation.server);
+    return servers;
 }
 
 /// Refuses a folder that has the file or the store of another network. A store whose network is
@@ -99,12 +101,14 @@ Result<JoinedNetwork> with_new_peers(JoinedNetwork joined, NetworkRequest reques
     std::vector<node::PeerName>& peers = joined.file.peers;
     const std::string host = host_of_server(request.servers.front());
     if (std::ranges::count(peers, host, &node::PeerName::host) != 0) return joined;
+    constexpr std::size_t peers_max = 32;
+    request.servers = request.servers.first(1);
     request.patience = patience_at_restart;
     const auto served = fetch_network(request);
     if (!served) return joined;
     const std::size_t known = peers.size();
     for (const node::PeerName& peer : served->peers) {
-        if (std::ranges::count(peers, peer) == 0) peers.push_back(peer);
+        if (peers.size() < peers_max && std::ranges::count(peers, peer) == 0) peers.push_back(peer);
     }
     if (peers.size() == known) return joined;
     return save(std::move(joined));
@@ -162,6 +166,12 @@ Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags) {
     flags.network = (joined->folder / joined_file_name).string();
     if (app.count("--index") == 0) flags.index = true;
     if (app.count("--serve-wallets") == 0 && flags.index) flags.serve_wallets = "0.0.0.0:7434";
+    // The members' phones keep their wallets with the page that has invited them.
+    const bool is_reached_as_far =
+        !light::is_loopback_url(invitation->server) || flags.serve_wallets.starts_with("127.");
+    if (flags.wallets_page.empty() && !flags.serve_wallets.empty() && is_reached_as_far &&
+        !joined->file.signers.empty())
+        flags.wallets_page = invitation->server;
     if (!joined->file.signers.empty() && app.count("--sign") == 0) {
         flags.signing_key = (joined->folder / joined_key_name).string();
         if (const auto key = node::load_or_make_signing_key(flags.signing_key); !key)

@@ -310,6 +310,9 @@ void add_serving_flags(CLI::App& app, NodeFlags& flags) {
     option("--wallets-url", flags.wallets_url, "URL",
            "Invite wallets to this URL, at which a proxy passes their requests on (default: the "
            "address of --serve-wallets)");
+    option("--wallets-page", flags.wallets_page, "URL",
+           "Let all links open the page of this other server, at which the members' phones keep "
+           "their wallets (default: this node's own page)");
 }
 
 void add_log_flags(CLI::App& app, NodeFlags& flags) {

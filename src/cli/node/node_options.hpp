@@ -52,6 +52,7 @@ struct NodeFlags {
     double stratum_difficulty = 0;
     std::string serve_wallets;
     std::string wallets_url;
+    std::string wallets_page;
     std::string log_level = "info";
     std::string log_file;
     std::string record_file;

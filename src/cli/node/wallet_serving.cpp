@@ -5,6 +5,7 @@
 #include <spdlog/logger.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/class/own_addresses.hpp"
@@ -47,12 +48,13 @@ Result<std::size_t> room_for_wallets(const NodeFlags& flags) {
                     own + serving::connections_max))};
 }
 
-Result<std::string> public_url(const std::string& text) {
+Result<std::string> public_url(std::string_view flag, const std::string& text) {
+    if (text.empty()) return text;
     const auto link = light::link_from_text(text);
     if (link && !link->server.empty() && text.contains("://") &&
         text.find_first_of("#?") == std::string::npos)
         return link->server;
-    return unexpected{usage_error(fmt::format("--wallets-url: {} is not the URL of a server", text),
+    return unexpected{usage_error(fmt::format("{}: {} is not the URL of a server", flag, text),
                                   "write it as https://pay.example.org")};
 }
 
@@ -66,25 +68,35 @@ std::vector<std::string> own_urls(const NetworkAddress& listening) {
 bool is_local(const std::string& url) { return url.starts_with("http://127.0.0.1:"); }
 
 /// The QR code is for phones, so it needs their page. A node goes on if nobody reads its output.
-void print_wallet_invitation(const std::vector<std::string>& links, bool has_page) {
+void print_wallet_invitation(const serving::WalletServer& server, bool has_page) {
+    const std::vector<std::string> links = server.invitations();
+    const std::size_t first_own = links.size() - std::min(links.size(), server.urls().size());
     std::string text = fmt::format("Invitation for wallets: {}\n", links.front());
     if (!has_page) {
         text += "It works only in a terminal: this program lacks the page for phones.\n";
     } else if (isatty(STDOUT_FILENO) == 1) {
         text += qr_code_text(links.front(), output_style(Colour::automatic));
     }
-    for (std::size_t i = 1; i < links.size(); ++i)
-        text += fmt::format("On another network of this machine: {}\n", links[i]);
+    for (std::size_t i = 1; i < links.size(); ++i) {
+        text += i == first_own ? "For a newcomer while that server is off: "
+                               : "On another network of this machine: ";
+        text += links[i] + '\n';
+    }
     node::NonblockingOutput{stdout}.write(text);
 }
 
 }  // namespace
 
 Result<std::optional<serving::WalletServerOptions>> wallet_server_options(const NodeFlags& flags) {
-    const auto url =
-        flags.wallets_url.empty() ? Result<std::string>{} : public_url(flags.wallets_url);
+    const auto url = public_url("--wallets-url", flags.wallets_url);
     if (!url) return unexpected{url.error()};
+    const auto page = public_url("--wallets-page", flags.wallets_page);
+    if (!page) return unexpected{page.error()};
     if (flags.serve_wallets.empty()) {
+        if (!page->empty()) {
+            return unexpected{
+                usage_error("--wallets-page: this node serves no wallets", "add --serve-wallets")};
+        }
         if (url->empty()) return std::nullopt;
         return unexpected{usage_error("--wallets-url: this node serves no wallets",
                                       "add --serve-wallets with the address that the proxy calls")};
@@ -95,7 +107,7 @@ Result<std::optional<serving::WalletServerOptions>> wallet_server_options(const 
         return unexpected{usage_error("--serve-wallets needs the index of addresses",
                                       "add --index, or index = true in the configuration")};
     }
-    serving::WalletServerOptions options{.address = *address, .urls = own_urls};
+    serving::WalletServerOptions options{.address = *address, .urls = own_urls, .page = *page};
     if (!url->empty())
         options.urls = [text = *url](const NetworkAddress&) { return std::vector{text}; };
     const auto room = room_for_wallets(flags);
@@ -126,36 +138,60 @@ Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
         return unexpected{
             environment_error(server.error().what, "choose another address with --serve-wallets")};
     }
-    const std::vector<std::string> links = (*server)->invitations();
     lines.info("serving wallets at {}; invitation: {}", to_text((*server)->address()),
-               links.front());
-    print_wallet_invitation(links, !options->files.empty());
+               (*server)->invitations().front());
+    print_wallet_invitation(**server, !options->files.empty());
     return *std::move(server);
 }
 
-NewInvitations::NewInvitations(node::RunningNode& node, const serving::WalletServer* server)
-    : node_(node), archive_(node.archive()), server_(server) {
-    if (server != nullptr && archive_.parameters().is_signed()) node.add_listener(*this);
+NewInvitations::NewInvitations(boost::asio::io_context& loop, node::RunningNode& node,
+                               const serving::WalletServer* server)
+    : timer_(loop), node_(node), archive_(node.archive()), server_(server) {
+    if (server == nullptr || !archive_.parameters().is_signed()) return;
+    node.add_listener(*this);
+    watch_servers();
+}
+
+void NewInvitations::watch_servers() {
+    timer_.expires_after(std::chrono::seconds{5});
+    timer_.async_wait([this](const auto& cancelled) {
+        if (cancelled) return;
+        if (server_->other_servers() != printed_servers_) print();
+        watch_servers();
+    });
+}
+
+void NewInvitations::print() {
+    printed_servers_ = server_->other_servers();
+    print_wallet_invitation(*server_, read_wallet_page().has_value());
 }
 
 void NewInvitations::noticed(const Notice& notice, Time /*now*/) {
     const auto* moved = std::get_if<TipMoved>(&notice);
-    if (moved != nullptr && hands_over(archive_.blocks()[moved->change.to].header))
-        print_wallet_invitation(server_->invitations(), read_wallet_page().has_value());
+    if (moved != nullptr && hands_over(archive_.blocks()[moved->change.to].header)) print();
 }
 
-UrlWatch::UrlWatch(boost::asio::io_context& loop, const std::filesystem::path& folder,
+UrlWatch::UrlWatch(boost::asio::io_context& loop, node::RunningNode& node,
                    serving::WalletServer* server, const node::Log& log)
     : timer_(loop),
-      file_(folder / "wallets.url"),
+      node_(node),
+      file_(std::filesystem::path{node.about().data_folder} / "wallets.url"),
       server_(server),
       log_(log.of(node::LogCategory::wallet)) {
-    if (server == nullptr) return;
+    if (server == nullptr) {
+        announce({});
+        return;
+    }
     const Bytes stored = system::read_file(file_, 2 * light::url_bytes_max + 1).value_or(Bytes{});
     const std::string lines{stored.begin(), stored.end()};
     url_ = lines.substr(0, lines.find('\n'));
     server->set_former_url(lines.substr(std::min(url_.size() + 1, lines.size())));
     look(true);
+}
+
+void UrlWatch::announce(const std::string& url) {
+    if (std::exchange(announced_, url) == url || !node_.archive().parameters().is_signed()) return;
+    node_.handle(SigningInput{SigningInput::Kind::serve, {url.begin(), url.end()}});
 }
 
 void UrlWatch::warn_of_loopback(const std::string& url) {
@@ -176,16 +212,13 @@ void UrlWatch::look(bool is_first) {
     timer_.async_wait([this](const auto& cancelled) {
         if (!cancelled) look(false);
     });
-    const std::vector<std::string> links = server_->invitations();
-    const std::string url = links.front().substr(0, links.front().find("/#"));
+    const std::vector<std::string> urls = server_->urls();
+    const std::string& url = urls.front();
     warn_of_loopback(url);
+    announce(lacks_address_ && !url_.empty() ? url_ : url);
     // A machine without a network has not moved, and nobody had a wallet at its loopback address.
     const bool is_new = url_.empty() || (is_local(url_) && !is_local(url));
-    if (!is_new && (is_local(url) != is_local(url_) ||
-                    std::ranges::any_of(links, [&](const std::string& each) {
-                        return each.starts_with(url_ + "/#");
-                    })))
-        return;
+    if (!is_new && (is_local(url) != is_local(url_) || std::ranges::count(urls, url_) > 0)) return;
     const std::string former = is_new ? "" : url_;
     url_ = url;
     server_->set_former_url(former);
@@ -197,7 +230,7 @@ void UrlWatch::look(bool is_first) {
             "terminals add it with --server, and you print the codes again",
             former, url);
     }
-    if (!is_first) print_wallet_invitation(links, read_wallet_page().has_value());
+    if (!is_first) print_wallet_invitation(*server_, read_wallet_page().has_value());
     if (const auto written = system::write_private_file(file_, as_bytes(url + '\n' + former));
         !written)
         log_.warn(written.error().what);

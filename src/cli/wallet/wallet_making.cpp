@@ -73,18 +73,21 @@ Result<Home> home_of(const MakingFlags& flags) {
         if (!network) return unexpected{network.error()};
         return Home{*network};
     }
-    const auto links = links_of(flags.servers);
+    auto links = links_of(flags.servers);
     if (!links) return unexpected{links.error()};
     const auto served = network_of_servers(*links, std::nullopt, 0);
     if (!served) return unexpected{served.error()};
+    add_stand_in(*links, *served);
     return Home{network_of(served->parameters), *served, *links};
 }
 
 /// Starts the light file of a wallet, unless one is left from the same words, and reads the chain.
 Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewWallet& made,
                           light::KeyAge age) {
+    LightFlags light_flags{.wallet = flags.path};
+    for (const light::Link& link : home.links) light_flags.servers.push_back(to_text(link));
     const auto driver =
-        LightDriver::open({.wallet = flags.path, .servers = flags.servers}, LightDriver::Use::look,
+        LightDriver::open(light_flags, LightDriver::Use::look,
                           first_state(*home.served, home.links, made.keyring(), age));
     if (!driver) return unexpected{driver.error()};
     CHECK((*driver)->wallet().unlock(made.seed()), "the keys are those of this seed");

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <utility>
 
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
@@ -18,6 +19,9 @@ namespace {
 
 constexpr std::size_t network_bytes = 8;
 constexpr std::size_t checkpoint_bytes = 16;
+/// The room for further servers in an invitation, and in a link that has other long fields.
+constexpr std::size_t server_list_bytes_max = 240;
+constexpr std::size_t short_server_list_bytes_max = 72;
 
 bool is_plain(char character) {
     return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') ||
@@ -64,29 +68,6 @@ std::optional<Link::Block> block_in(std::string_view text) {
     return checkpoint ? std::optional{Link::Block{height, *checkpoint}} : std::nullopt;
 }
 
-/// Returns whether the value is one that the field allows.
-bool read_field(Link& link, std::string_view name, std::string_view text) {
-    const auto value = percent_decoded(text);
-    if (!value) return false;
-    if (name == "network") {
-        link.network = fingerprint_in(*value, network_bytes).value_or("");
-        return !link.network.empty();
-    }
-    if (name == "epoch")
-        return !(link.epoch = fingerprint_in(*value, checkpoint_bytes).value_or("")).empty();
-    if (name == "block") return (link.block = block_in(*value)).has_value();
-    if (name == "amount")
-        return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
-    if (name == "to")
-        return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
-    for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing})
-        if (name == "kind" && *value == to_text(kind)) link.kind = kind;
-    if (name == "name") return check_note(link.name = *value).has_value();
-    if (name == "voucher") return (link.voucher = voucher_from_text(*value)).has_value();
-    if (name == "note") return check_note(link.note = *value).has_value();
-    return true;
-}
-
 Result<std::string> server_in(std::string_view url) {
     if (url.empty()) return std::string{};
     const std::size_t scheme_end = url.find("://");
@@ -112,6 +93,59 @@ Result<std::string> server_in(std::string_view url) {
     return scheme + "://" + rest;
 }
 
+/// Skips what is no URL, because later versions may know other schemes.
+std::vector<std::string> servers_in(std::string_view list) {
+    std::vector<std::string> urls;
+    for (std::size_t at = 0; at < list.size() && urls.size() + 1 < servers_max;) {
+        const std::string_view item = list.substr(at, list.find(',', at) - at);
+        at += item.size() + 1;
+        if (auto url = server_in(item); url && !url->empty()) urls.push_back(*std::move(url));
+    }
+    return urls;
+}
+
+/// Leaves out the default scheme, and encodes no more than it must, to keep a QR code small.
+std::string list_of(const std::vector<std::string>& urls) {
+    constexpr std::string_view plain = "http://";
+    std::string list;
+    for (std::string_view url : urls) {
+        if (url.starts_with(plain) && !url.substr(plain.size()).contains("://"))
+            url.remove_prefix(plain.size());
+        if (!list.empty()) list += ',';
+        for (const char each : url) list += each == '%' ? "%25" : std::string{each};
+    }
+    return list;
+}
+
+Link cut_to(Link link, std::size_t list_bytes) {
+    while (list_of(link.further_servers).size() > list_bytes) link.further_servers.pop_back();
+    return link;
+}
+
+/// Returns whether the value is one that the field allows.
+bool read_field(Link& link, std::string_view name, std::string_view text) {
+    const auto value = percent_decoded(text);
+    if (!value) return false;
+    if (name == "network") {
+        link.network = fingerprint_in(*value, network_bytes).value_or("");
+        return !link.network.empty();
+    }
+    if (name == "epoch")
+        return !(link.epoch = fingerprint_in(*value, checkpoint_bytes).value_or("")).empty();
+    if (name == "block") return (link.block = block_in(*value)).has_value();
+    if (name == "amount")
+        return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
+    if (name == "to")
+        return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
+    for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing})
+        if (name == "kind" && *value == to_text(kind)) link.kind = kind;
+    if (name == "servers") link.further_servers = servers_in(*value);
+    if (name == "name") return check_note(link.name = *value).has_value();
+    if (name == "voucher") return (link.voucher = voucher_from_text(*value)).has_value();
+    if (name == "note") return check_note(link.note = *value).has_value();
+    return true;
+}
+
 }  // namespace
 
 Fingerprint fingerprint_of(const BlockHash& genesis) {
@@ -134,13 +168,40 @@ Link invitation_to(std::string server, const BlockHash& genesis, const Epochs& e
             .epoch = epochs.handovers().empty() ? "" : epoch_name(epochs.current().id)};
 }
 
+bool is_server_url(std::string_view url) {
+    return !url.empty() && server_in(url).value_or("") == url;
+}
+
+bool is_loopback_url(std::string_view url) {
+    url.remove_prefix(std::min(url.find("://") + 3, url.size()));
+    const std::string_view host = url.substr(0, url.find_first_of(":/"));
+    const bool is_number = host.find_first_not_of("0123456789.") == std::string_view::npos;
+    return host == "localhost" || url.starts_with("[::1]") ||
+           (is_number && host.starts_with("127."));
+}
+
+Link with_servers(Link invitation, std::span<const std::string> urls) {
+    std::vector<std::string>& named = invitation.further_servers;
+    for (const std::string& url : urls) {
+        if (is_server_url(url) && url != invitation.server && std::ranges::count(named, url) == 0 &&
+            (!is_loopback_url(url) || is_loopback_url(invitation.server)) &&
+            named.size() + 1 < servers_max)
+            named.push_back(url);
+    }
+    return cut_to(std::move(invitation), server_list_bytes_max);
+}
+
+Link with_few_servers(Link invitation) {
+    return cut_to(std::move(invitation), short_server_list_bytes_max);
+}
+
 Link link_to(const RequestReport& report, Link invitation, const Parameters& parameters) {
     invitation.address = address_of(report.owner, parameters.address_prefix);
     if (report.request.amount > Amount{}) invitation.amount = report.request.amount;
     // A node's owner may have set any label since.
     if (check_note(report.note)) invitation.note = report.note;
     invitation.kind = report.request.is_standing ? Link::Kind::standing : Link::Kind::once;
-    return invitation;
+    return with_few_servers(std::move(invitation));
 }
 
 std::string_view to_text(Link::Kind kind) {
@@ -158,6 +219,7 @@ std::string to_text(const Link& link) {
     if (link.block)
         add("block", std::to_string(link.block->height.value) + "." + link.block->checkpoint);
     add("epoch", link.epoch);
+    add("servers", list_of(link.further_servers));
     add("kind", std::string{to_text(link.kind)});
     add("to", link.address);
     if (link.amount) add("amount", to_text(*link.amount));
@@ -230,6 +292,7 @@ Result<Network> network_in_reply(const Link& link, ByteView reply) {
         return failure(ProblemKind::other_network);
     if (!commits_to_rules(network->parameters)) return failure(ProblemKind::other_rules);
     network->invited_epoch = link.epoch;
+    network->server = link.server;
     if (network->checkpoint.height() == Height{0} || network->parameters.is_signed())
         network->checkpoint = Checkpoint::of_genesis(network->parameters);
     if (link.block && link.block != invitation_to({}, genesis, network->checkpoint).block)

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/light/messages.hpp"
 #include "core/light/voucher.hpp"
@@ -42,6 +44,8 @@ struct Link {
     Fingerprint epoch{};  ///< the name of a signed network's epoch, unless it is the first
     std::string name{};   ///< that the payee claims, or for whom a voucher is
     std::optional<Voucher> voucher{};  ///< of `amount`
+    /// Other servers of the network, the most trusted first. Nothing verifies them.
+    std::vector<std::string> further_servers{};
 
     friend bool operator==(const Link&, const Link&) = default;
 };
@@ -50,6 +54,13 @@ struct Link {
 inline constexpr std::uint32_t checkpoint_depth = 100;
 inline constexpr std::size_t url_bytes_max = 300;
 inline constexpr std::size_t note_bytes_max = 200;
+/// How many servers a wallet has, and a link names, at most.
+inline constexpr std::size_t servers_max = 8;
+
+/// Whether a text is a server's URL as `link_from_text` leaves it.
+[[nodiscard]] bool is_server_url(std::string_view url);
+/// Whether a URL leads to the machine on which it is used.
+[[nodiscard]] bool is_loopback_url(std::string_view url);
 
 [[nodiscard]] Fingerprint fingerprint_of(const BlockHash& genesis);
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
@@ -57,6 +68,13 @@ inline constexpr std::size_t note_bytes_max = 200;
 /// The same for a signed network.
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
                                  const Epochs& epochs);
+
+/// Returns the invitation with these further servers, as many as fit into a QR code on a screen. It
+/// skips repetitions, what is no server's URL, and loopback URLs unless its own is one.
+[[nodiscard]] Link with_servers(Link invitation, std::span<const std::string> urls);
+/// Returns the invitation with only those further servers that leave room in a QR code for a
+/// request or a voucher.
+[[nodiscard]] Link with_few_servers(Link invitation);
 
 /// Returns the link of a request. It is an invitation, too, because the payer may have no wallet.
 [[nodiscard]] Link link_to(const RequestReport& report, Link invitation,

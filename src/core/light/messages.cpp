@@ -11,6 +11,8 @@ namespace bezant::light {
 namespace {
 
 constexpr std::size_t rule_bytes_max = 40;
+/// The kind before it is that of a refusal.
+constexpr std::uint8_t kind_of_servers = 6;
 
 void write_owners(Encoder& out, const std::vector<PublicKeyHash>& owners) {
     out.size(owners.size());
@@ -75,6 +77,8 @@ struct FieldWriter {
     }
     void operator()(const Submit& question) const { encode(out, question.payment); }
     void operator()(const Accepted&) const {}
+    void operator()(const GetServers&) const {}
+    void operator()(const Servers& reply) const { write_list(out, reply.notices); }
     void operator()(const Refusal& reply) const {
         out.u8(static_cast<std::uint8_t>(reply.why));
         out.text(reply.rule);
@@ -112,6 +116,8 @@ Question read_question(Decoder& in) {
                                .owners = read_owners(in)};
         case 4:
             return Submit{decode_transaction(in)};
+        case kind_of_servers:
+            return GetServers{};
         default:
             in.fail(DecodeReason::bad_value, "kind");
             return GetNetwork{};
@@ -164,6 +170,8 @@ Reply read_reply_fields(Decoder& in) {
             return Accepted{};
         case 5:
             return read_refusal(in);
+        case kind_of_servers:
+            return Servers{read_list(in, "notice count", notices_max, decode_server_notice)};
         default:
             in.fail(DecodeReason::bad_value, "kind");
             return Accepted{};
@@ -176,9 +184,13 @@ void read_version(Decoder& in) {
 
 }  // namespace
 
+std::uint8_t kind_of(const Question& question) {
+    if (std::holds_alternative<GetServers>(question)) return kind_of_servers;
+    return static_cast<std::uint8_t>(question.index());
+}
+
 void encode(Encoder& out, const Request& request) {
-    out.fields(protocol_version, request.genesis,
-               static_cast<std::uint8_t>(request.question.index()));
+    out.fields(protocol_version, request.genesis, kind_of(request.question));
     std::visit(FieldWriter{out}, request.question);
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/ledger/merkle_branch.hpp"
 #include "core/light/checkpoint.hpp"
+#include "core/rules/server_notice.hpp"
 
 namespace bezant::light {
 
@@ -24,6 +25,7 @@ inline constexpr std::size_t locator_max = 32;
 inline constexpr std::size_t headers_max = 4'000;
 inline constexpr std::size_t proofs_max = 500;
 inline constexpr std::size_t waiting_max = 200;
+inline constexpr std::size_t notices_max = 100;
 inline constexpr std::size_t request_bytes_max = 128'000;
 /// A server stops adding payments at half of this, so that one more of any size fits.
 inline constexpr std::size_t reply_bytes_max = 1'000'000;
@@ -46,6 +48,7 @@ struct Network {
     Parameters parameters;
     Checkpoint checkpoint;
     std::string invited_epoch{};  ///< from the link; a server does not send it
+    std::string server{};         ///< that has told it; not sent either
 };
 
 /// Asks for the tip, and for the payments in the mempool that pay these owners or spend their
@@ -122,6 +125,12 @@ struct Submit {
 /// The payment is in the mempool or in the chain, now or from before.
 struct Accepted {};
 
+/// Asks for the servers that the server knows of. Release 50e74a1 refuses that as malformed.
+struct GetServers {};
+struct Servers {
+    std::vector<ServerNotice> notices;  ///< those of the signers first
+};
+
 /// A reply to any request. To a version that it does not know, a server answers in version 1.
 struct Refusal {
     enum class Why : std::uint8_t {
@@ -138,13 +147,16 @@ struct Refusal {
     std::string rule{};  ///< for `payment`: a name of docs/rules.md, of `a` to `z` and `_`
 };
 
-using Question = std::variant<GetNetwork, GetStatus, GetHeaders, GetPayments, Submit>;
+using Question = std::variant<GetNetwork, GetStatus, GetHeaders, GetPayments, Submit, GetServers>;
 struct Request {
     BlockHash genesis;  ///< in GetNetwork, any but zeros says that the wallet knows signed networks
     Question question;
 };
-/// The reply to a question has the same index, unless it is a refusal.
-using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal>;
+/// The index of a reply is its kind.
+using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal, Servers>;
+
+/// Returns the kind of a question, which its reply has too, unless that is a refusal.
+[[nodiscard]] std::uint8_t kind_of(const Question& question);
 
 void encode(Encoder& out, const Request& request);
 void encode(Encoder& out, const Reply& reply);

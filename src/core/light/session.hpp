@@ -70,6 +70,14 @@ struct Session {
     std::optional<Scan> scan;
     std::optional<Synced> synced;  ///< the last one
 
+    /// Its last answer to GetServers.
+    struct Listed {
+        Time at;
+        EpochId epoch;  ///< of the wallet
+        std::vector<std::string> urls{};
+    };
+    std::optional<Listed> listed;
+
     // The payments that it was offered since its last block.
     std::set<TransactionId> offered;
     std::set<TransactionId> accepted;  ///< since its last status

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/light/stored_state.hpp"
 
+#include <algorithm>
+
 #include "core/ledger/file_frame.hpp"
 #include "core/ledger/list_codec.hpp"
 #include "core/ledger/parameters_codec.hpp"
-#include "core/light/link.hpp"
 
 namespace bezant::light {
 
@@ -19,9 +20,7 @@ void write_server(Encoder& out, const KnownServer& server) {
 
 KnownServer read_server(Decoder& in) {
     KnownServer server{.url = in.text(url_bytes_max, "server")};
-    if (const auto link = link_from_text(server.url);
-        !link || link->server != server.url || server.url.empty())
-        in.fail(DecodeReason::bad_value, "server");
+    if (!is_server_url(server.url)) in.fail(DecodeReason::bad_value, "server");
     server.keys = {in.u32("receiving keys"), in.u32("change keys")};
     server.height = Height{in.u32("asked height")};
     for (std::size_t left = in.size("told count", TransactionId::size_bytes); left > 0; --left)
@@ -134,6 +133,44 @@ void read_requests(Decoder& in, WalletRecords& records) {
     }
 }
 
+/// Whether it has anything that version 2 cannot hold, but for times of silence. Older releases
+/// read all other files.
+bool needs_version_3(const StoredState& stored) {
+    return stored.club != ClubServers{} ||
+           std::ranges::any_of(stored.servers, [](const KnownServer& each) {
+               return each.source != KnownServer::Source::owner;
+           });
+}
+
+void write_club(Encoder& out, const StoredState& stored) {
+    for (const KnownServer& server : stored.servers) {
+        out.fields(static_cast<std::uint8_t>(server.source),
+                   static_cast<std::uint32_t>(unix_seconds(server.silent_at)));
+    }
+    out.size(stored.club.notices.size());
+    for (const auto& [key, notice] : stored.club.notices) encode(out, notice);
+    out.size(stored.club.removed_urls.size());
+    for (const std::string& url : stored.club.removed_urls) out.text(url);
+    out.size(stored.club.removed_keys.size());
+    for (const PublicKey& key : stored.club.removed_keys) out.fields(key);
+}
+
+void read_club(Decoder& in, StoredState& stored) {
+    using Source = KnownServer::Source;
+    for (KnownServer& server : stored.servers) {
+        server.source = static_cast<Source>(
+            in.number("source", static_cast<std::uint64_t>(Source::new_notice)));
+        server.silent_at = from_unix_seconds(in.u32("silent at"));
+    }
+    for (const ServerNotice& each :
+         read_list(in, "notice count", notices_max, decode_server_notice))
+        stored.club.notices.emplace(each.key, each);
+    for (std::size_t left = in.size("removed count", 1); left > 0; --left)
+        stored.club.removed_urls.insert(in.text(url_bytes_max, "removed server"));
+    for (std::size_t left = in.size("removed count", PublicKey::size_bytes); left > 0; --left)
+        stored.club.removed_keys.insert(in.fixed<PublicKey>("removed key"));
+}
+
 }  // namespace
 
 StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyAge age) {
@@ -152,7 +189,8 @@ StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyA
 void encode(Encoder& out, const StoredState& stored) {
     Bytes bytes;
     Encoder body{bytes};
-    begin_file(body, light_file_magic, light_file_version);
+    const std::uint32_t version = needs_version_3(stored) ? 3 : 2;
+    begin_file(body, light_file_magic, version);
     encode(body, stored.parameters);
     body.fields(stored.first_owner, stored.born.value);
     encode_work(body, stored.least_work);
@@ -172,6 +210,7 @@ void encode(Encoder& out, const StoredState& stored) {
     write_requests(body, records);
     write_flag(body, stored.is_cache);
     if (stored.finality) write_finality(body, *stored.finality);
+    if (version > 2) write_club(body, stored);
     end_file(body, bytes);
     out.raw(bytes);
 }
@@ -203,6 +242,7 @@ Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
         stored.is_cache = read_flag(in, "cache");
     }
     if (parameters.is_signed()) stored.finality = read_finality(in, parameters);
+    if (version > 2) read_club(in, stored);
     if (const auto end = read_end(in, bytes); !end) return unexpected{end.error()};
     return stored;
 }

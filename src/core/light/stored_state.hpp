@@ -9,26 +9,43 @@
 
 #include "core/books/wallet_records.hpp"
 #include "core/light/header_chain.hpp"
-#include "core/light/messages.hpp"
+#include "core/light/link.hpp"
 #include "core/rules/signer_files.hpp"
 
 namespace bezant::light {
 
 /// The first eight bytes of the file, built like those of a ledger file.
 inline constexpr std::array<Byte, 8> light_file_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
-inline constexpr std::uint32_t light_file_version = 2;
-
-inline constexpr std::size_t servers_max = 8;
+inline constexpr std::uint32_t light_file_version = 3;
 
 using KeyCounts = std::array<std::uint32_t, keys::key_branches.size()>;
 
 /// A server, and how far it was asked.
 struct KnownServer {
+    /// Why the wallet has it.
+    enum class Source : std::uint8_t {
+        owner,
+        notice,      ///< a signer's notice names it
+        new_notice,  ///< the same, and the owner has not been told yet
+    };
+
     std::string url;
     /// It was asked for all payments of so many keys of each branch, up to this height.
     KeyCounts keys{};
     Height height{};
     std::set<TransactionId> told{};  ///< the payments that it has proved
+    Source source{};
+    Time
+        silent_at{};  ///< when it let the wallet of a signed network wait in vain, until it answers
+};
+
+/// Where the signers serve wallets, and which servers the owner does not want.
+struct ClubServers {
+    std::map<PublicKey, ServerNotice> notices{};  ///< the newest of each signer, verified
+    std::set<std::string> removed_urls{};
+    std::set<PublicKey> removed_keys{};  ///< whose notices named those
+
+    friend bool operator==(const ClubServers&, const ClubServers&) = default;
 };
 
 /// Why a wallet of a signed network believes its chain.
@@ -56,6 +73,7 @@ struct StoredState {
     /// The wallet's database has the records, so they are not encoded. So it is in a terminal.
     bool is_cache = false;
     std::optional<Finality> finality{};  ///< on a signed network
+    ClubServers club{};                  ///< empty on a mined network
 };
 
 /// Whether the keys of a wallet can have had money before now.

@@ -62,6 +62,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
         if (!session.open || session.open->number != request) continue;
         const bool has_waited = session.is_waiting();
         const Session::Open open = *std::exchange(session.open, std::nullopt);
+        if (std::exchange(stored_.servers[i].silent_at, {}) != Time{}) has_changed_ = true;
         auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
         if (read && std::holds_alternative<Status>(*read)) {
             session.status_at = open.asked_at;
@@ -76,6 +77,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
             session.resting_until =
                 std::min(session.resting_until, open.asked_at + milliseconds(50));
         if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
+        if (std::holds_alternative<GetServers>(open.question)) return follow_notices();
     }
 }
 
@@ -83,6 +85,7 @@ void Synchronizer::failed(std::uint64_t request, const std::string& why, Time no
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         if (!session.open || session.open->number != request) continue;
+        note_silence(server(i), now);
         end_without_answer(session, session.is_waiting(),
                            problem_of(ProblemKind::silent, stored_.servers[i].url, why), now);
     }
@@ -128,10 +131,14 @@ std::optional<Time> Synchronizer::next_request_at() const {
 }
 
 bool Synchronizer::is_settled() const {
-    return std::ranges::all_of(sessions_, [](const Session& session) {
+    const bool has_synced = !synced_servers(now_).empty();
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        const Session& session = sessions_[i];
         const bool is_retrying = session.failures > 0 && (!session.status || session.is_ahead);
-        return !session.open || session.is_waiting() || is_retrying;
-    });
+        const bool is_skipped = has_synced && was_silent(stored_.servers[i], now_);
+        if (session.open && !session.is_waiting() && !is_retrying && !is_skipped) return false;
+    }
+    return true;
 }
 
 void Synchronizer::wake() {
@@ -144,36 +151,6 @@ void Synchronizer::wake() {
         session.is_ahead = false;
         session.is_status_old = true;
     }
-}
-
-Result<void> Synchronizer::add_server(const Link& link) {
-    if (!link.network.empty() && link.network != fingerprint_of(stored_.parameters.genesis_hash))
-        return unexpected{input_error(phrase("the link is for another network than {network}",
-                                             {{"network", stored_.parameters.name}}),
-                                      phrase("make a wallet of its own for that network"))};
-    if (const auto plain = link_from_text(link.server);
-        link.server.empty() || !plain || plain->server != link.server)
-        return unexpected{input_error(phrase("the link names no server"),
-                                      phrase("give a URL such as http://ada:7434"))};
-    if (std::ranges::count(stored_.servers, link.server, &KnownServer::url) > 0) return {};
-    if (stored_.servers.size() == servers_max) {
-        return unexpected{
-            input_error(plural_phrase("a wallet has at most {count} server",
-                                      "a wallet has at most {count} servers", servers_max),
-                        phrase("remove one first"))};
-    }
-    stored_.servers.push_back({.url = link.server});
-    sessions_.emplace_back();
-    change();
-    return {};
-}
-
-void Synchronizer::remove_server(std::string_view url) {
-    const auto found = std::ranges::find(stored_.servers, url, &KnownServer::url);
-    if (found == stored_.servers.end()) return;
-    sessions_.erase(sessions_.begin() + (found - stored_.servers.begin()));
-    stored_.servers.erase(found);
-    change();
 }
 
 // It keeps the work that it has seen, or else a server could now show it a cheaper chain. Signed

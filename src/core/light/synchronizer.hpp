@@ -61,7 +61,8 @@ public:
     void failed(std::uint64_t request, const std::string& why, Time now);
     /// Returns when a server is to be asked again after a rest; nothing if none rests.
     [[nodiscard]] std::optional<Time> next_request_at() const;
-    /// Whether each server has told all that it knows, or has failed. Ask after `requests`.
+    /// Whether each server has told all that it knows, or has failed. Once one is synced, a server
+    /// that was silent lately counts as failed until it answers. Ask after `requests`.
     [[nodiscard]] bool is_settled() const;
     /// Forgets the open requests and all rests, as after sleep or a change of the network.
     void wake();
@@ -69,9 +70,6 @@ public:
     /// Returns whether state or keys have changed since the last call.
     [[nodiscard]] bool take_changed() { return std::exchange(has_changed_, false); }
 
-    /// Adds the server of a link, unless it is there. Fails for another network, and for too many.
-    [[nodiscard]] Result<void> add_server(const Link& link);
-    void remove_server(std::string_view url);
     /// Checks all headers again, and asks for all payments.
     void rescan();
 
@@ -80,6 +78,23 @@ public:
     /// Does that after keys were added or handed out, and lets servers be asked for them. If
     /// the wallet `has_lacked` keys, no server is synced until then.
     void follow_keys(bool has_lacked = false);
+
+    // Its servers (synchronizer_servers.cpp). It adds and removes those of the signers by itself.
+
+    /// Adds the server of a link as the owner's choice, if need be in place of one that the wallet
+    /// has added. Fails for another network, and for too many.
+    [[nodiscard]] Result<void> add_server(const Link& link);
+    /// The wallet will not add it again by itself, not even at another URL of the same signer.
+    void remove_server(std::string_view url);
+    /// Returns the servers that the owner might add: those `named` by a link, and those that the
+    /// wallet's servers have listed. Nothing shows that they are the club's.
+    [[nodiscard]] std::vector<std::string> offered_servers(std::vector<std::string> named) const;
+    /// Returns the servers that the wallet has added by itself since the last
+    /// `acknowledge_servers`.
+    [[nodiscard]] std::vector<std::string> new_servers() const;
+    void acknowledge_servers();
+    /// Lets `is_settled` wait for servers that were silent lately.
+    void forget_silence();
 
     // What it knows (synchronizer_view.cpp).
 
@@ -92,7 +107,8 @@ public:
     /// Returns balance, coins and history. Valid until anything else of the wallet is called.
     [[nodiscard]] WalletBooks& books() const { return ledger().books(); }
     [[nodiscard]] LightLedger& ledger() const;
-    /// Returns an invitation for others, with a checkpoint that this wallet has checked.
+    /// Returns an invitation for others, with a checkpoint that this wallet has checked, or with
+    /// the signers' servers. It does not reveal the other servers that the owner has chosen.
     [[nodiscard]] Link invitation(std::string server) const;
     /// Returns the highest fee rate that a synced server advises, unless that is more than
     /// `peers_factor_max` times the lowest; nothing if none is synced.
@@ -180,6 +196,17 @@ private:
     [[nodiscard]] Verdict take_signed_headers(Server server, const GetHeaders& question,
                                               const Headers& reply);
     [[nodiscard]] Verdict end_branch(Server server, const Certificate& tip);
+
+    // Servers (synchronizer_servers.cpp).
+    [[nodiscard]] bool is_list_due(const Session& session, Time now) const;
+    void take_servers(Session& session, const Servers& reply);
+    void follow_notices();
+    [[nodiscard]] bool may_add_unasked(const ServerNotice& notice) const;
+    [[nodiscard]] bool is_new_url(const std::string& url) const;
+    void append_server(KnownServer known);
+    void erase_server(std::size_t index);
+    void note_silence(Server server, Time now);
+    [[nodiscard]] static bool was_silent(const KnownServer& server, Time now);
 
     [[nodiscard]] bool is_synced(const Session& session, Time now) const;
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;

@@ -65,6 +65,7 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
         session.problem.reset();
         session.failures = session.stalls = 0;
     }
+    if (is_list_due(session, now)) return GetServers{};
     // The status must not expire while a request waits.
     const Duration age_max = session.open ? status_age_max : status_age_max - wait_max - seconds(5);
     return status_question(session, now - session.status_at <= age_max);

@@ -58,7 +58,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
                                          Time now) {
     if (const auto* refusal = std::get_if<Refusal>(&reply))
         return take_refusal(server, question, *refusal);
-    if (reply.index() != question.index()) return blame(server.known, ProblemKind::malformed);
+    if (reply.index() != kind_of(question)) return blame(server.known, ProblemKind::malformed);
     if (auto* status = std::get_if<Status>(&reply))
         return take_status(server, std::get<GetStatus>(question), std::move(*status));
     if (const auto* headers = std::get_if<Headers>(&reply)) {
@@ -72,6 +72,10 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
     }
     if (auto* payments = std::get_if<Payments>(&reply))
         return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
+    if (const auto* servers = std::get_if<Servers>(&reply)) {
+        take_servers(server.session, *servers);
+        return {};
+    }
     const TransactionId id = transaction_id(std::get<Submit>(question).payment);
     server.session.accepted.insert(id);
     server.session.refused.erase(id);
@@ -81,6 +85,11 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
 
 Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& question,
                                                  const Refusal& refusal) {
+    // An older server does not know this question, and the wallet works without an answer.
+    if (std::holds_alternative<GetServers>(question)) {
+        take_servers(server.session, {});
+        return {};
+    }
     const auto* offered = std::get_if<Submit>(&question);
     if (offered != nullptr && refusal.why == Refusal::Why::payment) {
         server.session.refused[transaction_id(offered->payment)] = refusal.rule;

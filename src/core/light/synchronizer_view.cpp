@@ -18,15 +18,17 @@ struct Hearsay {
     std::set<TransactionId> accepted;
 };
 
-// A payment that was given up comes back only if all servers hold it, also those that are silent.
-Hearsay mempool_of(const std::vector<const Session*>& sessions, const StoredState& stored) {
+// A payment that was given up comes back only if all servers hold it, also the `unheard` ones that
+// the owner has added. A signer's server is not missed, because one of them is often off.
+Hearsay mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
+                   const StoredState& stored) {
     Hearsay all;
     std::map<TransactionId, std::set<const Session*>> holders;
     const auto counts = [&](const TransactionId& id, const Session* holder) {
         const auto kept = stored.payments.find(id);
         if (kept == stored.payments.end() || !kept->second.is_abandoned) return true;
         holders[id].insert(holder);
-        return holders[id].size() == stored.servers.size();
+        return holders[id].size() == sessions.size() + unheard;
     };
     for (const Session* session : sessions) {
         for (const Transaction& payment : session->status->waiting)
@@ -218,15 +220,19 @@ Progress Synchronizer::progress() const {
 LightLedger& Synchronizer::ledger() const {
     if (ledger_) return *ledger_;
     std::vector<const Session*> heard;
+    std::size_t unheard = 0;
     bool is_behind = true;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         const Session& session = sessions_[i];
         // The mempool of a server with less work may have payments that the chain has overruled.
-        if (!session.status || session.status->work < chain().tip().work) continue;
+        if (!session.status || session.status->work < chain().tip().work) {
+            if (stored_.servers[i].source == KnownServer::Source::owner) ++unheard;
+            continue;
+        }
         heard.push_back(&session);
         is_behind = is_behind && !is_scanned(stored_.servers[i]);
     }
-    const auto [waiting, accepted] = mempool_of(heard, stored_);
+    const auto [waiting, accepted] = mempool_of(heard, unheard, stored_);
     ledger_ = std::make_unique<LightLedger>(stored_, keyring_, waiting, accepted, is_behind, now_);
     return *ledger_;
 }
@@ -257,11 +263,14 @@ bool Synchronizer::is_refused(const TransactionId& payment, Time now) const {
 }
 
 Link Synchronizer::invitation(std::string server) const {
-    if (stored_.finality)
-        return invitation_to(std::move(server), stored_.parameters.genesis_hash,
-                             stored_.finality->epochs);
-    return invitation_to(std::move(server), stored_.parameters.genesis_hash,
-                         chain().checkpoint_below(checkpoint_depth));
+    const BlockHash& genesis = stored_.parameters.genesis_hash;
+    if (!stored_.finality)
+        return invitation_to(std::move(server), genesis,
+                             chain().checkpoint_below(checkpoint_depth));
+    std::vector<std::string> urls;
+    for (const PublicKey& key : stored_.finality->epochs.current().signers)
+        if (stored_.club.notices.contains(key)) urls.push_back(stored_.club.notices.at(key).url);
+    return with_servers(invitation_to(std::move(server), genesis, stored_.finality->epochs), urls);
 }
 
 }  // namespace bezant::light

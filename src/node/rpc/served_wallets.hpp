@@ -25,7 +25,7 @@ public:
     [[nodiscard]] virtual Counts counts() const = 0;
 
     /// Returns an invitation with a recent checkpoint for each URL of the server, the best first.
-    /// There is at least one.
+    /// There is at least one. One with the URL of the club's page comes before them.
     [[nodiscard]] virtual std::vector<std::string> invitations() const = 0;
 };
 

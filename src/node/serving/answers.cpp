@@ -70,6 +70,24 @@ light::Link Answers::invitation(std::string server) const {
     return light::invitation_to(std::move(server), genesis, recent_checkpoint());
 }
 
+std::vector<std::string> Answers::servers_of_signers() const {
+    const SignedChain* const chain = participant_.signed_chain();
+    if (chain == nullptr) return {};
+    std::vector<std::string> urls;
+    for (const ServerNotice& notice : chain->servers()) {
+        if (position_in(chain->epochs().current().signers, notice.key)) urls.push_back(notice.url);
+    }
+    return urls;
+}
+
+light::Reply Answers::reply_to(const light::GetServers& /*question*/) const {
+    light::Servers reply;
+    if (const SignedChain* const chain = participant_.signed_chain())
+        reply.notices = chain->servers();
+    if (reply.notices.size() > light::notices_max) reply.notices.resize(light::notices_max);
+    return reply;
+}
+
 // A wallet may know that this node is from a backup, or that the signers have forked.
 light::Status::Signing Answers::reply_to(const light::GetStatus::Shown& shown) {
     if (!std::ranges::all_of(shown.certificates, [this](const Certificate& each) {

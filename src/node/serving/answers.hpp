@@ -24,7 +24,11 @@ public:
 
     /// Returns the checkpoint `light::checkpoint_depth` below the tip, or that of genesis.
     [[nodiscard]] light::Checkpoint recent_checkpoint() const;
+    /// Returns an invitation without further servers.
     [[nodiscard]] light::Link invitation(std::string server) const;
+    /// Returns the URLs of the present signers' servers. Those of other peers could be a
+    /// stranger's.
+    [[nodiscard]] std::vector<std::string> servers_of_signers() const;
 
 private:
     [[nodiscard]] light::Reply reply_to(const light::GetNetwork& question) const;
@@ -32,6 +36,7 @@ private:
     [[nodiscard]] light::Reply reply_to(const light::GetHeaders& question) const;
     [[nodiscard]] light::Reply reply_to(const light::GetPayments& question);
     [[nodiscard]] light::Reply reply_to(const light::Submit& question);
+    [[nodiscard]] light::Reply reply_to(const light::GetServers& question) const;
 
     [[nodiscard]] light::Status::Signing reply_to(const light::GetStatus::Shown& shown);
     [[nodiscard]] bool is_on_chain(const light::BlockName& block) const;

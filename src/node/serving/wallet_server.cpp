@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/wallet_server.hpp"
 
+#include <algorithm>
+
 #include "core/base/check.hpp"
 #include "core/light/link.hpp"
 #include "node/serving/wallet_service.hpp"
@@ -14,6 +16,7 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
     auto service = std::make_unique<WalletService>(loop.get_executor(), node, options.files);
     std::unique_ptr<WalletServer> server{new WalletServer};
     server->urls_ = options.urls;
+    server->page_ = options.page;
     server->service_ = service.get();
     auto http = system::HttpServer::start(loop, std::move(service),
                                           {.addresses = {options.address},
@@ -36,13 +39,31 @@ WalletServer::Counts WalletServer::counts() const {
 }
 
 std::vector<std::string> WalletServer::invitations() const {
-    std::vector<std::string> links = urls_(address());
-    for (std::string& link : links) link = to_text(service_->answers().invitation(link));
+    const std::vector<std::string> own = urls();
+    std::vector<std::string> others = other_servers();
+    std::vector<std::string> links;
+    const auto add = [&](const std::string& server) {
+        links.push_back(
+            to_text(light::with_servers(service_->answers().invitation(server), others)));
+    };
+    if (!page_.empty() && std::ranges::count(own, page_) == 0) {
+        others.insert(others.begin(), own.front());
+        add(page_);
+        others.front() = page_;
+    }
+    std::ranges::for_each(own, add);
     return links;
 }
 
 void WalletServer::set_joining_reply(std::string reply) {
     service_->site().joining_reply = std::move(reply);
+}
+
+std::vector<std::string> WalletServer::other_servers() const {
+    std::vector<std::string> others = service_->answers().servers_of_signers();
+    if (others.empty()) return others;
+    for (const std::string& own : urls()) std::erase(others, own);
+    return others;
 }
 
 void WalletServer::set_former_url(std::string url) { service_->site().former_url = std::move(url); }

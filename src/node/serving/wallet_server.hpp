@@ -19,6 +19,8 @@ struct WalletServerOptions {
     /// Returns the URLs at which wallets reach a server that listens there, the best first, and
     /// without a slash at their ends. There must be at least one.
     std::function<std::vector<std::string>(const NetworkAddress&)> urls;
+    /// The URL of another server whose page the links name; empty for this one's own.
+    std::string page{};
     WalletFiles files{};
     std::size_t connections_max = serving::connections_max;
 };
@@ -35,6 +37,10 @@ public:
     [[nodiscard]] NetworkAddress address() const { return server_->addresses().front(); }
     [[nodiscard]] Counts counts() const override;
     [[nodiscard]] std::vector<std::string> invitations() const override;
+    /// Returns the URLs at which wallets reach it, the best first.
+    [[nodiscard]] std::vector<std::string> urls() const { return urls_(address()); }
+    /// Returns the URLs of the other signers' servers.
+    [[nodiscard]] std::vector<std::string> other_servers() const;
 
     /// Lets the page tell members where their wallets were.
     void set_former_url(std::string url);
@@ -45,6 +51,7 @@ private:
     WalletServer() = default;
 
     decltype(WalletServerOptions::urls) urls_;
+    std::string page_;
     std::unique_ptr<system::HttpServer> server_;
     WalletService* service_ = nullptr;  ///< belongs to the server
 };

@@ -101,7 +101,7 @@ node::Task<system::HttpResponse> WalletService::answer_file(const system::Reques
                                                             Pause& pause) {
     system::HttpResponse response{.status = 503, .body = "this node is busy: try again later\n"};
     const ThreadShare::Job job = [&] {
-        response = site_.answer(path_in(head), head);
+        response = site_.answer(head);
         return transfer_time(response.body.size());
     };
     co_await take_turn(other_line, job, pause);

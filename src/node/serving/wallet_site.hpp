@@ -11,26 +11,30 @@ namespace bezant::serving {
 /// Where a node that joins asks for the network (docs/formats.md, "Joining nodes").
 inline constexpr std::string_view joining_path = "/join";
 
-/// Answers requests for the files of the phone's wallet. A browser keeps them, and asks each time
-/// whether they are still the same, so it never mixes those of two versions.
+/// Answers requests for the files of the phone's wallet. A browser keeps the page for a year
+/// without asking, so that it opens while the server is off. The page names its other files with
+/// "?v=" and a hash of all files, so that two versions never mix, and it renews itself
+/// (page/src/wallet/renewal.ts).
 class WalletSite {
 public:
     explicit WalletSite(const WalletFiles& files);
 
-    /// Returns the file at this path, or status 404. It is unpacked here if the client needs that.
-    [[nodiscard]] system::HttpResponse answer(std::string_view path,
-                                              const system::RequestHead& head) const;
+    /// Returns the file that is asked for, or status 404. It is unpacked here if the client needs
+    /// that.
+    [[nodiscard]] system::HttpResponse answer(const system::RequestHead& head) const;
 
     std::string former_url;     ///< the answer to "/former": where wallets reached this node before
     std::string joining_reply;  ///< the answer to `joining_path`
 
 private:
     struct File {
-        std::string packed;
+        std::string content;
+        bool is_packed = true;
         std::string tag;  ///< names the content, in quotes (RFC 9110, section 8.8.3)
     };
 
     std::map<std::string, File, std::less<>> files_;
+    std::string version_query_;  ///< "?v=" and the hash of all files
 };
 
 }  // namespace bezant::serving

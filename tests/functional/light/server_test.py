@@ -165,14 +165,18 @@ class ServerTest(WalletNodesTest):
         self.assertEqual(self.ask(self.node, "getblockcount"), 0)
 
     @needs_pages
-    def test_a_browser_keeps_the_page_until_it_changes(self):
+    def test_a_browser_keeps_the_page_and_the_files_of_its_version(self):
         self.serve()
         plain = self.fetch("GET", "/?from=camera")
         self.assertIn("script-src 'self' 'wasm-unsafe-eval';", plain.headers["Content-Security-Policy"])
         self.assertIn("frame-ancestors 'none'", plain.headers["Content-Security-Policy"])
         self.assertEqual(plain.headers["Cache-Control"], "no-cache")
-        packed = self.fetch("GET", "/", None, {"Accept-Encoding": "gzip"})
-        self.assertEqual((packed.headers["Content-Encoding"], gzip.decompress(packed.body)), ("gzip", plain.body))
+        script = "/" + re.search(r'src="(.*?)"', plain.body.decode())[1]
+        for path in "/", script:
+            self.assertEqual(self.fetch("GET", path).headers["Cache-Control"], "max-age=31536000", path)
+        self.assertEqual(self.fetch("GET", script + "0").status, 404)
+        packed = self.fetch("GET", script, None, {"Accept-Encoding": "gzip"})
+        self.assertEqual((packed.headers["Content-Encoding"], gzip.decompress(packed.body)), ("gzip", self.fetch("GET", script).body))
         connection = self.connect()
         for path, status in ("/", 304), ("/wallet.js", 200):
             self.assertEqual(self.fetch("GET", path, None, {"If-None-Match": plain.headers["ETag"]}, connection).status, status)

@@ -125,7 +125,7 @@ class FailingServerTest(LightWalletTest):
     def test_a_silent_server_does_not_hold_up_the_other(self):
         self.proxy.changes = dict.fromkeys((NETWORK, STATUS), self.proxy.stay_silent)
         paid = self.mia("send", STRANGER, 1, "--server", self.proxy.url, "--server", self.url, *PASSWORD)
-        self.assertIn(f"{self.proxy.url} does not answer (silent for 3 s)", paid.stderr)
+        self.assertIn(f"{self.proxy.url} does not answer (silent for 2 s)", paid.stderr)
         self.assertEqual(len(self.mempool()), 1)
 
     def test_replies_that_are_none(self):

@@ -4,7 +4,7 @@ import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import type { Failure } from "../../protocol";
 import { go } from "../navigation";
-import { Alert, failureText, Link, Money, Page } from "../parts";
+import { Alert, Code, failureText, Form, Link, Money, Page } from "../parts";
 import { entriesStep, type View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard } from "./entry";
@@ -27,6 +27,23 @@ function Balance({ view: { balance } }: { view: View }): ReactNode {
           {rich("and {amount} of new money that cannot be spent yet", { amount: <Money amount={balance.immature} /> })}
         </p>
       )}
+    </section>
+  );
+}
+
+function NewServers({ view: { newServers } }: { view: View }): ReactNode {
+  if (newServers.length === 0) return null;
+  return (
+    <section className="card stack">
+      <p>{t("The wallet now also uses these servers of the signers, so that it works while one is off. Each learns your addresses. You can remove them in Settings.")}</p>
+      <ul>
+        {newServers.map((url) => (
+          <li key={url} className="small">
+            <Code text={url} />
+          </li>
+        ))}
+      </ul>
+      <Form action={t("Got it")} look="secondary" submit={() => ask("acknowledgeServers", {})} />
     </section>
   );
 }
@@ -68,6 +85,7 @@ export function Home({ view, storageFailure }: { view: View; storageFailure: Fai
           {t("Receive")}
         </button>
       </div>
+      <NewServers view={view} />
       <footer>
         <p className="soft small">{t("Your keys are on this phone only.")}</p>
         <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>

@@ -14,11 +14,13 @@ import { consider } from "./handover";
 import { Problems } from "./state";
 
 function Servers({ view }: { view: View }): ReactNode {
+  // A page with TLS can reach no server without it.
+  const offered = view.offeredServers.filter((url) => location.protocol !== "https:" || url.startsWith("https:"));
   return (
     <>
       <h2>{t("Servers")}</h2>
       <p className="soft small">{t("Each server learns your addresses. It cannot invent a confirmed payment by itself, but it can leave one out; a second server shows that.")}</p>
-      <Problems view={view} />
+      <Problems view={view} ofAllServers />
       <ul className="stack">
         {view.servers.map(({ url, isSynced }) => (
           <li key={url} className="card server">
@@ -29,11 +31,20 @@ function Servers({ view }: { view: View }): ReactNode {
             <Form action={t("Remove")} look="secondary" submit={() => ask("removeServer", { url })} />
           </li>
         ))}
+        {offered.map((url) => (
+          <li key={url} className="card server">
+            <p>
+              <Code text={url} />
+              <span className="soft small">{t("is not used yet; use it only if you know who runs it")}</span>
+            </p>
+            <Form action={t("Use it")} look="secondary" submit={() => ask("addServer", { link: url })} />
+          </li>
+        ))}
       </ul>
       <Form key={view.servers.length} action={t("Add the server")} look="secondary" submit={(typed) => ask("addServer", { link: typed("link") }).then(() => consider(typed("link")))}>
         <Field label={t("Invitation or URL of another server")} name="link" inputMode="url" required {...verbatim} />
       </Form>
-      {location.protocol !== "https:" && <p className="soft small">{t("The page itself loads only from its own server. While that is off, keep it open.")}</p>}
+      {location.protocol !== "https:" && <p className="soft small">{t("While this page's own server is off, open the wallet by a link or a code, and do not reload it.")}</p>}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { go, leave } from "../navigation";
 import { Code, Copyable, Field, Form, Link, Money, Note, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
 import type { Opened, Words } from "../protocol";
 import { ask, askToKeepStorage } from "../wallet";
+import { Elsewhere } from "./elsewhere";
 
 /** Gives the URL at which this server had its page before; empty if it has not moved. */
 function useFormerUrl(): string {
@@ -28,7 +29,7 @@ function requestText({ amount, note }: Opened): ReactNode {
 }
 
 export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
-  const { name, address, isVoucher } = opened;
+  const { name, address, isVoucher, server, standIn } = opened;
   const former = useFormerUrl();
   return (
     <Page title={name || "Bezant"} corner={<LanguageMenu />}>
@@ -64,12 +65,19 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
           </details>
         </section>
       )}
+      {(address || isVoucher) && <Elsewhere opened={opened} link={link} />}
+      {standIn && (
+        <p className="card">
+          {rich("{server} does not answer, so a wallet made now also uses {other}, which learns its addresses.", { server: <Code text={server} />, other: <Code text={standIn} /> })}
+        </p>
+      )}
       <button type="button" className={former ? "" : "primary"} onClick={() => go({ name: "create" })}>
         {t("Create a wallet")}
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>
         {t("Restore from words")}
       </button>
+      {!address && !isVoucher && <Elsewhere opened={opened} link={link} />}
       <Trust />
     </Page>
   );

@@ -42,8 +42,10 @@ function Progress({ view: { state, progress } }: { view: View }): ReactNode {
 /** These concern only money that comes in. */
 const ofReceiving = ["cheap_confirmations", "undone", "old_gap_limit"];
 
-export function Problems({ view, isPaying = false }: { view: View; isPaying?: boolean }): ReactNode {
-  const problems = view.problems.filter(({ kind }) => !isPaying || !ofReceiving.includes(kind));
+/** A server that is off is no news while another keeps the wallet up to date, except in the list of servers. */
+export function Problems({ view, isPaying = false, ofAllServers = false }: { view: View; isPaying?: boolean; ofAllServers?: boolean }): ReactNode {
+  const hidden = [...(isPaying ? ofReceiving : []), ...(view.state === "up_to_date" && !ofAllServers ? ["silent"] : [])];
+  const problems = view.problems.filter(({ kind }) => !hidden.includes(kind));
   return (
     <>
       <Progress view={view} />

@@ -7,7 +7,7 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
-import { dayStartHour, entriesStep, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
+import { dayStartHour, entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
 import { fromHex, randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
 import { allRecords, swapRecord, type WalletRecord } from "./records";
@@ -29,6 +29,8 @@ export class Keeper {
   record: WalletRecord | undefined;
   private readonly module: Module;
   private readonly place: Pick<WalletRecord, "network" | "page">;
+  /** The link that the page has opened. */
+  private readonly link: Link;
   private readonly tell: (standing: Standing) => void;
   private readonly tabs = new BroadcastChannel("bezant-wallet");
   /** The open requests, by URL. */
@@ -41,11 +43,13 @@ export class Keeper {
   private isSettled = true;
   /** Another tab's record may have a payment that is not yet delivered. Its change can be spent only when a server holds it. */
   private followsOtherTab = false;
+  private readonly replies: (() => void)[] = [];
   private readonly waiters: (() => void)[] = [];
 
-  constructor(module: Module, network: string, page: string, tell: (standing: Standing) => void) {
+  constructor(module: Module, network: string, link: Link, tell: (standing: Standing) => void) {
     this.module = module;
-    this.place = { network, page };
+    this.place = { network, page: link.server };
+    this.link = link;
     this.tell = tell;
     this.tabs.onmessage = () => void this.step(() => this.followRecord().catch((error: unknown) => this.noteStorage(error)));
   }
@@ -187,7 +191,8 @@ export class Keeper {
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
-    const view = this.module.ask("view", { entries: this.entries, ownName, dayStart: dayStart() });
+    const { server: page, furtherServers } = this.link;
+    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, dayStart: dayStart() });
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
@@ -205,13 +210,19 @@ export class Keeper {
     const sent = { isWaiting, control: new AbortController() };
     this.open.set(url, sent);
     void post(request, sent.control).then((reply) =>
-      this.step(() => {
+      this.gather(() => {
         if (this.open.get(url) !== sent) return;
         this.open.delete(url);
         if (typeof reply === "string") this.module.ask("failed", { number, why: reply });
         else this.module.takeReply(number, reply);
       }),
     );
+  }
+
+  /** Servers answer at nearly the same time. Their replies share a turn, because each turn stores the wallet and makes a view. */
+  private gather(takeReply: () => void): void {
+    if (this.replies.push(takeReply) > 1) return;
+    setTimeout(() => void this.step(() => this.replies.splice(0).forEach((take) => take())));
   }
 
   private cancel(isMeant: (isWaiting: boolean, url: string) => boolean): void {

@@ -19,8 +19,9 @@ export class Module {
     this.instance = instance;
   }
 
-  static async start(): Promise<Module> {
-    const response = await fetch("wallet.wasm").catch(() => null);
+  /** `version` is the query in the URLs of the page's files. */
+  static async start(version = ""): Promise<Module> {
+    const response = await fetch(`wallet.wasm${version}`).catch(() => null);
     if (!response?.ok)
       throw new ProgramError(phrasedFailure(phrase("the wallet has not loaded"), phrase("check your network, and reload the page")));
     return new Module(await Simulator.start(await WebAssembly.compile(await response.arrayBuffer())));

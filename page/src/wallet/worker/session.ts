@@ -10,6 +10,9 @@ import { allRecords, type WalletRecord } from "./records";
 
 export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
 
+/** Gives the same link at another server. */
+const moved = (text: string, server: string): string => `${server}/${text.slice(text.indexOf("#"))}`;
+
 /** Gives what the module needs to join the network of a link. */
 async function askForNetwork(text: string, link: Link): Promise<{ link: string; reply: string }> {
   const reply = await post(link);
@@ -19,13 +22,32 @@ async function askForNetwork(text: string, link: Link): Promise<{ link: string; 
   throw new ProgramError({ ...failure, what: `${failure.what} (${reply})` });
 }
 
+/** A further server is asked when the one before it has failed, or has been silent for so long. */
+const patienceMilliseconds = 2000;
+
+/** Gives the network from the first server of a link that tells it. Without a fingerprint in the link, a further one could show any. */
+async function findNetwork(module: Module, text: string, link: Link): Promise<Pick<Opened, "network" | "name" | "standIn">> {
+  const askAt = async (standIn: string): ReturnType<typeof findNetwork> => {
+    const there = standIn ? moved(text, standIn) : text;
+    return { ...module.ask("network", await askForNetwork(there, module.ask("link", { link: there }))), standIn };
+  };
+  const asked = [askAt("")];
+  for (const server of link.network ? link.furtherServers : []) {
+    const pause = new Promise<null>((done) => setTimeout(() => done(null), patienceMilliseconds));
+    const found = await Promise.race([Promise.any(asked), asked[asked.length - 1], pause]).catch(() => null);
+    if (found) return found;
+    asked.push(askAt(server));
+  }
+  return Promise.any(asked).catch(() => asked[0]);
+}
+
 /** Gives the network of the wallet that is stored for a link. Without a network in the link, it is the newest of this page. */
 async function storedNetwork({ network, server }: Link): Promise<string | undefined> {
   const records = (await allRecords()).sort((one, other) => other.madeAt - one.madeAt);
   return records.find((record) => (network ? record.network === network : record.page === server))?.network;
 }
 
-function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object>): Answers {
+function answersOf(module: Module, keeper: Keeper, page: string, joining: () => Promise<object>): Answers {
   const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
   const reading = <Each extends ModuleName>(name: Each) => (request: object) => keeper.step(() => keeper.ask(name, request));
   const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
@@ -43,8 +65,10 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
       return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
     },
     async redeem(request) {
-      const replies = await Promise.all((await acting("redeem", true)(request)).map((offer) => post(offer)));
-      return reading("redeemed")({ replies: replies.map((reply) => (typeof reply === "string" ? "" : toHex(reply))) });
+      const sent = (await acting("redeem", true)(request)).map(async (offer) => post(offer).then((reply) => (typeof reply === "string" ? "" : toHex(reply))));
+      const read = (replies: string[]): Promise<null> => reading("redeemed")({ replies });
+      // One server that takes the payment is enough, so a silent one is waited for only if none does.
+      return Promise.any(sent.map(async (reply) => read([await reply]))).catch(async () => read(await Promise.all(sent)));
     },
     setLimit({ limit, password }) {
       const changes: Partial<WalletRecord> = {};
@@ -75,7 +99,8 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
     unlock: acting("unlock"),
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
-    receive: (request) => keeper.act(() => keeper.ask("receive", request), { needsServer: true, changes: { ownName: request.ownName } }),
+    acknowledgeServers: acting("acknowledgeServers"),
+    receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page }), { needsServer: true, changes: { ownName: request.ownName } }),
     pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.record?.oneTap }), { needsServer: true }),
     abandon: acting("abandon", true),
   };
@@ -85,13 +110,13 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
 export async function openSession(module: Module, text: string, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
   const link = module.ask("link", { link: text });
   const stored = await storedNetwork(link);
-  const { network, name } = stored ? { network: stored, name: "" } : module.ask("network", await askForNetwork(text, link));
-  const keeper = new Keeper(module, network, link.server, tell);
+  const { network, name, standIn } = stored ? { network: stored, name: "", standIn: "" } : await findNetwork(module, text, link);
+  const keeper = new Keeper(module, network, link, tell);
   await keeper.step(() => keeper.followRecord());
   const joining = async (): Promise<object> => {
-    const asked = await askForNetwork(text, link);
-    if (module.ask("network", asked).network === network) return asked;
-    throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: link.server }), phrase("ask for its invitation")));
+    const asked = await askForNetwork(text, standIn ? module.ask("link", { link: moved(text, standIn) }) : link);
+    if (module.ask("network", asked).network === network) return { ...asked, standIn };
+    throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  return { opened: { ...link, network, name }, answers: answersOf(module, keeper, joining) };
+  return { opened: { ...link, network, name, standIn }, answers: answersOf(module, keeper, link.server, joining) };
 }

@@ -107,7 +107,7 @@ struct Issuer {
 
     [[nodiscard]] light::Link link_of(const json::value& row,
                                       const light::Voucher::Secret& secret) const {
-        light::Link link = invitation;
+        light::Link link = light::with_few_servers(invitation);
         link.amount = Amount{outgoing_in(row).value - light::voucher_reserve.value};
         if (const std::string text = text_in(row, "note"); text.starts_with(voucher_note))
             link.name = text.substr(voucher_note.size());

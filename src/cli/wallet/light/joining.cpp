@@ -2,6 +2,7 @@
 #include "cli/wallet/light/joining.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <thread>
@@ -28,15 +29,24 @@ Result<light::Network> network_in(const WebClient::Ended& ended, const light::Li
                     "name a server of the wallet's network, or create a wallet for this one")};
 }
 
-Result<light::Network> ask_for_network(std::span<const light::Link> links,
+void say(const std::string& text) {
+    fmt::print(stderr, "{}", fitted_text(system::standard_error, text));
+}
+
+/// Asks the first links at once, and each further one when those before it fail or are slow.
+Result<light::Network> ask_for_network(std::span<const light::Link> links, std::size_t at_once,
                                        const std::optional<BlockHash>& genesis) {
     WebClient client{light::reply_bytes_max};
-    for (std::size_t i = 0; i < links.size(); ++i) {
-        client.post(i, links[i].server + std::string{light::request_path},
-                    light::network_request(links[i]));
-    }
     std::optional<Error> failure;
-    while (!client.is_idle()) {
+    auto due = std::chrono::steady_clock::now();
+    for (std::size_t next = 0; next < links.size() || !client.is_idle();) {
+        while (next < links.size() &&
+               (next < at_once || client.is_idle() || std::chrono::steady_clock::now() > due)) {
+            client.post(next, links[next].server + std::string{light::request_path},
+                        light::network_request(links[next]));
+            ++next;
+            due = std::chrono::steady_clock::now() + patience_with_further_server.silence;
+        }
         for (const WebClient::Ended& ended : client.wait(patience_with_only_server)) {
             auto network = network_in(ended, links[ended.number], genesis);
             if (network) return network;
@@ -100,14 +110,28 @@ Result<light::Network> network_of_servers(std::span<const light::Link> links,
     }
     std::vector<light::Link> asked;
     for (const light::Link& link : links) asked.emplace_back(vouched).server = link.server;
+    // Without the network's fingerprint, a further server could show any network.
+    for (const light::Link& link : links) {
+        for (const std::string& url : link.further_servers) {
+            if (!link.network.empty() && std::ranges::count(asked, url, &light::Link::server) == 0)
+                asked.emplace_back(vouched).server = url;
+        }
+    }
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{wait_seconds};
-    auto network = ask_for_network(asked, genesis);
+    auto network = ask_for_network(asked, links.size(), genesis);
     while (!network && network.error().kind == ErrorKind::environment &&
            std::chrono::steady_clock::now() < end) {
         std::this_thread::sleep_for(std::chrono::milliseconds{200});
-        network = ask_for_network(asked, genesis);
+        network = ask_for_network(asked, links.size(), genesis);
     }
     return network;
+}
+
+void add_stand_in(std::vector<light::Link>& links, const light::Network& network) {
+    if (std::ranges::count(links, network.server, &light::Link::server) > 0) return;
+    say(fmt::format("{} does not answer, so the wallet also uses another server of the invitation.",
+                    links.front().server));
+    links.push_back({.server = network.server});
 }
 
 light::StoredState first_state(light::Network network, std::span<const light::Link> links,
@@ -120,11 +144,26 @@ light::StoredState first_state(light::Network network, std::span<const light::Li
 }
 
 void explain_trust(const std::string& server) {
-    const std::string text = fmt::format(
+    say(fmt::format(
         "{} is now a server of this wallet. It learns your addresses{}, and can withhold "
         "payments; it cannot spend your money.",
-        server, server.starts_with("https") ? "" : ", as does the network without TLS");
-    fmt::print(stderr, "{}", fitted_text(system::standard_error, text));
+        server, server.starts_with("https") ? "" : ", as does the network without TLS"));
+}
+
+void explain_signers_servers(const std::vector<std::string>& servers) {
+    if (servers.empty()) return;
+    say(
+        fmt::format("The wallet now also uses these servers of the signers: {}. Each learns your "
+                    "addresses; 'bezant wallet servers --remove URL' ends that.",
+                    fmt::join(servers, ", ")));
+}
+
+void explain_offers(const std::vector<std::string>& servers) {
+    if (servers.empty()) return;
+    say(
+        fmt::format("Further servers are offered: {}. Each would learn your addresses, so add only "
+                    "one that you know, with --server.",
+                    fmt::join(servers, ", ")));
 }
 
 }  // namespace bezant::cli

@@ -17,9 +17,6 @@ namespace bezant::cli {
 
 namespace {
 
-/// For the other servers, once one has told all.
-constexpr WebClient::Patience patience_with_further_server{std::chrono::seconds{3},
-                                                           std::chrono::seconds{20}};
 /// A server that is busy, or fails after it has helped, is asked again for so long.
 constexpr double retrying_seconds = 10;
 constexpr double saving_seconds = 1;
@@ -78,7 +75,7 @@ private:
 };
 
 Result<light::StoredState> state_for(const LightFlags& flags, const keys::WalletFile& file,
-                                     const std::vector<light::Link>& links,
+                                     std::vector<light::Link>& links,
                                      std::optional<light::StoredState> first) {
     if (node::has_light_file(flags.wallet)) return node::read_light_file(flags.wallet, file);
     if (first) return *std::move(first);
@@ -92,6 +89,7 @@ Result<light::StoredState> state_for(const LightFlags& flags, const keys::Wallet
         return unexpected{input_error(flags.wallet + " has no keys", "restore it from its words")};
     const auto network = network_of_servers(links, file.genesis, flags.wait_seconds);
     if (!network) return unexpected{network.error()};
+    add_stand_in(links, *network);
     return first_state(*network, links, file.keyring(), light::KeyAge::used);
 }
 
@@ -138,7 +136,7 @@ LightDriver::LightDriver(LightFlags flags, std::unique_ptr<node::LightStore> sto
 
 Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, Use use,
                                                        std::optional<light::StoredState> first) {
-    const auto links = links_of(flags.servers);
+    auto links = links_of(flags.servers);
     if (!links) return unexpected{links.error()};
     auto locks = locks_for(flags.wallet, use);
     if (!locks) return unexpected{locks.error()};
@@ -164,9 +162,12 @@ Result<std::unique_ptr<LightDriver>> LightDriver::open_fresh(const LightFlags& f
 
 Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
     for (const light::Link& link : links) {
-        const std::size_t before = wallet_.stored().servers.size();
+        const bool is_new = std::ranges::count(wallet_.stored().servers, link.server,
+                                               &light::KnownServer::url) == 0;
         if (auto added = wallet_.source().add_server(link); !added) return added;
-        if (wallet_.stored().servers.size() > before) new_servers_.push_back(link.server);
+        if (is_new) new_servers_.push_back(link.server);
+        named_servers_.insert(named_servers_.end(), link.further_servers.begin(),
+                              link.further_servers.end());
     }
     for (const std::string& server : new_servers_) explain_trust(server);
     return {};
@@ -211,7 +212,15 @@ Result<void> LightDriver::sync(Offers offers) {
         if (auto saved = save(); !saved) return saved;
         saved_at = progress.seconds();
     }
+    explain_signers_servers(wallet_.source().new_servers());
+    wallet_.source().acknowledge_servers();
+    if (!named_servers_.empty()) tell_offers();
     return save();
+}
+
+void LightDriver::tell_offers() {
+    if (!std::exchange(has_told_offers_, true))
+        explain_offers(wallet_.source().offered_servers(named_servers_));
 }
 
 /// A new URL that serves no wallets of this network is a mistake, and is not remembered.

@@ -60,6 +60,8 @@ public:
     /// take long and add keys, so it syncs again.
     [[nodiscard]] Result<void> unlock(Offers offers = Offers::send);
 
+    /// Says once which servers the owner could add. `sync` does so if an invitation names some.
+    void tell_offers();
     /// Prints the wallet's problems as warnings.
     void warn();
     /// Returns an error unless the wallet is up to date. `consequence` says what that means.
@@ -79,6 +81,8 @@ private:
     light::LightWallet& wallet_;
     WebClient client_{light::reply_bytes_max};
     std::vector<std::string> new_servers_;
+    std::vector<std::string> named_servers_;  ///< the further ones of the flags' invitations
+    bool has_told_offers_ = false;
 };
 
 }  // namespace bezant::cli

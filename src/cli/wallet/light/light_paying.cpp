@@ -108,7 +108,13 @@ Result<void> deliver(LightDriver& driver, const TransactionId& payment,
 
 light::Link invitation_of(const light::LightWallet& wallet) {
     std::vector<std::string> urls = wallet.source().synced_servers(system::time_of_day());
-    for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);
+    const std::vector<light::KnownServer>& servers = wallet.stored().servers;
+    for (const light::KnownServer& server : servers) urls.push_back(server.url);
+    // The link's page reads a voucher's secret, so it is one that the owner has chosen.
+    std::ranges::stable_partition(urls, [&](const std::string& url) {
+        return std::ranges::find(servers, url, &light::KnownServer::url)->source ==
+               light::KnownServer::Source::owner;
+    });
     return wallet.source().invitation(urls.empty() ? "" : urls.front());
 }
 

@@ -51,6 +51,7 @@ Result<void> list_servers(const ServersFlags& flags) {
     if (!opened) return unexpected{opened.error()};
     LightDriver& driver = **opened;
     if (auto removed = remove_servers(driver, flags.removed); !removed) return removed;
+    driver.wallet().source().forget_silence();
     if (auto refreshed = driver.refresh(); !refreshed) return refreshed;
     json::array list;
     std::string text;
@@ -62,6 +63,7 @@ Result<void> list_servers(const ServersFlags& flags) {
     }
     print_result(flags.is_json, list, text);
     driver.warn();
+    driver.tell_offers();
     return {};
 }
 

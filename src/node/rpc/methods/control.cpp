@@ -86,6 +86,7 @@ std::vector<Method> control_methods() {
          "Returns a link that invites light wallets to this node, with a recent checkpoint",
          {},
          "An object: `invitation`, and `others`, a list of the same link with this machine's other "
+         "addresses. With `--wallets-page`, `invitation` names that page, and `others` all "
          "addresses.",
          {{ErrorCode::miscellaneous, "the node was started without `--serve-wallets`"}},
          "",

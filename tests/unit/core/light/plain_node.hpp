@@ -237,6 +237,7 @@ private:
         }
         return reply;
     }
+    static Reply reply_to(const GetServers& /*question*/) { return Servers{}; }
     Reply reply_to(const Submit& question) {
         const auto is_in = [&](const std::vector<Transaction>& all) {
             return std::ranges::count(all, question.payment) > 0;
