@@ -12,7 +12,7 @@ void test("a club with three servers", async (context) => {
   const [ada, ben, cy] = machines;
   ben.flags.push("--wallets-page", ada.url);
   await Promise.all(machines.map((each) => each.begin()));
-  const [ofAda, ofBen, ofCy] = await Promise.all(machines.map((each) => wholeInvitation(each, machines)));
+  const [ofAda, ofBen, ofCy] = await Promise.all(machines.map((each) => wholeInvitation(each, [ada, each])));
   const [phone, shop] = [await phonesOf(context), await ada.address()];
   const mia = await phone("origins");
   await mia.join(ofAda);
@@ -28,7 +28,7 @@ void test("a club with three servers", async (context) => {
   await context.test("a voucher that names another page goes to the wallet's only by a tap, and later links by themselves", async () => {
     writeFileSync(join(ada.folder, "list.csv"), "name,amount\nMia,5\n");
     const [{ link }] = JSON.parse(await ada.at("wallet", "vouchers", "list.csv", "--wallet", "ada.bzw", "--json", "--password-file", "password")) as { link: string }[];
-    assert.match(link, /servers=(ben|cy)\.test/);
+    assert.doesNotMatch(link, /(ben|cy)\.test/, "any stranger could be such a peer");
     await mia.open(`${ofCy}&${link.slice(link.indexOf("amount="))}`);
     await mia.sees(/This voucher has 5\.00 BZT.*My wallet is at ada\.test/s, "elsewhere");
     assert.deepEqual(await violationsIn(mia.page), []);

@@ -15,7 +15,9 @@ namespace {
 
 /// After a block, the next one waits a millisecond for each payment but the first, and at most so
 /// long. So an idle chain decides at once, and on a busy one many payments share the votes.
-constexpr Duration gathering_time_max = milliseconds(20);
+constexpr Duration gathering_time_max = milliseconds(150);
+/// Older versions wait so long before every block, and their records depend on that.
+constexpr Duration legacy_gathering_time = milliseconds(20);
 
 /// All other messages could bring a block without a certificate, or ask for one.
 bool is_for_any_network(const Message& message) {
@@ -241,10 +243,9 @@ std::optional<ProposedBlock> SignedChain::make_block(Turn& turn) {
                          change != nullptr ? change->approvals : Approvals{}};
 }
 
-/// Returns how long a proposer still waits for more payments, whatever was done to the clock. Older
-/// versions always wait, and their records depend on that.
+/// Returns how long a proposer still waits for more payments, whatever was done to the clock.
 Duration SignedChain::gathering_time(Time now) const {
-    if (self_.options.version < window_protocol_version) return gathering_time_max;
+    if (self_.options.version < window_protocol_version) return legacy_gathering_time;
     return std::clamp(gathers_until_ - now, Duration{}, gathering_time_max);
 }
 
