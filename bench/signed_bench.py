@@ -131,7 +131,7 @@ class Club:
 
     def bytes_of_payment(self) -> float:
         """What all nodes together send for a payment, with its aftermath; the median of nine."""
-        totals = []
+        totals: list[int] = []
         for _ in range(10):
             self.seconds_of_payment(-1)
             time.sleep(1)

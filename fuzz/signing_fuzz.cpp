@@ -12,12 +12,12 @@ namespace bezant {
 namespace {
 
 /// Leaves the frame out, since no mutation would pass its checksum.
-template <class Content, std::uint32_t Version = 1>
+template <class Content, std::uint32_t version = 1>
 auto read_content(ByteView bytes) {
     auto content = whole(
         bytes, +[](Decoder& in) {
             if constexpr (HasVersions<Content>)
-                return Content::decode(in, Version);
+                return Content::decode(in, version);
             else
                 return Content::decode(in);
         });

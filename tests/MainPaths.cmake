@@ -19,7 +19,8 @@ bezant_main_path(replay replay ReplayTest.test_a_replay_prints_a_summary_and_a_t
 bezant_main_path(rpc rpc)
 bezant_main_path(samples samples)
 bezant_main_path(serving light/server ServerTest.test_the_port_reaches_nothing_else
-                 ServerTest.test_a_terminal_shows_a_code_in_black_on_white ServerTest.test_a_browser_keeps_the_page_until_it_changes)
+                 ServerTest.test_a_terminal_shows_a_code_in_black_on_white
+                 ServerTest.test_a_browser_keeps_the_page_and_the_files_of_its_version)
 bezant_main_path(show show)
 bezant_main_path(signers network/signed Ordinary.test_the_chain_waits_for_a_quorum_and_wallets_follow_a_handover)
 bezant_main_path(simulate simulate SimulateTest.test_ten_agree_and_the_supply_balances)

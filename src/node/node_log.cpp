@@ -226,6 +226,11 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
 }
 
 void NodeLog::note_status(const NodeStatus& status) {
+    // What has changed back by the next look is not worth a line.
+    if (std::exchange(seen_signers_, status.signers) == status.signers &&
+        status.hindrance != Hindrance::listening &&
+        std::exchange(logged_signers_, status.signers) != status.signers)
+        log_.of(LogCategory::node).info(status.signers);
     // A node needs a moment to connect, and then to learn of newer blocks.
     const bool may_pass =
         status.state == NodeState::old_tip || status.state == NodeState::catching_up;

@@ -75,6 +75,8 @@ private:
     std::set<std::pair<Host, std::string>> turned_down_;
     std::int64_t hour_ = 0;  ///< in which those were turned down
     std::optional<NodeStatus> logged_;
+    std::string seen_signers_;
+    std::string logged_signers_;
     NodeState seen_state_{};
     int same_states_ = 0;             ///< how often in a row it was seen
     std::set<std::string> refusing_;  ///< peers whose last connection ended at once

@@ -44,6 +44,7 @@ struct NodeStatus {
     SigningStop stop = SigningStop::none;
     Hindrance hindrance = Hindrance::none;
     bool is_disputed = false;  ///< a peer follows a forced handover that was not accepted here
+    std::string signers{};     ///< for the log: the epoch, who is reachable, and what is pending
 
     /// Whether blocks are not signed, but those that the node has are not in doubt.
     [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }

@@ -53,6 +53,16 @@ std::string advice_without_peers(const SignedChain& chain) {
               "file");
 }
 
+std::string advice_on_split(const SignedChain& chain) {
+    return fmt::format(
+        "{} for one height: start all signers, and follow the advice of each. Only if neither "
+        "block gets a quorum then, {}",
+        chain.has_rounds() ? "signers have voted for two blocks"
+                           : fmt::format("the proposer {} has made two proposals",
+                                         short_keys({chain.epochs().current().signers.front()})),
+        way_to_force(chain));
+}
+
 std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
     switch (hindrance) {
         case Hindrance::none:
@@ -94,14 +104,7 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
                    "from a backup, or runs on two machines. Delete any other copy, connect to the "
                    "other nodes, and run 'bezant signers resume'";
         case Hindrance::split:
-            return fmt::format(
-                "{} for one height: start all signers, and follow the advice of each. Only if "
-                "neither block gets a quorum then, {}",
-                chain.has_rounds()
-                    ? "signers have voted for two blocks"
-                    : fmt::format("the proposer {} has made two proposals",
-                                  short_keys({chain.epochs().current().signers.front()})),
-                way_to_force(chain));
+            return advice_on_split(chain);
         case Hindrance::absent_signers:
             return fmt::format(
                 "payments wait for the signature of {}: their nodes must run {}with --sign, be "
@@ -117,6 +120,23 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
                 short_keys(chain.awaited()));
     }
     return {};
+}
+
+std::string summary_of_signers(const SignedChain& chain) {
+    const Epoch& epoch = chain.epochs().current();
+    const Signers reachable = chain.reachable();
+    Signers absent = epoch.signers;
+    std::erase_if(absent, [&](const PublicKey& key) { return position_in(reachable, key); });
+    std::string text =
+        fmt::format("epoch {} has the signers {}; {}; {} more may fail", epoch_name(epoch.id),
+                    short_keys(epoch.signers),
+                    absent.empty() ? "all answer" : "not reachable: " + short_keys(absent),
+                    std::max(chain.failures_tolerated(), 0));
+    if (chain.record() && !position_in(epoch.signers, chain.record()->key))
+        text += "; this node is not among them";
+    if (!chain.changes().entries().empty())
+        text += "; a change is pending, see 'bezant signers show'";
+    return text;
 }
 
 NodeState state_of(SigningStop stop, Hindrance hindrance) {
@@ -145,7 +165,8 @@ NodeStatus signed_status_of(const Participant& participant, Time now) {
     const SignedChain& chain = *participant.signed_chain();
     NodeStatus status{.stop = chain.stop(now),
                       .hindrance = chain.hindrance(now),
-                      .is_disputed = chain.has_peer_with_other_signers()};
+                      .is_disputed = chain.has_peer_with_other_signers(),
+                      .signers = summary_of_signers(chain)};
     status.state = state_of(status.stop, status.hindrance);
     if (status.state == NodeState::alone) status.stop = SigningStop::none;
     status.needs_operator =

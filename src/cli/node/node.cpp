@@ -227,6 +227,8 @@ void warn_of_risks(const NetworkFile& file, const node::NodeOptions& options, no
         if (!position_in(signing->epochs().current().signers, key))
             chain.warn("the key {} of --sign does not sign until a handover names it",
                        short_keys({key}));
+    } else if (signing != nullptr && has_joined_key(options.folder)) {
+        chain.warn("the key in this node's folder does not sign: start it with --join, as before");
     }
     if (options.mining_threads != 0 && options.role == node::NodeRole::member &&
         node.participant().chain().height() == Height{0}) {

@@ -46,8 +46,9 @@ Result<light::Link> invitation_in(const NodeFlags& flags) {
     if (!link) return unexpected{as_kind(ErrorKind::usage, link.error())};
     if (!link->server.empty() && !link->network.empty()) return link;
     return unexpected{usage_error(
-        fmt::format("the link names no {}", link->server.empty() ? "server" : "network"),
-        "give the whole invitation in single quotes, as 'bezant rpc getinvitation' prints it")};
+        link->server.empty() ? "the link names no server"
+                             : "the link names no network, but only the server " + link->server,
+        "write the whole invitation in single quotes, as 'bezant rpc getinvitation' prints it")};
 }
 
 /// Returns the URLs of the servers that may hand out the network file.
@@ -191,6 +192,10 @@ void print_signing_key(const node::RunningNode& node) {
             to_hex(key.view()));
     }
     node::NonblockingOutput{stdout}.write(text);
+}
+
+bool has_joined_key(const std::filesystem::path& folder) {
+    return system::is_taken(folder / joined_key_name);
 }
 
 void admit_joining_nodes(serving::WalletServer& server, const node::RunningNode& node,

@@ -17,6 +17,9 @@ namespace bezant::cli {
 /// Prints the node's signing key, if it has one, and how that becomes a signer.
 void print_signing_key(const node::RunningNode& node);
 
+/// Whether an earlier --join has made a key in this folder.
+[[nodiscard]] bool has_joined_key(const std::filesystem::path& folder);
+
 /// Lets other nodes join through this server.
 void admit_joining_nodes(serving::WalletServer& server, const node::RunningNode& node,
                          const node::NodeOptions& options, const ChosenNetwork& network);

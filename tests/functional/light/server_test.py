@@ -174,9 +174,12 @@ class ServerTest(WalletNodesTest):
         script = "/" + re.search(r'src="(.*?)"', plain.body.decode())[1]
         for path in "/", script:
             self.assertEqual(self.fetch("GET", path).headers["Cache-Control"], "max-age=31536000", path)
-        self.assertEqual(self.fetch("GET", script + "0").status, 404)
+        self.assertEqual(self.fetch("GET", script.replace("wallet.js", "worker.js") + "0").status, 404)
+        stale = self.fetch("GET", script + "0")  # of a page that the browser has kept without it
+        self.assertEqual((stale.headers["Cache-Control"], b"location.reload()" in stale.body), ("no-store", True))
         packed = self.fetch("GET", script, None, {"Accept-Encoding": "gzip"})
-        self.assertEqual((packed.headers["Content-Encoding"], gzip.decompress(packed.body)), ("gzip", self.fetch("GET", script).body))
+        self.assertEqual((packed.headers["Content-Encoding"], gzip.decompress(packed.body)),
+                         ("gzip", self.fetch("GET", script).body))
         connection = self.connect()
         for path, status in ("/", 304), ("/wallet.js", 200):
             self.assertEqual(self.fetch("GET", path, None, {"If-None-Match": plain.headers["ETag"]}, connection).status, status)

@@ -59,6 +59,8 @@ class Club(MachinesTest):
         keys = [node.wait_for(r"runs: bezant signers add (\w{64})")[1] for node in (ben, cy, dee)]
         self.at(ada, "signers", "add", *keys, "--yes")
         self.wait_for(ben, may_fail=1)
+        # Ben's links name Ada's page, so the wallet has her server, and learns the new signers' from it.
+        wait_until(lambda: self.run_good("wallet", "servers", "--wallet", "mia.bzw").count("http://") == 4, "all servers")
 
         ada.kill()
         self.wait_for_peers([ben, cy, dee])

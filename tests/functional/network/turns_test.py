@@ -3,11 +3,13 @@
 """Signers who take turns, by the commands of docs/signed.md."""
 import sys
 import unittest
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.light_wallets import PASSWORD  # noqa: E402
-from support.nodes import wait_until  # noqa: E402
+from support.nodes import Node, wait_until  # noqa: E402
 from support.program import INPUT, USAGE  # noqa: E402
 from support.signed_club import ClubTest  # noqa: E402
 
@@ -30,6 +32,14 @@ class Turns(ClubTest):
         founder = self.keys["ada"][:8]
         self.assertIn(f"3 of 4; not {founder}", self.at(ben, "signers", "show"))
         self.assertEqual(self.ask(ben, "getblockchaininfo")["may_fail"], 0)
+        with closing(HTTPConnection((ben.folder / "data/rpc.address").read_text().strip())) as connection:
+            connection.request("GET", "/metrics")
+            metrics = connection.getresponse().read().decode()
+        for line in (f'bezant_signer_reachable{{key="{founder}"}} 0', "bezant_signers_may_fail 0"):
+            self.assertIn(f"\n{line}\n", metrics)
+        ben.wait_for(f"not reachable: {founder}; 0 more may fail")
+        typo = self.keys["cy"][:-1] + ("0" if self.keys["cy"][-1] != "0" else "1")
+        self.assertIn(f"{typo}, which is off or mistyped", " ".join(self.at(cy, "signers", "add", typo, "--yes").split()))
         self.assert_refused(USAGE, "begins that of no signer", "signers", "remove", "01234567", "--data", "ben/data")
         self.assert_refused(USAGE, "nothing was changed", "signers", "remove", founder, "--data", "ben/data")
         self.assertIn("needs the approval of 2 more", self.at(ben, "signers", "remove", founder, "--yes"))
@@ -42,6 +52,14 @@ class Turns(ClubTest):
         self.assertEqual(ben.stop(), 0)
         self.assertIn("intact", self.run_good("verify", "ben/data"))
         self.assertIn("every event had the recorded result", self.run_good("replay", "ben.bzr"))
+
+    def test_a_machine_that_has_joined_warns_if_it_is_started_without_its_key(self):
+        self.found("ada")
+        (self.folder / "ben/data").mkdir()
+        self.run_good("signers", "key", "ben/data/signer.key")
+        node = Node(self.folder / "ben", "--network", "club.toml", "--no-advertise", cwd=self.folder)
+        self.addCleanup(node.kill)
+        node.wait_for("does not sign: start it with --join")
 
     def test_a_network_file_cannot_lose_or_gain_its_rounds_unnoticed(self):
         self.found("ada", "ben")

@@ -67,6 +67,11 @@ void print_signers(const Signers& signers, Proposers proposers) {
                            proposers == Proposers::in_turn ? ", who take turns" : ""));
     print_fact("tolerates",
                fmt::format("{} absent and {} dishonest", all - quorum_of(all), dishonest_max(all)));
+    if (all == 2 || all == 3) {
+        print_fact("note", fmt::format("each of {} signers can stop the club. Have four, or keep "
+                                       "one, and let the other nodes follow",
+                                       all));
+    }
 }
 
 }  // namespace bezant::cli

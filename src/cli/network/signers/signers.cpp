@@ -65,12 +65,7 @@ void print_safety(const json::value& info) {
     print_fact("may fail", spare > 0    ? fmt::format("{} more, and payments go on", spare)
                            : spare == 0 ? "none; payments would wait"
                                         : "none; payments wait until a signer returns");
-    if (all.size() == 2 || all.size() == 3) {
-        print_fact("note",
-                   fmt::format("each of {} signers can stop the club. Add more to have four, "
-                               "or keep one, and let the other nodes follow",
-                               all.size()));
-    } else if (all.size() > 1 && proposers_in(info) == Proposers::first) {
+    if (all.size() > 3 && proposers_in(info) == Proposers::first) {
         print_fact("note",
                    "the proposer can stop the club. Upgrade all signers' nodes, and run 'bezant "
                    "signers renew' at a quorum of them: then they take turns");

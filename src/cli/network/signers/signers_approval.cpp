@@ -46,7 +46,7 @@ Result<Signers> keys_named(const SignersFlags& flags, const Signers& current) {
         if (!fixed_from_hex<PublicKey>(name) && name.find_first_of("./") == std::string::npos)
             return unexpected{usage_error(
                 fmt::format("'{}' is no public key, and begins that of no signer", name),
-                "give all 64 digits of a new key; 'bezant signers show' lists the present ones")};
+                "'bezant signers show' lists the present ones; a new key needs all 64 digits")};
     }
     const auto named = signers_named(names, MissingKey::refuse);
     if (!named) return unexpected{named.error()};
@@ -127,8 +127,12 @@ void print_changes(const json::value& info) {
                                 present.size() - (current.size() - quorum_of(current.size())),
                                 short_keys(present));
         } else if (!added.empty()) {
-            needs = "needs a connected node that runs with " + short_keys(added);
+            needs = "needs the approval of " + short_keys(added);
         }
+        // All digits, because a mistyped key may begin like the right one.
+        for (const PublicKey& key : keys_only_in(signers_in(change, "absent"), current))
+            needs += fmt::format("; no connected node has the key {}, which is off or mistyped",
+                                 to_hex(key.view()));
         print_fact("pending", fmt::format("{}: {}", difference_of(current, signers_in(change)),
                                           needs.empty() ? "is being signed" : needs));
     }

@@ -28,7 +28,8 @@ struct ParticipantState;
 // failure, up to four hours. An address where a peer misbehaved is not dialled again.
 //
 // The members of a small network may all be in one group, and are often switched off. So groups do
-// not count there, and an address may be dialled every minute.
+// not count there, and an address may be dialled every minute; on a signed network, one that has
+// answered before every second.
 //
 // The participant requests a dial with Effects::dial. The driver makes the connection, chooses the
 // time limit, and reports the outcome. Connections that the driver makes by itself do not count

@@ -59,7 +59,8 @@ public:
     [[nodiscard]] const PendingChanges& changes() const { return changes_; }
     /// Returns the verified notices of all known servers of wallets, this node's too: first those
     /// of the present signers in the order of the list, then this node's and those of its peers,
-    /// oldest connection first. Anybody can be a peer. No URL is empty, and no key occurs twice.
+    /// oldest connection first. Anybody can be a peer. No key occurs twice, and only a signer's URL
+    /// may be empty.
     [[nodiscard]] std::vector<ServerNotice> servers() const;
 
     // For the operator (signed_chain_advice.cpp, signed_chain_orders.cpp).
@@ -83,8 +84,8 @@ public:
     }
     /// Returns the keys whose next vote or proposal is missing. The list is never empty.
     [[nodiscard]] Signers awaited() const;
-    /// Returns the present signers whose nodes are at most three connections away and, with rounds,
-    /// who have voted in the last block or since.
+    /// Returns the present signers whose nodes are at most three connections away, whose keys are
+    /// not stopped and, with rounds, who have voted in the last block or since.
     [[nodiscard]] Signers reachable() const;
     /// Returns how many more signers may fail, whichever they are, before payments wait. It is
     /// negative if they would wait already.

@@ -146,14 +146,16 @@ Result<void> SignedChain::check_approve(const Signers& signers) const {
             input_error("the list of signers is wrong", "name 1 to 16 different keys")};
     if (!record_ || (!position() && !position_in(signers, record_->key)))
         return unexpected{input_error("this node has the key of no present or new signer",
-                                      "give this command to a node that runs with --sign")};
+                                      "let the signers give this command at their own nodes")};
     const bool is_pending = std::ranges::any_of(
         changes_.entries(), [&](const auto& each) { return each.change.next == signers; });
-    if (!is_pending && signers != epochs_.current().signers && !changes_.has_room_for(record_->key))
+    if (!is_pending && signers != epochs_.current().signers &&
+        !changes_.has_room_for(record_->key)) {
         return unexpected{input_error("this key has approved " +
                                           std::to_string(PendingChanges::per_signer_max) +
                                           " lists that are still pending",
                                       "let a quorum run 'bezant signers renew', which voids them")};
+    }
     return check_room();
 }
 

@@ -52,11 +52,8 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
                 approve(turn, *signers);
             break;
         case SigningInput::Kind::serve:
-            if (std::string url{input.bytes.begin(), input.bytes.end()}; ServerNotice::fits(url)) {
-                const std::uint64_t last = presence_.own_server ? presence_.own_server->number : 0;
-                serve_at(std::max(last + 1, static_cast<std::uint64_t>(turn.now.microseconds)),
-                         std::move(url));
-            }
+            if (std::string url{input.bytes.begin(), input.bytes.end()}; ServerNotice::fits(url))
+                serve_at(static_cast<std::uint64_t>(turn.now.microseconds), std::move(url));
             break;
         case SigningInput::Kind::force:
             if (const auto signers = whole(input.bytes, decode_signers);

@@ -48,8 +48,10 @@ void SignedChain::take(Turn& turn, Peer& peer, const WalletServers& told) {
     presence_.has_changed = true;
 }
 
-/// Signs the node's own notice. An empty URL says that it serves no wallets.
+/// Signs the node's own notice, with at least this number, and above its last one. An empty URL
+/// says that it serves no wallets.
 void SignedChain::serve_at(std::uint64_t number, std::string url) {
+    if (presence_.own_server) number = std::max(number, presence_.own_server->number + 1);
     presence_.own_server = ServerNotice::signed_by(
         self_.wallet.key(), self_.archive.parameters().genesis_hash, number, std::move(url));
     presence_.has_changed = true;
@@ -100,22 +102,28 @@ std::vector<ServerNotice> SignedChain::servers() const {
     if (own) add(*own);
     for (const auto& [id, view] : peers_)
         if (view.servers.own) add(*view.servers.own);
-    std::erase_if(all, [](const ServerNotice& each) { return each.url.empty(); });
+    std::erase_if(all, [&](const ServerNotice& each) {
+        return each.url.empty() && !position_in(epochs_.current().signers, each.key);
+    });
     return all;
 }
 
-/// Returns its own key and all that peers have told, however many and however far.
+/// Returns its own key and all that peers have told, however many and however far. The nearest
+/// report says whether a key is stopped.
 RunningKeys SignedChain::running_keys() const {
     RunningKeys all;
-    const auto add = [&](const PublicKey& key, int distance) {
+    const auto add = [&](const PublicKey& key, int distance, bool is_stopped) {
         std::uint8_t& least = all.distances.try_emplace(key, UINT8_MAX).first->second;
+        if (distance < least) all.stopped.erase(key);
+        if (distance <= least && is_stopped) all.stopped.insert(key);
         least = std::min(least, static_cast<std::uint8_t>(distance));
     };
-    if (record_) add(record_->key, 0);
+    if (record_) add(record_->key, 0, record_->doubt != VoteRecord::Doubt::none);
     for (const auto& [id, view] : peers_) {
         const Peer* const peer = self_.peers.find(id);
-        if (peer != nullptr && peer->version < window_protocol_version) add({}, 1);
-        for (const auto& [key, distance] : view.keys.distances) add(key, distance + 1);
+        if (peer != nullptr && peer->version < window_protocol_version) add({}, 1, false);
+        for (const auto& [key, distance] : view.keys.distances)
+            add(key, distance + 1, view.keys.stopped.contains(key));
     }
     return all;
 }
@@ -123,6 +131,9 @@ RunningKeys SignedChain::running_keys() const {
 /// Tells the peers what has changed. The limit on distances lets a key vanish that nodes would
 /// otherwise keep telling each other.
 void SignedChain::tell_presence(Turn& turn) {
+    if (record_ && presence_.told_keys.stopped.contains(record_->key) !=
+                       (record_->doubt != VoteRecord::Doubt::none))
+        presence_.has_changed = true;
     if (presence_alarm_.is_set() || !std::exchange(presence_.has_changed, false) ||
         self_.options.version < window_protocol_version)
         return;
@@ -133,6 +144,8 @@ void SignedChain::tell_presence(Turn& turn) {
             if (distance == wanted && nearest.distances.size() < RunningKeys::count_max)
                 nearest.distances.emplace(key, distance);
     }
+    for (const PublicKey& key : all.stopped)
+        if (nearest.distances.contains(key)) nearest.stopped.insert(key);
     if (std::exchange(presence_.told_keys, nearest) != nearest) {
         for (const Peer& peer : self_.peers.greeted())
             if (is_current(peer)) turn.send(peer, SigningMessage{nearest});
@@ -154,14 +167,16 @@ bool SignedChain::sees_old_node() const { return absent_of({PublicKey{}}).empty(
 // An older node does not tell its key, so beside one the voters of the tip count, too.
 Signers SignedChain::reachable() const {
     const Signers& all = epochs_.current().signers;
-    const Signers absent = absent_of(all);
+    const RunningKeys running = running_keys();
     const HeightRounds* const present = rounds();
     const Signers voters = present == nullptr && tip_certificate_ && sees_old_node()
                                ? epochs_.voters_of(*tip_certificate_)
                                : Signers{};
     Signers keys;
     for (std::size_t i = 0; i < all.size(); ++i) {
-        const bool runs = !position_in(absent, all[i]) || position_in(voters, all[i]);
+        const bool runs = running.distances.contains(all[i])
+                              ? !running.stopped.contains(all[i])
+                              : position_in(voters, all[i]).has_value();
         if (runs && (present == nullptr || present->silence_of(i) == 0)) keys.push_back(all[i]);
     }
     return keys;

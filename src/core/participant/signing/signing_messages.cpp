@@ -21,6 +21,7 @@ RunningKeys decode_running_keys(Decoder& in) {
             (distance == 0 && std::exchange(has_own, true)))
             in.fail(DecodeReason::bad_value, "key");
         keys.distances.emplace(key, distance);
+        if (read_flag(in, "is stopped")) keys.stopped.insert(key);
     }
     return keys;
 }
@@ -39,7 +40,10 @@ void encode_content(Encoder& out, const SignedBlocks& answer) { write_list(out, 
 
 void encode_content(Encoder& out, const RunningKeys& keys) {
     out.size(keys.distances.size());
-    for (const auto& [key, distance] : keys.distances) out.fields(key, distance);
+    for (const auto& [key, distance] : keys.distances) {
+        out.fields(key, distance);
+        write_flag(out, keys.stopped.contains(key));
+    }
 }
 
 void encode_content(Encoder& out, const RoundVotes& message) {

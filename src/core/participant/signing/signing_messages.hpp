@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <set>
 #include <variant>
 
 #include "core/participant/signing/rounds/ballot.hpp"
@@ -47,6 +48,7 @@ struct RunningKeys {
     /// The number of connections from the sender to each key's node. The key of zeros stands for a
     /// node whose version cannot tell.
     std::map<PublicKey, std::uint8_t> distances;
+    std::set<PublicKey> stopped{};  ///< those of them that do not sign until they are resumed
 
     friend bool operator==(const RunningKeys&, const RunningKeys&) = default;
 };

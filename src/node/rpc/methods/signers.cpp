@@ -27,6 +27,7 @@ json::array changes_in_json(const SignedChain& chain) {
         const auto safe = chain.check_safe(change);
         changes.push_back({{"signers", keys_in_json(change.next)},
                            {"awaited", keys_in_json(change.lacking())},
+                           {"absent", keys_in_json(chain.absent_of(change.next))},
                            {"advice", safe ? "" : to_text(safe.error())}});
     }
     return changes;
@@ -183,8 +184,9 @@ std::vector<Method> signer_methods() {
          "proposes every block), [`reachable`](signed.md#how-safe-is-it) (those of them that "
          "answer), "
          "`may_fail` (how many more, whichever they are; negative if payments would wait), "
-         "`changes` (pending lists, each with `signers`, the `awaited` approvals, and `advice` if "
-         "something else holds it up), `state` and `advice` as in getblockchaininfo, "
+         "`changes` (pending lists, each with `signers`, the `awaited` approvals, the `absent` "
+         "keys that are not known to run, and `advice` if something else holds it up), `state` and "
+         "`advice` as in getblockchaininfo, "
          "[`stop`](signed.md#stops) or `none`, `way_out` (the first step of the advice: `none`, "
          "`wait`, `connect`, `resume`, `accept`, `refetch` or `force`), `handovers_left`, "
          "`awaited` (the keys for which payments wait), and "

@@ -15,7 +15,7 @@ HeightRounds::HeightRounds(Decision undecided, std::size_t signers, std::optiona
 
 void HeightRounds::hold(ProposedBlock block) {
     const Hash256 subject = vote_message(block.decision);
-    blocks_.try_emplace(subject, std::move(block));
+    blocks_[subject] = std::move(block);
 }
 
 const ProposedBlock* HeightRounds::held(const Hash256& subject) const {

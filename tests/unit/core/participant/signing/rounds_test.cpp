@@ -308,6 +308,21 @@ TEST_F(FourInTurn, ASignerThatSeesAPrepareOfItsKeyWhichItsRecordLacksStops) {
     EXPECT_EQ(ben.height(), 1U);
 }
 
+TEST_F(FourInTurn, ASignerFromABackupIsNoSpareUntilItIsResumed) {
+    Machine& ben = world.machines[1];
+    wait_of_payment(world.machines[4]);
+    world.run();
+    world.stop(ben);
+    ben.disk.files[SigningInput::Kind::record] =
+        file_with(VoteRecord{club_member(1).public_key, VoteRecord::Doubt::was_missing});
+    world.heal();
+    EXPECT_EQ(ben.signing().failures_tolerated(), 0);
+    EXPECT_EQ(follower().failures_tolerated(), 0);
+    world.give(ben, SigningInput{SigningInput::Kind::resume});
+    world.run();
+    EXPECT_EQ(follower().failures_tolerated(), 1);
+}
+
 TEST_F(FourInTurn, ABlockThatWasAskedForCountsAlthoughItsProposerHasMovedOn) {
     const PeerId relay{6};  // the follower's connection to the first machine
     Block block = world.machines[1].participant->next_block(world.now);

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
-import { machinesOf, phonesOf, wholeInvitation, type Machine } from "./machines";
-import { password } from "./phone";
+import { machinesOf, phonesOf, wholeInvitation, type Machine } from "../wallet/machines";
+import { password } from "../wallet/phone";
 
 interface Signing {
   state: string;
@@ -42,16 +42,20 @@ void test("a phone goes on paying while each machine in turn is frozen, killed, 
 
   let paid = 0;
   /** A camera opens a new page, or gives the link to the page that is open. */
-  const pay = async (tab: "new" | "same"): Promise<number> => {
+  const pay = async (tab: "new" | "same", witness = ada): Promise<string> => {
     const link = `${invitation}&to=${shop}&amount=${(paid += 1)}`;
+    const tip = await eventually(() => witness.at("rpc", "getblockhash", `${paid}`));
+    const signed = witness.at("rpc", "waitfornewblock", "0", tip.trim()).then(() => Date.now());
     await (tab === "new" ? mia.open(link) : mia.tab.open(link));
     await mia.sees(new RegExp(`Pay ${paid}\\.00 BZT`));
-    return mia.page.evaluate(payAndWait);
+    const [tap, shown] = [Date.now(), await mia.page.evaluate(payAndWait)];
+    return `final ${(await signed) - tap} ms after the tap, and shown after ${shown}`;
   };
+  const otherThan = (machine: Machine): Machine => machines[machine === ada ? 1 : 0];
   const payWithout = async (machine: Machine, failure: string): Promise<void> => {
-    const [start, first] = [Date.now(), await pay("new")];
+    const [start, first] = [Date.now(), await pay("new", otherThan(machine))];
     const sinceFailure = Date.now() - start;
-    context.diagnostic(`${machine.name} ${failure}: final ${sinceFailure} ms later, ${first} ms after the tap; the next ${await pay("same")} ms after the tap`);
+    context.diagnostic(`${machine.name} ${failure}: ${first}, ${sinceFailure} ms after the failure; the next ${await pay("same", otherThan(machine))}`);
   };
   const recover = (machine: Machine, mayResume = false): Promise<void> =>
     eventually(async () => {
@@ -60,7 +64,7 @@ void test("a phone goes on paying while each machine in turn is frozen, killed, 
       assert.deepEqual({ state, blocks }, { state: "up_to_date", blocks: paid + 1 });
     });
 
-  context.diagnostic(`all run: final ${await pay("new")} ms after the tap`);
+  context.diagnostic(`all run: ${await pay("new")}`);
   for (const machine of machines) {
     machine.signal("SIGSTOP");
     await payWithout(machine, "frozen");
@@ -77,7 +81,7 @@ void test("a phone goes on paying while each machine in turn is frozen, killed, 
     await machine.kill();
     machine.putBack();
     await machine.begin();
-    context.diagnostic(`${machine.name} put back: final ${await pay("new")} ms after the tap`);
+    context.diagnostic(`${machine.name} put back: ${await pay("new", otherThan(machine))}`);
     await recover(machine, true);
   }
   await mia.press("Done");
