@@ -10,7 +10,7 @@ namespace {
 
 using Machine = Twins::Machine;
 
-/// Four signers, of whom one runs on a fifth machine, too. Both copies cheat.
+/// Four signers on five machines: one key runs twice, and both of its machines cheat.
 class DoubledKey {
 public:
     explicit DoubledKey(std::uint64_t seed, bool has_rounds = true)
@@ -86,7 +86,7 @@ private:
             file_with(VoteRecord{club_member(twin_).public_key});
     }
 
-    /// Sees each commit that is signed, whoever receives it. The cheater counts for every block.
+    /// Counts each stored commit, even if it is never sent, and adds the cheater's to each.
     void note_commit(const Machine& machine, const Bytes& file) {
         const VoteRecord record = content_in<VoteRecord>(file).value();
         for (const auto& [epoch, last] : record.rounds) {
