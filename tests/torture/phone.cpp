@@ -37,9 +37,8 @@ Phone::Phone(World& world, std::size_t number, std::function<void(Phone&)> on_ch
            .latency = microseconds(draw_size(luck(), 1'000, 200'000))},
       world_(world),
       on_change_(std::move(on_change)) {
-    for (const std::size_t node : plan.servers) {
-        const std::uint32_t address = world.plan.nodes[node].address;
-        Lane& lane = lanes_.emplace_back(address, "http://" + wallet_server_at(address));
+    for (const NodePlan& node : world.plan.nodes) {
+        Lane& lane = lanes_.emplace_back(node.address, "http://" + wallet_server_at(node.address));
         start_thread([this, &lane] { keep_sending(lane); });
     }
     start_thread([this] { keep_driving(); });
@@ -56,7 +55,11 @@ void Phone::drive() {
         keys_ = wallet_->keyring().keys();
     }
     for (light::Outgoing& request : requests) {
-        Lane& lane = *std::ranges::find(lanes_, request.server, &Lane::url);
+        const auto found = std::ranges::find(lanes_, request.server, &Lane::url);
+        if (found == lanes_.end())
+            broken(Promise::wallet,
+                   fmt::format("{} asks {}, which is no node", name, request.server));
+        Lane& lane = *found;
         lane.next = std::move(request);
         if (lane.socket) wake(std::exchange(lane.socket, nullptr).get());
         wake(&lane);
@@ -101,7 +104,7 @@ void Phone::keep_sending(Lane& lane) {
 }
 
 void Phone::join() {
-    const Lane& lane = luck().pick(lanes_);
+    const Lane& lane = lanes_[luck().pick(plan.servers)];
     const light::Link link{.server = lane.url, .epoch = world_.forced_epoch};
     const auto reply = ask_server(*std::make_shared<Socket>(host), lane.address,
                                   light::network_request(link), [] { return true; });
@@ -144,7 +147,7 @@ void Phone::restore() {
 }
 
 void Phone::toggle_server() {
-    const Lane& lane = luck().pick(lanes_);
+    const Lane& lane = lanes_[luck().pick(plan.servers)];
     const std::size_t before = wallet_->stored().servers.size();
     CHECK(wallet_->source().add_server({.server = lane.url}), "there are few servers");
     if (before > 1 && wallet_->stored().servers.size() == before)
@@ -153,8 +156,8 @@ void Phone::toggle_server() {
 }
 
 void Phone::add_all_servers() {
-    for (const Lane& lane : lanes_)
-        CHECK(wallet_->source().add_server({.server = lane.url}), "there are few servers");
+    for (const std::size_t node : plan.servers)
+        CHECK(wallet_->source().add_server({.server = lanes_[node].url}), "there are few servers");
     drive();
 }
 

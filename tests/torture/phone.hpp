@@ -54,7 +54,7 @@ private:
 
     World& world_;
     std::function<void(Phone&)> on_change_;
-    std::deque<Lane> lanes_;
+    std::deque<Lane> lanes_;  ///< to every node, because a wallet adds signers' servers by itself
     std::unique_ptr<light::LightWallet> wallet_;
     light::KeyAge key_age_ = light::KeyAge::fresh;
     Time sleeps_until_;

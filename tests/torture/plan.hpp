@@ -47,7 +47,7 @@ struct NodePlan {
 struct PhonePlan {
     const keys::WalletSecret* secret = nullptr;
     const keys::Keyring* keyring = nullptr;  ///< as the words give it
-    std::vector<std::size_t> servers{};      ///< numbers of nodes
+    std::vector<std::size_t> servers{};      ///< numbers of the nodes that its owner knows
 };
 
 /// What a seed draws before the run begins.
