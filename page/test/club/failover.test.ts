@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // A phone on plain http outlives each of four signing machines. The times are printed, and never asserted.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { eventually } from "../browser/visit";
+import { eventually, openBrowser } from "../browser/visit";
 import { machinesOf, phonesOf, wholeInvitation, type Machine } from "../wallet/machines";
 import { password } from "../wallet/phone";
 
@@ -88,4 +90,21 @@ void test("a phone goes on paying while each machine in turn is frozen, killed, 
   await mia.sees(new RegExp(`✓ up to date\\s+${500 - (paid * (paid + 1)) / 2 - 1}\\.99`), "home");
   assert.doesNotMatch(await mia.text(), /now also uses/);
   assert.deepEqual(mia.tab.errors, []);
+});
+
+void test("the explorer says who is reachable, and how many more may fail", { timeout: 120_000 }, async (context) => {
+  const machines = await machinesOf(context, ["ada", "ben", "cy", "dee"]);
+  const [ada, , , dee] = machines;
+  await Promise.all(machines.map((each) => each.begin()));
+  const { key } = await dee.ask<{ key: string }>("getsigninginfo");
+  await ada.ask("getsigninginfo");
+  const browser = await openBrowser();
+  context.after(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(`http://${readFileSync(join(ada.folder, "data/rpc.address"), "utf8").trim()}/`);
+  const sees = (pattern: RegExp): Promise<void> => eventually(async () => assert.match(await page.innerText("body"), pattern));
+  await sees(/reachable\s+4 of 4\s+may fail\s+1 more, and payments go on/);
+  await dee.kill();
+  await sees(new RegExp(`reachable\\s+3 of 4; not ${key.slice(0, 8)}.*may fail\\s+none; payments would wait`, "s"));
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, "explorer-signers.png") });
 });

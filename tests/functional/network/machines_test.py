@@ -80,6 +80,16 @@ class Club(MachinesTest):
         self.run_good("wallet", "send", self.mia, 2, "--wallet", "mia.bzw", *PASSWORD)
         self.wait_for(dee, blocks=4)
 
+    def test_a_machine_joins_although_the_first_server_of_its_invitation_is_off(self):
+        ada = self.founder()
+        ben = self.member("ben", invitation_of(ada))
+        self.at(ada, "signers", "add", self.key_of(ben), "--yes")
+        wait_until(lambda: "servers=" in self.ask(ada, "getinvitation")["invitation"], "it names Ben's server")
+        invitation = self.ask(ada, "getinvitation")["invitation"]
+        self.wait_for(ben, blocks=1)
+        ada.kill()
+        self.wait_for(self.member("cy", invitation), blocks=1)
+
     def test_only_a_new_node_accepts_a_forced_handover_by_its_invitation(self):
         ada = self.founder()
         ben, cy = (self.member(name, invitation_of(ada)) for name in ("ben", "cy"))

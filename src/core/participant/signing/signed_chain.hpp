@@ -28,13 +28,11 @@ inline constexpr std::size_t handovers_reserved = 20;
 /// invariants.
 ///
 /// Its state has four independent parts:
-///
-/// | part | states |
-/// |---|---|
-/// | the chain (`Course`) | follows certificates, rejoins an accepted epoch, or is halted by a
-/// conflict | | the next block (`choice_`) | a fixed proposer makes it, or rounds choose it | | the
-/// wait after a start (`Start`) | awaits a peer, listens, or is over | | the key (`record_`) |
-/// none, in doubt, or sure of its votes |
+/// - The chain (`Course`) follows certificates, rejoins an accepted epoch, or is halted by a
+///   conflict.
+/// - The next block (`choice_`) is made by a fixed proposer, or chosen in rounds.
+/// - The wait after a start (`Start`) awaits a peer, listens, or is over.
+/// - The key (`record_`) is missing, in doubt, or sure of its votes.
 ///
 /// The key votes only if the chain follows, no certificate is ahead, the wait is over, and the
 /// record allows it.

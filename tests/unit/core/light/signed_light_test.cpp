@@ -59,6 +59,18 @@ public:
         return certificates_[made.decision.block.hash] = made;
     }
 
+    /// Lets all servers say where a signer serves wallets from now on.
+    void announce(std::size_t signer, const std::string& url) {
+        notices_.push_back(ServerNotice::signed_by(
+            signer_number(signer).key, node().parameters.genesis_hash, notices_.size() + 1, url));
+    }
+
+    [[nodiscard]] Names servers() const {
+        Names urls;
+        for (const KnownServer& each : wallet->stored().servers) urls.insert(each.url);
+        return urls;
+    }
+
     Epochs epochs_of(const std::string& url) {
         Epochs epochs{node().parameters};
         for (const auto& each : node(url).chain) epochs.add(certificates_[each->checkpoint.hash]);
@@ -67,6 +79,7 @@ public:
 
 private:
     void complete(const std::string& url, const Question& question, Reply& reply) {
+        if (std::holds_alternative<GetServers>(question)) reply = Servers{notices_};
         if (auto* headers = std::get_if<Headers>(&reply);
             headers != nullptr && !headers->headers.empty())
             headers->certificate = certificates_.at(block_hash(headers->headers.back()));
@@ -82,6 +95,7 @@ private:
     }
 
     std::map<BlockHash, Certificate> certificates_;
+    std::vector<ServerNotice> notices_;
 };
 
 /// Eve has two keys of the four, and one of her own.
@@ -131,6 +145,53 @@ TEST(SignedLightWallets, FollowAHandoverAndAreNotStoppedByItsRetiredKeys) {
     world.run_for(seconds(20));
     world.expect_recount();
     EXPECT_EQ(world.problems(), (Names{"old_conflict", "other_chain " + eve}));
+}
+
+/// A wallet with 1 BZT, whose owner has chosen Ada. It has added Eve's server for the second
+/// signer.
+struct SignersServers : testing::Test {
+    SignersServers() {
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.node(eve) = world.node();
+        world.announce(1, eve);
+        world.join(KeyAge::used);
+        world.run_for(seconds(10));
+        EXPECT_EQ(world.servers(), (Names{ada, eve}));
+    }
+
+    SignedWorld world;
+};
+
+TEST_F(SignersServers, AnEmptyNoticeTakesOneAway) {
+    world.announce(1, "");
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), Names{ada});
+}
+
+TEST_F(SignersServers, TheLastOneThatWorksStaysUntilAnotherDoes) {
+    world.hosts.at(ada).is_down = true;
+    world.announce(1, "");
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), (Names{ada, eve}));
+    EXPECT_EQ(world.state(), WalletState::up_to_date);
+    world.hosts.at(ada).is_down = false;
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), Names{ada});
+}
+
+TEST_F(SignersServers, AnAbandonedPaymentComesBackWhileOneIsOff) {
+    world.hosts.at(eve).is_down = true;
+    world.hosts.at(ada).is_down = true;
+    const Receipt paid = world.wallet->pay(order_of(Amount{50'000}), world.now).value();
+    const Transaction payment = world.wallet->stored().payments.at(paid.payment).transaction;
+    ASSERT_TRUE(world.wallet->abandon(paid.payment, world.now));
+    world.turn();
+    world.restart();
+    world.node().mempool = {payment};
+    world.hosts.at(ada).is_down = false;
+    world.run_for(seconds(10));
+    EXPECT_EQ(world.status_of(paid.payment), PaymentStatus::waiting);
 }
 
 TEST(SignedLightWallets, StopAtAConflictUntilTheirOwnerAcceptsAnEpochByItsName) {
