@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/light/statement.hpp"
+#include "core/books/statement.hpp"
 #include "wasm/module.hpp"
 #include "web/api/json_members.hpp"
 #include "web/api/target.hpp"
@@ -89,8 +89,8 @@ Answer statement(const Call& call) {
     if (own.source().state(call.now) != WalletState::up_to_date)
         return unexpected{environment_error(phrase("the wallet is not up to date"),
                                             phrase("try again when it is"))};
-    return json::value(light::statement_csv(
-        light::statement_of(own.books(), own.keyring(), own.stored().records)));
+    return json::value(
+        statement_csv(wallet_statement(own.books(), own.keyring(), own.stored().records)));
 }
 
 struct Route {

@@ -2,9 +2,11 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
+#include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/link_epoch.hpp"
 #include "core/light/picture.hpp"
+#include "core/light/redemption.hpp"
 #include "core/text/table.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
@@ -64,29 +66,7 @@ Result<SendOrder> order_of(const Call& call) {
 }
 
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
-    if (error == SendError::scanning)
-        return environment_error(phrase("the wallet is not up to date"),
-                                 phrase("try again when it is"));
-    if (error == SendError::insufficient_funds) {
-        const Amount most = call.decider().planner().payable(order);
-        return input_error(phrase("this wallet has too little money for the amount and its fee"),
-                           most == Amount{}
-                               ? Phrase{}
-                               : phrase("it can pay at most {amount} BZT now", {{"amount", most}}));
-    }
-    if (error == SendError::lost_key)
-        return input_error(phrase("this payment is lost, so the payee has nothing"),
-                           phrase("scan the code again"));
-    if (error == SendError::dust) {
-        return input_error(
-            phrase(to_text(error)),
-            phrase("pay at least {amount} BZT", {{"amount", call.decider().dust_limit()}}));
-    }
-    if (error == SendError::change_not_held) {
-        return input_error(phrase("the money is change of a payment that no server holds"),
-                           phrase("wait until that is confirmed, or give it up"));
-    }
-    return input_error(phrase(to_text(error)));
+    return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
 
 /// Returns a `Paid`.
@@ -96,17 +76,11 @@ json::value paid_json(const Call& call, const Receipt& receipt, std::string_view
     return {{"paid", entry_of(call, *payment)}, {"by", by}};
 }
 
-/// Unless the order may repeat one, the page asks about an earlier payment of any tab or device.
-std::optional<json::value> paid_before(const Call& call, SendOrder order) {
-    const bool is_once = std::exchange(order.requested, {}) > Amount{};
-    if (const auto own = call.decider().made_before(order).value_or(std::nullopt))
-        return paid_json(call, *own, "order");
-    if (is_true_in(call.request, "mayRepeat")) return std::nullopt;
-    const auto& [amount, payee] = order.outputs.front();
-    const auto other =
-        call.decider().paid_to(payee, is_once ? std::nullopt : std::optional{amount}).newest;
-    if (!other) return std::nullopt;
-    return paid_json(call, *other, "other");
+/// Returns a `Paid` for an earlier payment of any tab or device, about which the page then asks.
+std::optional<json::value> paid_before(const Call& call, const SendOrder& order) {
+    const auto earlier = call.decider().paid_before(order, is_true_in(call.request, "mayRepeat"));
+    if (!earlier) return std::nullopt;
+    return paid_json(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
 }
 
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's

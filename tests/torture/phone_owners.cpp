@@ -86,7 +86,8 @@ void PhoneOwners::pay(Order& order) {
         CHECK(wallet->unlock(phone.plan.secret->seed()), "these are its words");
     const auto earlier =
         order.payment ? std::optional{transaction_id(*order.payment)} : std::nullopt;
-    const bool is_alive = earlier && status_in(*wallet, *earlier) < PaymentStatus::lost;
+    const bool is_alive =
+        earlier && !has_failed(status_in(*wallet, *earlier).value_or(PaymentStatus::waiting));
     order.order.fee.units_per_byte = wallet->source().fee_rate(now()).value_or(1);
     const auto receipt = wallet->pay(order.order, now());
     const std::string told =

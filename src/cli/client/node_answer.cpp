@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 namespace bezant::cli {
 
 std::optional<Amount> amount_in(const json::value& object, std::string_view name) {
@@ -10,8 +12,11 @@ std::optional<Amount> amount_in(const json::value& object, std::string_view name
 }
 
 std::int64_t count_in(const json::value& object, std::string_view name) {
-    const auto* count = member_of(object, name).if_int64();
-    return count != nullptr ? *count : 0;
+    const json::value& count = member_of(object, name);
+    // Boost.JSON reads a number as signed if it fits, but keeps the type of one that is assigned.
+    if (count.is_uint64() && std::in_range<std::int64_t>(count.get_uint64()))
+        return static_cast<std::int64_t>(count.get_uint64());
+    return count.is_int64() ? count.get_int64() : 0;
 }
 
 unexpected<Error> not_understood(std::string_view method) {

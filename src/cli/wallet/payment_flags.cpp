@@ -3,11 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
-#include "core/light/link_epoch.hpp"
-#include "system/wall_clock.hpp"
+#include "system/entropy.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -59,13 +58,6 @@ void add_fee_flags(CLI::App& app, FeeFlags& flags) {
         ->check(allow_amount());
 }
 
-std::vector<std::string> arguments_of(const FeeFlags& flags) {
-    std::vector<std::string> arguments;
-    if (flags.fee_rate) arguments.push_back(fmt::format("fee_rate={}", *flags.fee_rate));
-    if (!flags.max_fee.empty()) arguments.push_back("max_fee=" + flags.max_fee);
-    return arguments;
-}
-
 void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
     app.add_option("address", flags.address,
                    "Address to pay to; or, in quotes, a link that asks for a payment")
@@ -89,39 +81,10 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
                     "write a number with at most eight decimals, such as 1.5, or 'all'")};
 }
 
-Result<void> check_network(const Payee& payee, const BlockHash& genesis) {
-    if (payee.network.empty() || payee.network == light::fingerprint_of(genesis)) return {};
+Result<void> check_network(const light::Fingerprint& network, const BlockHash& genesis) {
+    if (network.empty() || network == light::fingerprint_of(genesis)) return {};
     return unexpected{input_error("the link asks for money of another network",
                                   "pay it from a wallet of that network")};
-}
-
-Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags, const Payee& payee) {
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node || !*node || payee.network.empty()) return node;
-    const auto answer = call(**node, "getblockhash", std::array{std::string{"0"}});
-    if (!answer) return unexpected{answer.error()};
-    const auto genesis = fixed_from_hex_reversed<BlockHash>(*answer);
-    if (!genesis) return not_understood("getblockhash");
-    if (auto fits = check_network(payee, *genesis); !fits) return unexpected{fits.error()};
-    return node;
-}
-
-bool warn_of_epoch(const light::Fingerprint& epoch, const light::LightWallet& wallet) {
-    const auto warning =
-        light::epoch_warning({.server = {}, .epoch = epoch}, wallet, system::time_of_day());
-    if (warning) print_warning(light::terminal_text(*warning));
-    return warning.has_value();
-}
-
-bool warn_of_epoch(const light::Fingerprint& epoch, rpc::HttpClient& node) {
-    if (epoch.empty()) return false;
-    const auto answer = call(node, "checklink", std::array{"#epoch=" + epoch});
-    // A released node lacks the method, and still pays.
-    if (!answer)
-        print_warning("the node has not checked the link's signers: " + answer.error().what);
-    const std::string warning = answer ? text_in(json_or_null(*answer), "warning") : "";
-    if (!warning.empty()) print_warning(warning);
-    return !warning.empty();
 }
 
 Error watch_only_error(const std::string& subject) {
@@ -130,46 +93,21 @@ Error watch_only_error(const std::string& subject) {
                        "that has the keys");
 }
 
-std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& payee) {
-    std::vector<std::string> arguments = arguments_of(flags.fee);
-    arguments.insert(arguments.end(),
-                     {"address=" + payee.address, "amount=" + payee.amount,
-                      fmt::format("subtractfeefromamount={}", flags.fee_included)});
-    if (payee.requested > Amount{}) arguments.push_back("requested=" + to_text(payee.requested));
-    return arguments;
+std::string key_or_random(const std::string& key) {
+    if (!key.empty()) return key;
+    return std::string{random_key_prefix} +
+           to_hex(system::random_bytes<Hash256>().view().first(16));
 }
 
-Result<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
-    const json::value object = json_or_null(answer);
-    const auto amount = amount_in(object, "amount");
-    const auto fee = amount_in(object, "fee");
-    if (!amount || !fee) return not_understood(method);
-    return PaymentCost{.amount = *amount, .fee = *fee};
+void print_cost(const PaymentCost& cost, const std::string& address) {
+    fmt::print(stderr, "paying {} BZT to {}, fee {} BZT\n", to_text(cost.amount), address,
+               to_text(cost.fee));
 }
 
-Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
-    const auto info = call(node, "getwalletinfo");
-    if (!info) return unexpected{info.error()};
-    const json::value state = json_or_null(*info);
-    if (member_of(state, "private_keys_enabled") != json::value(true))
-        return unexpected{watch_only_error("the node has")};
-    if (member_of(state, "unlocked_until") != json::value(0)) return {};
-    return passwords_from(file);
-}
-
-Result<std::string> pay_by_node(rpc::HttpClient& node, std::string_view method,
-                                std::vector<std::string>& arguments,
-                                std::span<const SecretBuffer> passwords) {
-    if (passwords.empty()) return call_named(node, method, arguments);
-    const SecretBuffer& password = passwords.front();
-    arguments.push_back("passphrase=" + std::string{password.begin(), password.end()});
-    auto answer = call_named(node, method, arguments);
-    std::string& word = arguments.back();
-    wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
-    arguments.pop_back();
-    const bool was_refused = !answer && answer.error().kind != ErrorKind::environment;
-    if (!was_refused || passwords.size() == 1) return answer;
-    return pay_by_node(node, method, arguments, passwords.subspan(1));
+Result<void> ask_to_go_on(std::string_view question) {
+    if (!system::is_terminal(system::standard_input) || confirm(fmt::format("{} [y/N] ", question)))
+        return {};
+    return unexpected{usage_error("nothing was done", "answer y to go on")};
 }
 
 }  // namespace bezant::cli

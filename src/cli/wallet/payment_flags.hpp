@@ -8,8 +8,10 @@
 #include <vector>
 
 #include "cli/common/flag_values.hpp"
-#include "cli/wallet/wallet_location.hpp"
+#include "cli/wallet/backend/wallet_location.hpp"
 #include "core/base/amount.hpp"
+#include "core/books/user_wallet.hpp"
+#include "core/light/link.hpp"
 
 namespace bezant::cli {
 
@@ -43,38 +45,25 @@ struct Payee {
     light::Fingerprint epoch{};
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
-/// Refuses a link that is for another network.
-[[nodiscard]] Result<void> check_network(const Payee& payee, const BlockHash& genesis);
-/// Finds the wallet's node, if it has one, and checks that it has the payee's network.
-[[nodiscard]] Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags,
-                                                                 const Payee& payee);
-
-/// These print a warning if a link's epoch is unknown to the wallet, and return whether it is.
-bool warn_of_epoch(const light::Fingerprint& epoch, const light::LightWallet& wallet);
-bool warn_of_epoch(const light::Fingerprint& epoch, rpc::HttpClient& node);
+/// Refuses a link whose fingerprint is that of another network. An empty one fits all.
+[[nodiscard]] Result<void> check_network(const light::Fingerprint& network,
+                                         const BlockHash& genesis);
 
 /// `subject` is the beginning of a sentence, such as "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);
 
-/// These convert flags to arguments of the node's payment methods, each in the form NAME=VALUE.
-[[nodiscard]] std::vector<std::string> arguments_of(const FeeFlags& flags);
-[[nodiscard]] std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& payee);
-
-/// The passwords to try on the node's wallet; none if it is unlocked.
-[[nodiscard]] Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node,
-                                                              const std::string& file);
-/// Pays with the first password that unlocks the wallet. The node unlocks it for this payment only,
-/// even if other callers lock or unlock it at the same time.
-[[nodiscard]] Result<std::string> pay_by_node(rpc::HttpClient& node, std::string_view method,
-                                              std::vector<std::string>& arguments,
-                                              std::span<const SecretBuffer> passwords);
+/// Returns the user's idempotency key or, if that is empty, a random one for a safe repeat.
+[[nodiscard]] std::string key_or_random(const std::string& key);
 
 struct PaymentCost {
-    Amount amount;
+    Amount amount;  ///< that the payee gets
     Amount fee;
 };
 
-/// Reads amount and fee from a node's answer to `method`.
-[[nodiscard]] Result<PaymentCost> cost_in(std::string_view answer, std::string_view method);
+/// Says on standard error what is about to be paid, before the password is asked for.
+void print_cost(const PaymentCost& cost, const std::string& address);
+
+/// In a terminal it asks, and fails unless the answer is yes.
+[[nodiscard]] Result<void> ask_to_go_on(std::string_view question);
 
 }  // namespace bezant::cli

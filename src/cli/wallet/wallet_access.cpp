@@ -80,8 +80,8 @@ Result<keys::WalletFile> sealed_wallet(const BlockHash& genesis, const keys::Key
                                         "close other programs and try again")};
 }
 
-Result<keys::WalletSecret> secret_of(const keys::WalletFile& file,
-                                     const std::string& password_file) {
+Result<keys::WalletSecret> secret_of(const keys::WalletFile& file, const std::string& password_file,
+                                     std::vector<SecretBuffer>* right_password) {
     if (!file.secret) {
         return unexpected{input_error("this is a watch-only wallet: it has no secret",
                                       "name the wallet file that it was exported from")};
@@ -89,6 +89,8 @@ Result<keys::WalletSecret> secret_of(const keys::WalletFile& file,
     const auto passwords = passwords_from(password_file);
     if (!passwords) return unexpected{passwords.error()};
     auto secret = keys::open_secret(file, as_text(passwords->front()));
+    if (right_password != nullptr)
+        *right_password = {secret ? passwords->front() : passwords->back()};
     if (!secret && passwords->size() > 1)
         secret = keys::open_secret(file, as_text(passwords->back()));
     if (!secret) {

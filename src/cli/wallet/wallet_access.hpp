@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "cli/common/failure.hpp"
 #include "core/base/bytes.hpp"
@@ -25,9 +26,11 @@ void print_result(bool is_json, const json::value& result, std::string_view text
 void add_password_file(CLI::App& app, std::string& password_file);
 
 /// Decrypts the secret of a wallet file. The password comes from the first line of `password_file`
-/// or, if that is empty, from the terminal.
-[[nodiscard]] Result<keys::WalletSecret> secret_of(const keys::WalletFile& file,
-                                                   const std::string& password_file);
+/// or, if that is empty, from the terminal. Unless `right_password` is null, it gets that password
+/// as its only item.
+[[nodiscard]] Result<keys::WalletSecret> secret_of(
+    const keys::WalletFile& file, const std::string& password_file,
+    std::vector<SecretBuffer>* right_password = nullptr);
 /// Unlocks the keys of a wallet file in the same way, and derives those that are missing.
 [[nodiscard]] Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
                                                    const std::string& password_file);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// `bezant wallet balance` and `statement`.
 #include <fmt/format.h>
 
 #include <array>
@@ -6,12 +7,10 @@
 #include <vector>
 
 #include "cli/client/node_answer.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/wallet_commands.hpp"
-#include "cli/wallet/wallet_location.hpp"
 #include "core/text/json.hpp"
-#include "node/rpc/json/wallet_json.hpp"
 #include "study/report/amount_column.hpp"
-#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -54,27 +53,22 @@ Result<void> print_balance(const json::value& object, bool is_json) {
     return {};
 }
 
-Result<void> show_light_balance(const WalletLocation& location) {
-    const auto driver = LightDriver::open_fresh(location.light(), LightDriver::Use::look);
-    if (!driver) return unexpected{driver.error()};
-    const light::LightWallet& wallet = (*driver)->wallet();
-    json::object object = rpc::balances_in_json(wallet.books());
-    json::array warnings;
-    for (const light::Problem& each : wallet.source().problems(system::time_of_day()))
-        warnings.emplace_back(each.text);
-    if (location.is_json) object["warnings"] = std::move(warnings);
-    if (auto printed = print_balance(object, location.is_json); !printed) return printed;
-    (*driver)->warn();
-    return (*driver)->check_up_to_date("so it may have more or less than this");
+Result<void> show_balance(const WalletLocation& location) {
+    const auto wallet = open_backend(location, WalletUse::read);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto answer = (*wallet)->balances();
+    if (!answer) return unexpected{answer.error()};
+    if (auto printed = print_balance(*answer, location.is_json); !printed) return printed;
+    return (*wallet)->check_complete("so it may have more or less than this");
 }
 
-Result<void> show_balance(const WalletLocation& location) {
-    auto node = location.find_node(LightDriver::Use::look);
-    if (!node) return unexpected{node.error()};
-    if (!*node) return show_light_balance(location);
-    const auto answer = call(**node, "getbalances");
-    if (!answer) return unexpected{answer.error()};
-    return print_balance(json_or_null(*answer), location.is_json);
+Result<void> print_statement(const WalletLocation& location) {
+    const auto wallet = open_backend(location, WalletUse::read);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto rows = (*wallet)->statement();
+    if (!rows) return unexpected{rows.error()};
+    print_result(location.is_json, statement_json(*rows), statement_csv(*rows));
+    return {};
 }
 
 }  // namespace
@@ -87,6 +81,15 @@ Command add_wallet_balance(CLI::App& wallet) {
         "Example: bezant wallet balance --data one\n"
         "Example: bezant wallet balance --wallet mia.bzw --server http://ada:7434");
     return {app, [location] { return exit_code_of(show_balance(*location)); }};
+}
+
+Command add_wallet_statement(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand(
+        "statement", "Print all payments for a spreadsheet, with a row for each payee");
+    const auto location = std::make_shared<WalletLocation>();
+    add_wallet_location(*app, *location);
+    app->footer("Example: bezant wallet statement --wallet ada.bzw > statement.csv");
+    return {app, [location] { return exit_code_of(print_statement(*location)); }};
 }
 
 }  // namespace bezant::cli

@@ -4,11 +4,10 @@
 
 #include <memory>
 
-#include "cli/wallet/light/light_paying.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
-#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -18,6 +17,10 @@ struct DeliveryFlags {
     WalletLocation location;
     std::string subject;  ///< the file to submit, or the id of the payment
     std::string comment;
+
+    [[nodiscard]] TransactionId payment() const {
+        return fixed_from_hex_reversed<TransactionId>(subject).value();
+    }
 };
 
 Result<Transaction> read_signed_payment(const std::string& path) {
@@ -31,64 +34,21 @@ Result<Transaction> read_signed_payment(const std::string& path) {
     return unexpected{input_error(path + " is not a whole signed transaction", advice)};
 }
 
-Result<void> call_node(rpc::HttpClient& node, std::string_view method,
-                       const std::vector<std::string>& words) {
-    const auto answer = call(node, method, words);
-    if (!answer) return unexpected{answer.error()};
-    return {};
-}
-
 Result<void> submit_signed(const DeliveryFlags& flags) {
     const auto payment = read_signed_payment(flags.subject);
     if (!payment) return unexpected{payment.error()};
-    const TransactionId id = transaction_id(*payment);
-    const std::string shown = to_hex_reversed(id.view());
-    const auto report = [&] {
-        print_result(flags.location.is_json, json::object{{"txid", shown}},
-                     "payment " + shown + '\n');
-    };
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node) return unexpected{node.error()};
-    if (*node) {
-        auto sent = call_node(**node, "sendrawtransaction", {to_hex(encoded(*payment))});
-        if (sent) report();
-        return sent;
-    }
-    const auto driver = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::change);
-    if (!driver) return unexpected{driver.error()};
-    if (auto kept = (*driver)->wallet().submit(*payment, system::time_of_day()); !kept) {
-        (*driver)->warn();
-        const auto synced = (*driver)->check_synced("and does not know the coins of this payment");
-        return synced ? kept : synced;
-    }
-    return deliver(**driver, id, report);
-}
-
-// The servers are asked whether they have the payment, but are not offered it once more. If one
-// says that it has, the others are offered it, because that server may only pretend.
-Result<void> abandon_light(const DeliveryFlags& flags) {
-    const auto opened = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::change,
-                                                LightDriver::Offers::withhold);
-    if (!opened) return unexpected{opened.error()};
-    LightDriver& driver = **opened;
-    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
-    if (driver.wallet().source().is_delivered(id)) {
-        driver.wallet().source().wake();
-        if (auto synced = driver.sync(); !synced) return synced;
-    }
-    driver.warn();
-    if (auto synced = driver.check_synced("so the payment is kept"); !synced) return synced;
-    if (auto given_up = driver.wallet().abandon(id, system::time_of_day()); !given_up)
-        return given_up;
-    return driver.save();
+    const auto wallet = open_backend(flags.location, WalletUse::write);
+    if (!wallet) return unexpected{wallet.error()};
+    const std::string id = to_hex_reversed(transaction_id(*payment).view());
+    return (*wallet)->submit(*payment, [&] {
+        print_result(flags.location.is_json, json::object{{"txid", id}}, "payment " + id + '\n');
+    });
 }
 
 Result<void> abandon_payment(const DeliveryFlags& flags) {
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node) return unexpected{node.error()};
-    auto done =
-        *node ? call_node(**node, "abandontransaction", {flags.subject}) : abandon_light(flags);
-    if (!done) return done;
+    const auto wallet = open_backend(flags.location, WalletUse::abandon);
+    if (!wallet) return unexpected{wallet.error()};
+    if (auto done = (*wallet)->abandon(flags.payment()); !done) return done;
     print_result(
         flags.location.is_json, json::object{{"txid", flags.subject}},
         "the payment is given up. Anyone who has it can still have it confirmed, so pay again only "
@@ -97,25 +57,10 @@ Result<void> abandon_payment(const DeliveryFlags& flags) {
     return {};
 }
 
-Result<void> comment_light(const DeliveryFlags& flags) {
-    if (auto plain = light::check_note(flags.comment); !plain) return plain;
-    const auto driver = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::change);
-    if (!driver) return unexpected{driver.error()};
-    light::LightWallet& wallet = (*driver)->wallet();
-    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
-    if (wallet.books().graph().find(id) == nullptr)
-        return unexpected{
-            input_error("the wallet has no payment of this id", "copy it from the history")};
-    wallet.apply({.records = {.labels = {{{LabelKind::payment, id.bytes}, flags.comment}}}});
-    return (*driver)->save();
-}
-
 Result<void> comment_on_payment(const DeliveryFlags& flags) {
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node) return unexpected{node.error()};
-    auto done = *node ? call_node(**node, "setcomment",
-                                  {flags.subject, json_text(json::value(flags.comment))})
-                      : comment_light(flags);
+    const auto wallet = open_backend(flags.location, WalletUse::write);
+    if (!wallet) return unexpected{wallet.error()};
+    auto done = (*wallet)->comment(flags.payment(), flags.comment);
     if (done) print_result(flags.location.is_json, json::object{{"txid", flags.subject}}, {});
     return done;
 }

@@ -5,18 +5,17 @@
 #include <array>
 #include <chrono>
 #include <cstdio>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "cli/client/node_answer.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/wallet_commands.hpp"
-#include "cli/wallet/wallet_location.hpp"
+#include "core/base/hex.hpp"
 #include "core/text/csv.hpp"
 #include "core/text/json.hpp"
-#include "node/rpc/json/wallet_json.hpp"
 
 namespace bezant::cli {
 
@@ -145,58 +144,15 @@ void print_as_json(json::value item, bool is_first) {
     fmt::print("{}\n{}", is_first ? "" : ",", json_text(item));
 }
 
-/// Asks for the next payments after one, or for the first.
-Result<json::value> history_page(rpc::HttpClient& node, const HistoryFlags& flags,
-                                 std::size_t count, const std::string& after) {
-    std::vector arguments{fmt::format("count={}", count)};
-    if (!after.empty()) arguments.push_back("after=" + after);
-    if (!flags.since.empty())
-        arguments.push_back(fmt::format("since={}", *moment_from_text(flags.since, false)));
-    if (!flags.until.empty())
-        arguments.push_back(fmt::format("until={}", *moment_from_text(flags.until, true)));
-    const auto answer = call_named(node, "listtransactions", arguments);
-    if (!answer) return unexpected{answer.error()};
-    json::value page = json_or_null(*answer);
-    const auto is_understood = [](const json::value& item) {
-        return amount_in(item, "received") && amount_in(item, "sent");
-    };
-    if (!std::ranges::all_of(items_of(page), is_understood))
-        return not_understood("listtransactions");
-    return page;
-}
-
-/// Returns such a page of a light wallet. `after` is the last payment of the page before, or null.
-json::value light_history_page(const light::LightWallet& wallet, const HistoryFlags& flags,
-                               std::size_t count, const PaymentFacts*& after) {
-    const std::int64_t since = moment_from_text(flags.since, false).value_or(0);
-    const std::int64_t until = moment_from_text(flags.until, true).value_or(UINT32_MAX);
-    const WalletBooks& books = wallet.books();
-    json::array page;
-    books.visit_history(after, [&](const PaymentFacts* payment) {
-        if (page.size() == count) return false;
-        const std::int64_t time = books.item_of(payment)->time;
-        if (time < since || time > until) return true;
-        page.emplace_back(
-            rpc::payment_in_json(*payment, books, wallet.keyring(), wallet.stored().records));
-        after = payment;
-        return true;
-    });
-    // Its numbers get the types that they have in a node's answer.
-    return json_or_null(json_text(page));
-}
-
-/// Returns so many payments after the one with this id, which ended the page before.
-using HistoryPages = std::function<Result<json::value>(std::size_t, const std::string&)>;
-
-Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_page) {
+Result<void> print_history(const HistoryFlags& flags, HistoryQuery query, WalletBackend& wallet) {
     constexpr std::size_t page_max = 2'000;
     const bool has_range = !flags.since.empty() || !flags.until.empty();
     const std::size_t wanted =
         flags.count.value_or(flags.is_csv || flags.location.is_json || has_range ? UINT32_MAX : 10);
     std::size_t shown = 0;
-    std::string last;
     do {
-        const auto page = next_page(std::min(page_max, wanted - shown), last);
+        query.count = std::min(page_max, wanted - shown);
+        const auto page = wallet.history(query);
         if (!page) return unexpected{page.error()};
         if (shown == 0)
             fmt::print("{}", flags.is_csv ? csv_head : flags.location.is_json ? "[" : "");
@@ -206,7 +162,7 @@ Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_p
             } else {
                 (flags.is_csv ? print_as_csv : print_for_people)(item);
             }
-            last = text_in(item, "txid");
+            query.after = fixed_from_hex_reversed<TransactionId>(text_in(item, "txid"));
             ++shown;
         }
         if (items_of(*page).size() < page_max) break;
@@ -217,28 +173,15 @@ Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_p
     return {};
 }
 
-Result<void> show_light_history(const HistoryFlags& flags) {
-    const auto driver = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::look);
-    if (!driver) return unexpected{driver.error()};
-    const PaymentFacts* last = nullptr;
-    auto printed = print_history(flags, [&](std::size_t count, const std::string&) {
-        return light_history_page((*driver)->wallet(), flags, count, last);
-    });
-    if (!printed) return printed;
-    (*driver)->warn();
-    return (*driver)->check_up_to_date("so payments may be missing");
-}
-
 Result<void> show_history(const HistoryFlags& flags) {
-    if (moment_from_text(flags.since, false) >
-        moment_from_text(flags.until, true).value_or(UINT32_MAX))
+    const HistoryQuery query{.since = moment_from_text(flags.since, false),
+                             .until = moment_from_text(flags.until, true)};
+    if (query.since > query.until.value_or(UINT32_MAX))
         return unexpected{usage_error("--since is later than --until", "exchange the two")};
-    auto node = flags.location.find_node(LightDriver::Use::look);
-    if (!node) return unexpected{node.error()};
-    if (!*node) return show_light_history(flags);
-    return print_history(flags, [&](std::size_t count, const std::string& after) {
-        return history_page(**node, flags, count, after);
-    });
+    const auto wallet = open_backend(flags.location, WalletUse::read);
+    if (!wallet) return unexpected{wallet.error()};
+    if (auto printed = print_history(flags, query, **wallet); !printed) return printed;
+    return (*wallet)->check_complete("so payments may be missing");
 }
 
 }  // namespace

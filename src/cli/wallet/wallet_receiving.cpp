@@ -6,15 +6,14 @@
 #include <memory>
 
 #include "cli/client/node_answer.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
-#include "cli/wallet/light/light_paying.hpp"
-#include "cli/wallet/payment_flags.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/ledger/address.hpp"
-#include "node/rpc/json/wallet_json.hpp"
-#include "system/wall_clock.hpp"
+#include "node/wallet/light_store.hpp"
+#include "system/file_lock.hpp"
 
 namespace bezant::cli {
 
@@ -36,64 +35,6 @@ struct ReceivingFlags {
     }
 };
 
-Result<PublicKeyHash> issue_light(LightDriver& driver, UserWallet::AddressUse use,
-                                  const std::string& label) {
-    light::LightWallet& wallet = driver.wallet();
-    const auto path = wallet.at(system::time_of_day()).next_address(use);
-    if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
-    const PublicKeyHash owner = public_key_hash(wallet.keyring().public_key(*path));
-    ChangeSet changes{.issued = *path};
-    if (!label.empty()) changes.records.labels[{LabelKind::address, owner.bytes}] = label;
-    wallet.apply(std::move(changes));
-    if (auto saved = driver.save(); !saved) return unexpected{saved.error()};
-    if (const auto synced = driver.check_synced("so this address may have been used"); !synced)
-        print_warning(synced.error().what);
-    return owner;
-}
-
-/// The released form works without a server. It then makes no request, but labels an address.
-Result<json::value> link_without_server(LightDriver& driver, const RequestTerms& terms) {
-    const auto owner = issue_light(driver, UserWallet::AddressUse::one_payer, terms.note);
-    if (!owner) return unexpected{owner.error()};
-    print_warning("the link is not listed among the wallet's requests");
-    const light::Link link =
-        light::link_to({*owner, {terms.amount, terms.is_standing, 0, {}}, terms.note},
-                       invitation_of(driver.wallet()), driver.wallet().stored().parameters);
-    return json::value{{"address", link.address}, {"link", to_text(link)}};
-}
-
-Result<json::value> request_light(const ReceivingFlags& flags) {
-    const auto opened = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::change);
-    if (!opened) return unexpected{opened.error()};
-    LightDriver& driver = **opened;
-    light::LightWallet& wallet = driver.wallet();
-    driver.warn();
-    if (auto synced = driver.check_synced("so it cannot know which addresses were paid"); !synced)
-        return flags.is_link ? link_without_server(driver, flags.terms())
-                             : unexpected{synced.error()};
-    if (driver.has_secret() && wallet.at(system::time_of_day()).needs_keys_to_request()) {
-        fmt::print(stderr, "the wallet derives more addresses with its password\n");
-        if (auto unlocked = driver.unlock(); !unlocked) return unexpected{unlocked.error()};
-    }
-    const auto made = wallet.request(flags.terms(), system::time_of_day());
-    if (!made) return unexpected{made.error()};
-    if (auto saved = driver.save(); !saved) return unexpected{saved.error()};
-    return rpc::request_in_json(*made, invitation_of(wallet), wallet.stored().parameters);
-}
-
-Result<json::value> request_by_node(rpc::HttpClient& node, const ReceivingFlags& flags) {
-    std::vector arguments{"note=" + json_text(json::value(flags.note)),
-                          fmt::format("standing={}", flags.is_standing),
-                          fmt::format("repeat_last={}", flags.is_link)};
-    if (!flags.amount.empty()) arguments.push_back("amount=" + flags.amount);
-    const auto answer = call_named(node, "createrequest", arguments);
-    if (!answer) return unexpected{answer.error()};
-    json::value made = json_or_null(*answer);
-    const auto link = light::link_from_text(text_in(made, "link"));
-    if (!link || link->address.empty()) return not_understood("createrequest");
-    return made;
-}
-
 /// Returns the first server of the wallet's light file, or an empty text. Links name it if the
 /// wallet's node serves no wallets.
 std::string stored_server(const std::string& wallet) {
@@ -102,25 +43,19 @@ std::string stored_server(const std::string& wallet) {
     return stored && !stored->servers.empty() ? stored->servers.front().url : "";
 }
 
-/// Refuses a sheet that would fail after its requests were made, each of which uses up an address.
-Result<void> check_sheet_of_requests(const ReceivingFlags& flags) {
+/// Refuses a sheet whose links would name no server, before its requests use up addresses.
+Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& wallet) {
     if (flags.sheet.empty()) return {};
-    if (auto writable = check_sheet(flags.sheet); !writable) return writable;
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node) return unexpected{node.error()};
-    if (!*node) return {};  // a light wallet makes no request without a server
-    const auto answer = call(**node, "getinvitation");
-    if (!answer && answer.error().kind == ErrorKind::environment) return unexpected{answer.error()};
-    if (!answer) return check_server_of_sheet(stored_server(flags.location.wallet));
-    const auto invitation = light::link_from_text(text_in(json_or_null(*answer), "invitation"));
-    if (!invitation) return not_understood("getinvitation");
-    return check_server_of_sheet(invitation->server);
-}
-
-Result<json::value> new_request(const ReceivingFlags& flags) {
-    auto node = flags.location.find_node(LightDriver::Use::change);
-    if (!node) return unexpected{node.error()};
-    return *node ? request_by_node(**node, flags) : request_light(flags);
+    const auto invitation = wallet.invitation();
+    if (!invitation && invitation.error().kind == ErrorKind::environment)
+        return unexpected{invitation.error()};
+    // A light wallet without a server has advice of its own.
+    if (invitation && invitation->server.empty()) {
+        if (auto complete = wallet.check_complete("so it makes no request"); !complete)
+            return complete;
+    }
+    return check_server_of_sheet(invitation ? invitation->server
+                                            : stored_server(flags.location.wallet));
 }
 
 /// Completes the links with the payee's name and a server. It prints them before it writes the
@@ -172,57 +107,41 @@ void print_requests(const json::value& requests, bool is_json) {
 }
 
 /// Shows the requests even if the wallet is not up to date, and then fails.
-Result<void> list_requests(const WalletLocation& location,
-                           const std::function<void(const json::value&)>& show) {
-    auto node = location.find_node(LightDriver::Use::look);
-    if (!node) return unexpected{node.error()};
-    if (*node) {
-        const auto answer = call(**node, "listrequests");
-        if (!answer) return unexpected{answer.error()};
-        show(json_or_null(*answer));
-        return {};
-    }
-    const auto driver = LightDriver::open_fresh(location.light(), LightDriver::Use::look);
-    if (!driver) return unexpected{driver.error()};
-    const light::LightWallet& wallet = (*driver)->wallet();
-    const light::Link invitation = invitation_of(wallet);
-    json::array list;
-    for (const RequestReport& each : wallet.at(system::time_of_day()).requests())
-        list.emplace_back(rpc::request_in_json(each, invitation, wallet.stored().parameters));
-    show(json_or_null(json_text(list)));  // with the types of a node's answer
-    (*driver)->warn();
-    return (*driver)->check_up_to_date("so payments may be missing");
+Result<void> list_requests(const WalletLocation& location) {
+    const auto wallet = open_backend(location, WalletUse::read);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto all = (*wallet)->requests();
+    if (!all) return unexpected{all.error()};
+    print_requests(*all, location.is_json);
+    return (*wallet)->check_complete("so payments may be missing");
+}
+
+RequestTerms terms_for(const ListedRow& member, const ReceivingFlags& flags) {
+    return {member.link.amount.value(), fmt::format("{}: {}", flags.note, member.link.name)};
 }
 
 /// A member who has a request with this note keeps it. All rows are checked before the first
 /// request is made.
-Result<void> request_of_members(const ReceivingFlags& flags) {
-    const auto rows = read_members(flags.table, amount_from_text(flags.amount));
-    if (!rows) return unexpected{rows.error()};
-    const auto note_for = [&](const ListedRow& row) {
-        return fmt::format("{}: {}", flags.note, row.link.name);
-    };
-    for (const ListedRow& row : *rows)
-        if (const auto plain = light::check_note(note_for(row)); !plain)
-            return row.refusal(plain.error().what, plain.error().advice);
+Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<ListedRow>& rows,
+                                WalletBackend& wallet) {
+    const auto all = wallet.requests();
+    if (!all) return unexpected{all.error()};
+    if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
+        return complete;
     std::map<std::string, json::value> known;
-    auto listed = list_requests(flags.location, [&](const json::value& all) {
-        for (const json::value& each : items_of(all)) known[text_in(each, "note")] = each;
-    });
-    if (!listed) return listed;
-    for (const ListedRow& row : *rows) {
-        const auto old = known.find(note_for(row));
+    for (const json::value& each : items_of(*all)) known[text_in(each, "note")] = each;
+    for (const ListedRow& row : rows) {
+        const auto old = known.find(terms_for(row, flags).note);
         if (old != known.end() && amount_in(old->second, "amount") != row.link.amount)
             return row.refusal(row.link.name + " has a request with this note and another amount",
                                "ask for the difference, with another note");
     }
     json::array requests;
-    for (const ListedRow& row : *rows) {
-        ReceivingFlags own = flags;
-        own.note = note_for(row);
-        own.amount = to_text(row.link.amount.value());
-        const auto old = known.find(own.note);
-        const auto made = old != known.end() ? Result<json::value>{old->second} : new_request(own);
+    for (const ListedRow& row : rows) {
+        const RequestTerms terms = terms_for(row, flags);
+        const auto old = known.find(terms.note);
+        const auto made =
+            old != known.end() ? Result<json::value>{old->second} : wallet.request(terms);
         if (!made) return unexpected{made.error()};
         requests.push_back(*made);
     }
@@ -232,9 +151,20 @@ Result<void> request_of_members(const ReceivingFlags& flags) {
 Result<void> make_request(const ReceivingFlags& flags) {
     for (const std::string& text : {flags.note, flags.name})
         if (auto plain = light::check_note(text); !plain) return plain;
-    if (auto usable = check_sheet_of_requests(flags); !usable) return usable;
-    if (!flags.table.empty()) return request_of_members(flags);
-    const auto made = new_request(flags);
+    if (auto usable = flags.sheet.empty() ? Result<void>{} : check_sheet(flags.sheet); !usable)
+        return usable;
+    const auto members = flags.table.empty()
+                             ? std::vector<ListedRow>{}
+                             : read_members(flags.table, amount_from_text(flags.amount));
+    if (!members) return unexpected{members.error()};
+    for (const ListedRow& row : *members)
+        if (const auto plain = light::check_note(terms_for(row, flags).note); !plain)
+            return row.refusal(plain.error().what, plain.error().advice);
+    const auto wallet = open_backend(flags.location, WalletUse::write);
+    if (!wallet) return unexpected{wallet.error()};
+    if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
+    if (!flags.table.empty()) return request_of_members(flags, *members, **wallet);
+    const auto made = (*wallet)->request(flags.terms());
     if (!made) return unexpected{made.error()};
     return hand_out_requests(flags, json::array(1, *made));
 }
@@ -252,17 +182,20 @@ void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool 
 
 /// A running node keeps the file up to date. Without one, the wallet asks its servers, if it has
 /// any.
-Result<PublicKeyHash> new_address(const WalletLocation& location, const keys::WalletFile& file) {
+Result<std::string> new_address(const WalletLocation& location, const keys::WalletFile& file,
+                                std::string_view prefix) {
     if (node::has_light_file(location.wallet) &&
         system::FileLock::note_of_user(location.wallet).value_or("").empty()) {
-        const auto driver = LightDriver::open_fresh(location.light(), LightDriver::Use::change);
-        if (!driver) return unexpected{driver.error()};
-        return issue_light(**driver, UserWallet::AddressUse::any, {});
+        const auto wallet = server_backend(location, WalletUse::write);
+        if (!wallet) return unexpected{wallet.error()};
+        return (*wallet)->new_address({});
     }
     keys::Keyring keyring = file.keyring();
     const auto database = database_of(location.wallet);
     if (!database) return unexpected{database.error()};
-    return node::issue_address(location.wallet, database->get(), keyring);
+    const auto owner = node::issue_address(location.wallet, database->get(), keyring);
+    if (!owner) return unexpected{owner.error()};
+    return address_of(*owner, prefix);
 }
 
 Result<void> hand_out(const ReceivingFlags& flags) {
@@ -274,10 +207,9 @@ Result<void> hand_out(const ReceivingFlags& flags) {
         list_addresses(file->keys.front(), prefix, flags.location.is_json);
         return {};
     }
-    const auto owner = new_address(flags.location, *file);
-    if (!owner) return unexpected{owner.error()};
-    const std::string address = address_of(*owner, prefix);
-    print_result(flags.location.is_json, json::object{{"address", address}}, address + '\n');
+    const auto address = new_address(flags.location, *file, prefix);
+    if (!address) return unexpected{address.error()};
+    print_result(flags.location.is_json, json::object{{"address", *address}}, *address + '\n');
     return {};
 }
 
@@ -334,11 +266,7 @@ Command add_wallet_requests(CLI::App& wallet) {
     const auto location = std::make_shared<WalletLocation>();
     add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet requests --wallet my.bzw");
-    return {app, [location] {
-                return exit_code_of(list_requests(*location, [&](const json::value& all) {
-                    print_requests(all, location->is_json);
-                }));
-            }};
+    return {app, [location] { return exit_code_of(list_requests(*location)); }};
 }
 
 }  // namespace bezant::cli

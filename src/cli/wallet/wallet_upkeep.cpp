@@ -4,11 +4,11 @@
 
 #include <memory>
 
-#include "cli/client/node_answer.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/light/light_driver.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
-#include "cli/wallet/wallet_location.hpp"
 #include "node/wallet/light_store.hpp"
 #include "node/wallet/wallet_backup.hpp"
 
@@ -109,28 +109,10 @@ Result<void> recover(const BackupFlags& flags) {
     return {};
 }
 
-Result<std::int64_t> rescan_by_node(rpc::HttpClient& node) {
-    const auto answer = call(node, "rescanblockchain");
-    if (!answer) return unexpected{answer.error()};
-    return count_in(json_or_null(*answer), "stop_height");
-}
-
-Result<std::int64_t> rescan_light(const LightFlags& flags) {
-    const auto opened = LightDriver::open(flags, LightDriver::Use::look);
-    if (!opened) return unexpected{opened.error()};
-    LightDriver& driver = **opened;
-    driver.wallet().source().rescan();
-    if (auto refreshed = driver.refresh(); !refreshed) return unexpected{refreshed.error()};
-    driver.warn();
-    if (auto synced = driver.check_synced("and its next command reads the rest"); !synced)
-        return unexpected{synced.error()};
-    return driver.wallet().source().progress().scanned.value;
-}
-
 Result<void> rescan(const WalletLocation& location) {
-    auto node = location.find_node(LightDriver::Use::look);
-    if (!node) return unexpected{node.error()};
-    const auto height = *node ? rescan_by_node(**node) : rescan_light(location.light());
+    const auto wallet = open_backend(location, WalletUse::rescan);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto height = (*wallet)->rescan();
     if (!height) return unexpected{height.error()};
     print_result(location.is_json, json::object{{"height", *height}},
                  fmt::format("the wallet has read the chain again, up to height {}\n", *height));

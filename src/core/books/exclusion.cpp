@@ -7,8 +7,8 @@ namespace bezant {
 
 namespace {
 
-bool has_failed(const PaymentFacts* payment, const WalletBooks& books) {
-    return payment != nullptr && books.status_of(payment) >= PaymentStatus::lost;
+bool is_known_failure(const PaymentFacts* payment, const WalletBooks& books) {
+    return payment != nullptr && has_failed(books.status_of(payment));
 }
 
 /// Returns the coins that a payment and its failed ancestors spend.
@@ -20,7 +20,7 @@ std::vector<OutPoint> coins_needed_by(const PaymentFacts& failed, const WalletBo
         next.pop_back();
         for (const Input& input : payment->transaction.inputs) {
             const PaymentFacts* const parent = books.graph().find(input.previous.transaction);
-            if (!has_failed(parent, books) || parent->transaction.is_coinbase()) {
+            if (!is_known_failure(parent, books) || parent->transaction.is_coinbase()) {
                 coins.push_back(input.previous);
             } else if (listed.insert(parent).second) {
                 next.push_back(parent);
@@ -50,7 +50,7 @@ std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
                              const WalletBooks& books) {
     Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
     const PaymentFacts* const creator = books.graph().find(coin.transaction);
-    if (books.are_blocks_final() && has_failed(creator, books) &&
+    if (books.are_blocks_final() && is_known_failure(creator, books) &&
         creator->transaction.is_coinbase())
         since = creator->transaction.lock_height;
     for (const PaymentFacts* spender : books.graph().spenders(coin))
@@ -71,7 +71,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
         std::vector<OutPoint> descendants;
         for (const OutPoint& coin : coins) {
             for (const PaymentFacts* spender : books.graph().spenders(coin)) {
-                if (has_failed(spender, books) || !followed.insert(spender).second) continue;
+                if (is_known_failure(spender, books) || !followed.insert(spender).second) continue;
                 for (std::uint32_t i = 0; i < spender->transaction.outputs.size(); ++i)
                     descendants.push_back({spender->id, i});
             }

@@ -22,7 +22,7 @@ bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const Wal
     return std::ranges::any_of(failed.transaction.inputs, [&](const Input& input) {
         return std::ranges::any_of(
             books.graph().spenders(input.previous), [&](const PaymentFacts* rival) {
-                return books.status_of(rival) < PaymentStatus::lost && repeats(order, *rival);
+                return !has_failed(books.status_of(rival)) && repeats(order, *rival);
             });
     });
 }

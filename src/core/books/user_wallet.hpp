@@ -71,6 +71,15 @@ public:
     /// Returns what own payments that have not failed give a payee, or only those of one amount. It
     /// is linear in the history.
     [[nodiscard]] PaidTo paid_to(const PublicKeyHash& payee, std::optional<Amount> only = {}) const;
+    struct EarlierPayment {
+        Receipt receipt;
+        bool is_of_order = false;  ///< it has the order's idempotency key, and is not just similar
+    };
+    /// Finds a payment that a person should see before she pays an order with one payee. That is
+    /// the payment of its idempotency key or, unless she `may_repeat`, the newest one of any device
+    /// that gave the payee the same amount; for a single request, any amount. Failed payments do
+    /// not count. It is linear in the history.
+    [[nodiscard]] std::optional<EarlierPayment> paid_before(SendOrder order, bool may_repeat) const;
     /// Returns the newest payment that may have been made for this order, although the records
     /// lack its idempotency key; null if there is none, or the owner has given it a comment.
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;

@@ -41,14 +41,17 @@ Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrde
         const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
         return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
     };
+    // The payment that is most likely to reach the payee decides. Among equals, one that was made
+    // for this very order goes first, and then a confirmed one.
     const auto best = std::ranges::min_element(of_key, {}, [&](const IdempotencyRecord* record) {
-        return std::tuple{std::max(status_of(record), PaymentStatus::waiting),
-                          record->order != digest_of(order), status_of(record)};
+        const PaymentStatus status = status_of(record);
+        return std::tuple{status == PaymentStatus::abandoned, has_failed(status),
+                          record->order != digest_of(order), status != PaymentStatus::confirmed};
     });
     if (best != of_key.end()) {
-        if (status_of(*best) < PaymentStatus::abandoned && (*best)->order != digest_of(order))
+        if (status_of(*best) != PaymentStatus::abandoned && (*best)->order != digest_of(order))
             return unexpected{SendError::key_of_another};
-        if (status_of(*best) < PaymentStatus::lost) return (*best)->receipt;
+        if (!has_failed(status_of(*best))) return (*best)->receipt;
         if (source_.lacks_seen_blocks) return unexpected{SendError::scanning};
     }
     if (order.requested > Amount{}) {
@@ -77,12 +80,16 @@ UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
         spenders.merge(needed);
         return true;
     };
+    const auto matches = [&](const Output& output) {
+        return output.owner == payee && only.value_or(output.amount) == output.amount;
+    };
     books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        if (std::ranges::none_of(payment->transaction.outputs, matches) ||
+            !concerns({}, payment->spent, keyring_) || has_failed(books_.status_of(payment)) ||
+            !claims_coins(payment))
+            return true;
         for (const auto& [amount, owner] : payment->transaction.outputs) {
-            if (owner != payee || only.value_or(amount) != amount ||
-                !concerns({}, payment->spent, keyring_) ||
-                books_.status_of(payment) >= PaymentStatus::lost || !claims_coins(payment))
-                continue;
+            if (!matches({amount, owner})) continue;
             add(paid.sum, amount);
             if (!paid.newest)
                 paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
@@ -92,6 +99,19 @@ UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
     return paid;
 }
 
+std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder order,
+                                                                  bool may_repeat) const {
+    const bool is_single_request = std::exchange(order.requested, {}) > Amount{};
+    if (const auto own = made_before(order).value_or(std::nullopt))
+        return EarlierPayment{.receipt = *own, .is_of_order = true};
+    if (may_repeat) return std::nullopt;
+    const auto& [amount, payee] = order.outputs.front();
+    const auto other =
+        paid_to(payee, is_single_request ? std::nullopt : std::optional{amount}).newest;
+    if (!other) return std::nullopt;
+    return EarlierPayment{.receipt = *other, .is_of_order = false};
+}
+
 // A known key is no exception: another device may have repeated its failed payment.
 const PaymentFacts* UserWallet::may_have_paid(const SendOrder& order) const {
     if (order.idempotency_key.empty() || order.idempotency_key.starts_with(random_key_prefix))
@@ -99,7 +119,7 @@ const PaymentFacts* UserWallet::may_have_paid(const SendOrder& order) const {
     const PaymentFacts* newest = nullptr;
     for (const TransactionId& id : source_.found()) {
         const PaymentFacts* const payment = books_.graph().find(id);
-        if (payment == nullptr || books_.status_of(payment) >= PaymentStatus::lost ||
+        if (payment == nullptr || has_failed(books_.status_of(payment)) ||
             !repeats(order, *payment) || !concerns({}, payment->spent, keyring_))
             continue;
         if (newest == nullptr || payment->seen_height > newest->seen_height) newest = payment;
@@ -126,7 +146,7 @@ Random UserWallet::random_for(const SendOrder& order) const {
 }
 
 PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
-    if (source_.state > WalletState::unsure) return unexpected{SendError::scanning};
+    if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
     std::optional<Amount> rest;
     if (order.requested > Amount{}) {
         const Amount paid = paid_to(order.outputs.front().owner).sum;
@@ -162,7 +182,7 @@ UserWallet::Payment UserWallet::pay(const SendOrder& order) const {
 UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
                                      const SendOrder& order) const {
     if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
-    if (source_.state > WalletState::unsure) return unexpected{SendError::scanning};
+    if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
     if (!plan) return unexpected{plan.error()};
     const auto draft = draw_up(*plan, order);
     if (!draft) return unexpected{draft.error()};
@@ -257,7 +277,7 @@ Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
         return refusal(phrase_id("the payment is confirmed, or a reward: it cannot be given up"));
     if (status == PaymentStatus::abandoned)
         return refusal(phrase_id("the payment was given up already"));
-    if (source_.state > WalletState::unsure) return refusal(to_text(SendError::scanning));
+    if (has_unread_blocks(source_.state)) return refusal(to_text(SendError::scanning));
     if (source_.is_on_its_way(*first)) {
         return refusal(phrase_id(
             "the payment waits for a block in a mempool, so it cannot be given up for two weeks; "

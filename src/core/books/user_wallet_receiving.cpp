@@ -61,7 +61,7 @@ bool UserWallet::needs_keys_to_request() const {
 }
 
 Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) const {
-    if (source_.state > WalletState::unsure || source_.lacks_seen_blocks) {
+    if (has_unread_blocks(source_.state) || source_.lacks_seen_blocks) {
         return unexpected{environment_error(
             phrase("the wallet is not up to date, so it cannot know which addresses were paid"),
             phrase("try again when it is"))};
@@ -100,16 +100,19 @@ std::vector<RequestReport> UserWallet::requests() const {
     for (const auto& [owner, request] : records_.requests)
         reports[owner] = {owner, request, records_.label({LabelKind::address, owner.bytes})};
     books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        std::optional<HistoryItem> item;  // costs a pass over all outputs, so it is made once
         for (const auto& [amount, owner] : payment->transaction.outputs) {
             const auto found = reports.find(owner);
             if (found == reports.end() || found->second.request.is_later_than(*payment)) continue;
-            const HistoryItem item = *books_.item_of(payment);
-            if (!books_.counts(payment) && !item.is_undone) continue;
+            if (!item) {
+                item = books_.item_of(payment).value();
+                if (!books_.counts(payment) && !item->is_undone) break;
+            }
             RequestReport& report = found->second;
             if (report.payments.empty() || report.payments.back() != payment->id)
                 report.payments.push_back(payment->id);
-            add(item.weighed_confirmations > 0 ? report.received : report.waiting, amount);
-            if (item.weighed_confirmations == 0) continue;
+            add(item->weighed_confirmations > 0 ? report.received : report.waiting, amount);
+            if (item->weighed_confirmations == 0) continue;
             Amount& least = smallest.try_emplace(owner, amount).first->second;
             least = std::min(least, amount);
             report.state = state_of(report, least);

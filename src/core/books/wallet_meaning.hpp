@@ -21,7 +21,8 @@ enum class PaymentKind : std::uint8_t {
     ours,      ///< the wallet pays: all coins that it spends are the wallet's
 };
 
-/// The numbers are those of the wallet's database.
+/// The wallet's database stores these numbers, so a new status goes last. Their order means
+/// nothing.
 enum class PaymentStatus : std::uint8_t {
     confirmed,
     waiting,    ///< nothing shows that it cannot be confirmed
@@ -29,6 +30,21 @@ enum class PaymentStatus : std::uint8_t {
     abandoned,  ///< the owner gave it up, and it is neither confirmed nor in the pool
 };
 [[nodiscard]] std::string_view to_text(PaymentStatus status);
+
+/// Whether the payee has nothing from a payment, and the wallet does not expect that to change.
+/// Only then may the wallet pay the same order again. A failed payment can still be confirmed
+/// later, so the new one must conflict with it (core/books/exclusion.hpp).
+[[nodiscard]] constexpr bool has_failed(PaymentStatus status) {
+    switch (status) {
+        case PaymentStatus::lost:
+        case PaymentStatus::abandoned:
+            return true;
+        case PaymentStatus::confirmed:
+        case PaymentStatus::waiting:
+            break;
+    }
+    return false;
+}
 
 /// What a payment pays to the wallet, and takes from it.
 struct WalletPayment {

@@ -15,6 +15,12 @@ enum class WalletState : std::uint8_t {
     scanning,     ///< the wallet has not read all blocks of the node, for all keys
 };
 
+/// Whether the wallet knows of blocks that it has not read. It may then miss coins, payments and
+/// used addresses, so it neither pays nor hands out an address.
+[[nodiscard]] constexpr bool has_unread_blocks(WalletState state) {
+    return state == WalletState::catching_up || state == WalletState::scanning;
+}
+
 [[nodiscard]] inline std::string_view to_text(WalletState state) {
     constexpr std::array names{"up_to_date", "unsure", "catching_up", "scanning"};
     return names.at(static_cast<std::size_t>(state));

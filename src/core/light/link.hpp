@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/books/voucher.hpp"
 #include "core/light/messages.hpp"
-#include "core/light/voucher.hpp"
 #include "core/rules/epochs.hpp"
 
 namespace bezant {

@@ -55,8 +55,24 @@ enum class ProblemKind : std::uint8_t {
 /// Returns the name for programs, such as "false_proof".
 [[nodiscard]] std::string_view to_text(ProblemKind kind);
 
+/// Whether a server has sent something that no honest server sends. The wallet then stops asking
+/// it.
 [[nodiscard]] constexpr bool is_lie(ProblemKind kind) {
-    return kind >= ProblemKind::too_little_work && kind <= ProblemKind::stale_proof;
+    using enum ProblemKind;
+    return kind == too_little_work || kind == invalid_header || kind == false_certificate ||
+           kind == false_proof || kind == forged_payment || kind == stale_proof;
+}
+
+/// Whether a request has merely had no answer, so that all that the server said before still holds.
+[[nodiscard]] constexpr bool is_transient(ProblemKind kind) {
+    return kind == ProblemKind::silent || kind == ProblemKind::busy;
+}
+
+/// Whether a wallet can be up to date although it has this problem.
+[[nodiscard]] constexpr bool is_harmless_to_balance(ProblemKind kind) {
+    using enum ProblemKind;
+    return kind == old_conflict || kind == old_gap_limit || kind == cheap_confirmations ||
+           kind == undone || kind == expired;
 }
 
 /// Something that the owner of a wallet should know.

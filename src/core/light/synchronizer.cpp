@@ -94,7 +94,7 @@ void Synchronizer::failed(std::uint64_t request, const std::string& why, Time no
 // Proxies and busy servers end waiting requests. A plain one then shows whether the server is gone.
 void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem problem,
                                       Time now) {
-    if (!has_waited || problem.kind > ProblemKind::busy)
+    if (!has_waited || !is_transient(problem.kind))
         return set_back(session, std::move(problem), now);
     session.open.reset();
     session.is_status_old = true;
@@ -115,8 +115,7 @@ void Synchronizer::set_back(Session& session, Problem problem, Time now) {
     session.stalls = 0;
     session.offered.clear();
     session.accepted.clear();
-    if (session.problem->kind == ProblemKind::silent || session.problem->kind == ProblemKind::busy)
-        return;
+    if (is_transient(session.problem->kind)) return;
     session.branch.reset();
     session.scan.reset();
 }

@@ -78,7 +78,7 @@ WalletState Synchronizer::state(Time now) const {
     if (is_scanning) return WalletState::scanning;
     const auto doubts = own_problems(now);
     const bool has_doubt = std::ranges::any_of(
-        doubts, [](const Problem& each) { return each.kind <= ProblemKind::lacks_keys; });
+        doubts, [](const Problem& each) { return !is_harmless_to_balance(each.kind); });
     for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
         if (is_synced(sessions_[i], now) && !sessions_[i].problem &&
             !omission_of(stored_.servers[i]))
@@ -110,7 +110,7 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
                 all.push_back(problem_of(ProblemKind::refuses_payment, server.url, rule));
         }
     }
-    if (state(now) > WalletState::unsure) return all;
+    if (has_unread_blocks(state(now))) return all;
     for (Problem& each : own_problems(now)) all.push_back(std::move(each));
     return all;
 }

@@ -20,8 +20,10 @@ namespace bezant::node {
 [[nodiscard]] Result<void> write_light_file(const std::string& wallet,
                                             const light::StoredState& stored);
 
-/// Adds the records and signed payments of a light file that is no cache to a database, in one
-/// transaction. Doing so again changes nothing. Two labels of one subject are joined.
+/// Release 28a4b0d kept the owner's labels, idempotency keys and unconfirmed payments in the light
+/// file. This copies them from such a file into the wallet's database, in one transaction, and does
+/// nothing for a newer file (StoredState::is_cache). Doing so again changes nothing. If both have a
+/// label for one subject, the two are joined.
 [[nodiscard]] Result<void> import_light_records(const light::StoredState& stored,
                                                 WalletDatabase& database);
 

@@ -275,7 +275,7 @@ void NodeWallet::share_keys() {
 
 Result<PublicKeyHash> NodeWallet::issue_address(UserWallet::AddressUse use) {
     has_new_changes_ = true;
-    CHECK(state() <= WalletState::unsure, "the wallet knows which keys the chain has used");
+    CHECK(!has_unread_blocks(state()), "the wallet knows which keys the chain has used");
     auto owner = node::issue_address(path_, &*database_, keyring_, [&] {
         keyring_.note_issued(issued_in_store());
         return now().next_address(use);

@@ -116,7 +116,8 @@ Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet
     const Bytes pending = record_key(wallet, WalletRecord::pending);
     if (const auto begun = database.begin(true); !begun) return unexpected{begun.error()};
     store.scan(Family::wallet, [&](ByteView key, ByteView value) {
-        // A key does not say whose idempotency key it is, but another wallet's never matches.
+        // The store does not say to which wallet an idempotency record belongs, so all are copied.
+        // Each is stored under a hash that includes its wallet, so no order finds another's.
         if (key.size() == Hash256::size_bytes) {
             IdempotencyRecord invoice = stored_value(store, value, decode_released_invoice);
             invoice.key = Hash256::from(key.first<Hash256::size_bytes>());

@@ -38,9 +38,9 @@ Result<void> show_conflict(const SignersFlags& flags, const Bytes& file) {
 }
 
 Result<void> show_signers_of_wallet(const SignersFlags& flags) {
-    const auto driver =
-        LightDriver::open_fresh({flags.wallet, flags.servers}, LightDriver::Use::look);
+    const auto driver = LightDriver::open({flags.wallet, flags.servers}, LightDriver::Use::look);
     if (!driver) return unexpected{driver.error()};
+    if (auto refreshed = (*driver)->refresh(); !refreshed) return refreshed;
     const light::LightWallet& wallet = (*driver)->wallet();
     const auto& finality = wallet.stored().finality;
     if (!finality) return unexpected{input_error("this network is mined, and has no signers")};

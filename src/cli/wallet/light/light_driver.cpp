@@ -152,14 +152,6 @@ Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, 
     return driver;
 }
 
-Result<std::unique_ptr<LightDriver>> LightDriver::open_fresh(const LightFlags& flags, Use use,
-                                                             Offers offers) {
-    auto driver = open(flags, use);
-    if (!driver) return driver;
-    if (auto done = (*driver)->refresh(offers); !done) return unexpected{done.error()};
-    return driver;
-}
-
 Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
     for (const light::Link& link : links) {
         const bool is_new = std::ranges::count(wallet_.stored().servers, link.server,
@@ -255,13 +247,19 @@ Result<void> LightDriver::unlock(Offers offers) {
     if (wallet_.keyring().is_unlocked()) return {};
     const auto secret = secret_of(store_->file(), flags_.password_file);
     if (!secret) return unexpected{secret.error()};
-    if (const auto unlocked = wallet_.unlock(secret->seed()); !unlocked) {
+    if (const auto unlocked = wallet_.unlock(seed_.emplace(secret->seed())); !unlocked) {
         return unexpected{
             input_error(std::string{keys::to_text(unlocked.error())},
                         "restore the wallet from its seed phrase with 'bezant wallet restore'")};
     }
     wallet_.source().wake();
     return sync(offers);
+}
+
+Result<SecretBytes<64>> LightDriver::unlock_for_seed() {
+    if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
+    CHECK(seed_, "only the driver unlocks the wallet of a command that needs the seed");
+    return *seed_;
 }
 
 void LightDriver::warn() {
@@ -274,7 +272,7 @@ void LightDriver::warn() {
             text += has_secret() ? " (--password-file)"
                                  : "; a watch-only wallet must be exported again with more --keys";
         }
-        print_warning(text);
+        if (warnings_.insert(text).second) print_warning(text);
     }
 }
 

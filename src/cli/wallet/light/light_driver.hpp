@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,9 +38,6 @@ public:
     /// with `first` or, without that, asks them for its network.
     [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open(
         const LightFlags& flags, Use use, std::optional<light::StoredState> first = {});
-    /// Does that, and then `refresh`.
-    [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open_fresh(
-        const LightFlags& flags, Use use, Offers offers = Offers::send);
 
     /// `open` calls this.
     LightDriver(LightFlags flags, std::unique_ptr<node::LightStore> store,
@@ -59,10 +57,12 @@ public:
     /// Takes the password from its file or the terminal, unless the wallet is unlocked. That may
     /// take long and add keys, so it syncs again.
     [[nodiscard]] Result<void> unlock(Offers offers = Offers::send);
+    /// Does the same, and returns the seed. It asks only if this driver has not done so before.
+    [[nodiscard]] Result<SecretBytes<64>> unlock_for_seed();
 
     /// Says once which servers the owner could add. `sync` does so if an invitation names some.
     void tell_offers();
-    /// Prints the wallet's problems as warnings.
+    /// Prints the wallet's problems as warnings, each once in a command.
     void warn();
     /// Returns an error unless the wallet is up to date. `consequence` says what that means.
     [[nodiscard]] Result<void> check_up_to_date(std::string_view consequence);
@@ -83,6 +83,8 @@ private:
     std::vector<std::string> new_servers_;
     std::vector<std::string> named_servers_;  ///< the further ones of the flags' invitations
     bool has_told_offers_ = false;
+    std::set<std::string> warnings_;       ///< that were printed
+    std::optional<SecretBytes<64>> seed_;  ///< while the wallet is unlocked
 };
 
 }  // namespace bezant::cli

@@ -72,6 +72,10 @@ Result<HttpClient> HttpClient::connect(const CallTarget& target, Duration wait_m
     return HttpClient{std::move(state)};
 }
 
+Result<HttpClient> HttpClient::reconnected() const {
+    return connect(state_->target, microseconds(state_->wait_max.count()));
+}
+
 Result<CallReply> HttpClient::post(std::string_view body) {
     http::request<http::string_body> request{http::verb::post, "/", 11};
     request.set(http::field::host, host_and_port(state_->target));

@@ -38,6 +38,9 @@ public:
     HttpClient& operator=(HttpClient&&) noexcept;
     ~HttpClient();
 
+    /// Opens another connection with the same cookie, which only the same run of the node accepts.
+    [[nodiscard]] Result<HttpClient> reconnected() const;
+
     /// Sends a request with this body and returns the answer. An error is a sentence that names the
     /// node.
     [[nodiscard]] Result<CallReply> post(std::string_view body);

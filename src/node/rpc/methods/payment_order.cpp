@@ -5,6 +5,7 @@
 
 #include <boost/json.hpp>
 
+#include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
 #include "node/rpc/fee_estimate.hpp"
 #include "node/rpc/index_lookup.hpp"
@@ -51,12 +52,6 @@ ErrorCode code_of(SendError error) {
             return ErrorCode::wallet_error;
     }
     return ErrorCode::wallet_error;
-}
-
-bool asks_for_too_much(SendError error) {
-    using enum SendError;
-    return error == insufficient_funds || error == chain_too_long || error == change_not_held ||
-           error == too_many_coins;
 }
 
 keys::AmountMeaning meaning_of(const Arguments& arguments) {
@@ -250,41 +245,19 @@ boost::asio::awaitable<Answer> pay(const Call& call, const SendOrder& order) {
     co_return co_await with_passphrase(call, paying);
 }
 
-RpcError payment_error(const Call& call, const node::PaymentError& error, const FeeOrder& fee) {
+RpcError payment_error(const Call& call, const node::PaymentError& error, const SendOrder& order) {
     if (const auto* refusal = std::get_if<Refusal>(&error))
         return error_for(call.node.archive(), *refusal);
     const SendError why = std::get<SendError>(error);
-    if (why == SendError::scanning) return not_up_to_date(*call.node.wallet());
-    std::string message{to_text(why)};
-    if (why == SendError::locked) {
-        message +=
-            call.node.wallet()->has_secret()
-                ? ": call walletpassphrase first"
-                : ", because it only watches; preparepayment makes a payment to sign elsewhere";
+    node::NodeWallet& wallet = *call.node.wallet();
+    if (why == SendError::scanning) return not_up_to_date(wallet);
+    if (why == SendError::locked && !wallet.has_secret()) {
+        return {code_of(why),
+                fmt::format("{}, because it only watches; preparepayment makes a payment to sign "
+                            "elsewhere",
+                            to_text(why))};
     }
-    if (why == SendError::fee_too_high)
-        message +=
-            fmt::format(" (fee_rate {}, max_fee {} BZT)", fee.units_per_byte, to_text(fee.fee_max));
-    return {code_of(why), std::move(message)};
-}
-
-RpcError payment_error(const Call& call, const node::PaymentError& error, const SendOrder& order) {
-    RpcError refusal = payment_error(call, error, order.fee);
-    if (const auto* why = std::get_if<SendError>(&error);
-        why != nullptr && asks_for_too_much(*why)) {
-        refusal.message += fmt::format("; at most {} BZT can be paid now",
-                                       to_text(call.node.wallet()->now().planner().payable(order)));
-    }
-    if (const auto* why = std::get_if<SendError>(&error);
-        why != nullptr && *why == SendError::may_be_paid) {
-        if (const PaymentFacts* const paid = call.node.wallet()->now().may_have_paid(order)) {
-            refusal.message += fmt::format(
-                "; if you want a second one, first note what that one was for: 'bezant rpc "
-                "setcomment {} TEXT'",
-                shown_hash(paid->id));
-        }
-    }
-    return refusal;
+    return {code_of(why), to_text(explain_refusal(why, order, wallet.now(), FrontEnd::rpc))};
 }
 
 std::vector<ErrorCase> sending_errors() {

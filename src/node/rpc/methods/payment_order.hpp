@@ -65,10 +65,8 @@ using Paying = std::function<Answer(node::NodeWallet& wallet)>;
 /// Carries out an order, and answers as sendtoaddress does.
 [[nodiscard]] boost::asio::awaitable<Answer> pay(const Call& call, const SendOrder& order);
 
-/// The error for a payment that is refused.
-[[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
-                                     const FeeOrder& fee);
-/// The same for an order. If it asks for too much, the message says how much can be paid now.
+/// The error for an order that the wallet or the mempool has refused. An order without outputs
+/// stands for a payment of the wallet to itself.
 [[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
                                      const SendOrder& order);
 

@@ -52,7 +52,7 @@ awaitable<Answer> get_new_address(const Call& call) {
             fmt::format("parameter 'address_type': there are only addresses of the type {}",
                         address_kind));
     }
-    if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
+    if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
     if (!(*wallet)->knows_its_addresses())
         warn_of_doubt(call, **wallet,
                       "a restored wallet may hand out an address that was paid before");

@@ -21,7 +21,7 @@ boost::asio::awaitable<Answer> send_to_address(const Call& call) {
 boost::asio::awaitable<Answer> abandon_transaction(const Call& call) {
     const auto wallet = co_await awaited_wallet(call);
     if (!wallet) co_return unexpected{wallet.error()};
-    if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
+    if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
     const auto given_up = (*wallet)->abandon(call.arguments.hash<TransactionId>(0));
     if (!given_up) {
         co_return fail(given_up.error().kind == ErrorKind::environment

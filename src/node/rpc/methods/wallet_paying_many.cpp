@@ -2,9 +2,9 @@
 // One payment to several addresses.
 #include <fmt/format.h>
 
+#include "core/books/statement.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/link_epoch.hpp"
-#include "core/light/statement.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
@@ -121,7 +121,7 @@ boost::asio::awaitable<Answer> get_statement(const Call& call) {
     if (!found) co_return unexpected{found.error()};
     const node::NodeWallet& wallet = **found;
     if (wallet.doubt()) co_return unexpected{not_up_to_date(wallet)};
-    co_return light::statement_of(wallet.books(), wallet.keyring(), wallet.records());
+    co_return statement_json(wallet_statement(wallet.books(), wallet.keyring(), wallet.records()));
 }
 
 }  // namespace

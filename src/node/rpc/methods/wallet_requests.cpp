@@ -28,7 +28,7 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
         co_return fail(ErrorCode::invalid_parameter, "parameter 'note': " + to_text(plain.error()));
     const auto wallet = co_await awaited_wallet(call);
     if (!wallet) co_return unexpected{wallet.error()};
-    if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
+    if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
     const auto made = (*wallet)->request(terms);
     if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
     if (!(*wallet)->knows_its_addresses())

@@ -19,7 +19,8 @@ boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
         const auto fee = fee_order_of(call);
         if (!fee) return unexpected{fee.error()};
         const auto receipt = make(call.arguments, wallet, *fee);
-        if (!receipt) return unexpected{payment_error(call, receipt.error(), *fee)};
+        if (!receipt)
+            return unexpected{payment_error(call, receipt.error(), {.outputs = {}, .fee = *fee})};
         for (const std::string& warning : wallet.warnings()) call.afterwards.warn(warning);
         const Transaction& made = wallet.live().graph().find(receipt->payment)->transaction;
         return json::object{{"txid", shown_hash(receipt->payment)},

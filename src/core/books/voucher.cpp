@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/light/voucher.hpp"
+#include "core/books/voucher.hpp"
 
 #include <algorithm>
 #include "core/base/hex.hpp"
 #include "core/books/wallet_meaning.hpp"
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/codec.hpp"
-#include "core/light/messages.hpp"
-#include "core/light/problem.hpp"
 
-namespace bezant::light {
+namespace bezant {
 
 namespace {
 
@@ -48,21 +46,6 @@ Transaction redemption_of(const Voucher& voucher, Amount amount, const PublicKey
     return payment;
 }
 
-Result<Redeemed> redeemed_in(ByteView reply, const std::string& server) {
-    const auto read = reply_from_bytes(reply);
-    if (read && std::holds_alternative<Accepted>(*read)) return Redeemed::now;
-    const Refusal* const refusal = read ? std::get_if<Refusal>(&*read) : nullptr;
-    if (refusal == nullptr)
-        return unexpected{environment_error(server + " does not answer", "try again")};
-    if (refusal->why != Refusal::Why::payment)
-        return unexpected{environment_error(problem_of(problem_with(*refusal), server).text)};
-    for (const std::string_view rule :
-         {"conflict", "missing_parents", "unknown_coin", "coin_already_spent"})
-        if (refusal->rule == rule) return Redeemed::coin_is_gone;
-    return unexpected{environment_error(server + " refuses the voucher now (" + refusal->rule + ")",
-                                        "keep it, and try again later")};
-}
-
 std::string to_text(const Voucher& voucher) {
     Bytes bytes;
     Encoder{bytes}.fields(voucher.secret, voucher.coin.transaction, voucher.coin.index);
@@ -77,4 +60,4 @@ std::optional<Voucher> voucher_from_text(std::string_view text) {
     return in.finish() ? std::optional{voucher} : std::nullopt;
 }
 
-}  // namespace bezant::light
+}  // namespace bezant

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/wallet/wallet_location.hpp"
+#include "cli/wallet/backend/wallet_location.hpp"
 
 #include <chrono>
 #include <thread>
 
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
+#include "node/wallet/light_store.hpp"
+#include "system/file_lock.hpp"
 
 namespace bezant::cli {
 
@@ -39,14 +42,14 @@ std::optional<rpc::HttpClient> node_with(const WalletLocation& location,
 
 }  // namespace
 
-Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(LightDriver::Use use) const {
+Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) const {
     if (wallet.empty()) {
         auto client = connect_to_node(node);
         if (client) return *std::move(client);
         client.error().advice += "; or name the wallet with --wallet FILE";
         return unexpected{client.error()};
     }
-    if (use == LightDriver::Use::look && !servers.empty()) return std::nullopt;
+    if (only_reads(use) && !servers.empty()) return std::nullopt;
     const auto file = node::read_wallet_file(wallet);
     if (!file) return unexpected{file.error()};
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{node.wait};
@@ -60,6 +63,22 @@ Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(LightDriver::Us
         if (client || (has_servers && note->empty()) || std::chrono::steady_clock::now() >= end)
             return client;
     }
+}
+
+Result<Backend> open_backend(const WalletLocation& location, WalletUse use) {
+    auto node = location.find_node(use);
+    if (!node) return unexpected{node.error()};
+    if (!*node) return server_backend(location, use);
+    return node_backend(**std::move(node), location);
+}
+
+Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, const Payee& payee) {
+    auto wallet = open_backend(location, use);
+    if (!wallet || payee.network.empty()) return wallet;
+    const auto genesis = (*wallet)->genesis();
+    if (!genesis) return unexpected{genesis.error()};
+    if (auto fits = check_network(payee.network, *genesis); !fits) return unexpected{fits.error()};
+    return wallet;
 }
 
 // --data may come from the environment, so it is no mistake beside --wallet.

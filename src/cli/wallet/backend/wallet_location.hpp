@@ -2,10 +2,22 @@
 #pragma once
 
 #include "cli/client/node_call.hpp"
-#include "cli/wallet/light/light_driver.hpp"
 #include "cli/wallet/wallet_access.hpp"
 
 namespace bezant::cli {
+
+/// What a command does with a wallet. That decides how a light wallet is opened.
+enum class WalletUse : std::uint8_t {
+    read,     ///< a node may have the wallet meanwhile
+    rescan,   ///< likewise, and its servers are not asked beforehand
+    write,    ///< no node may have it, because both would use the same coins and addresses
+    abandon,  ///< likewise, and its servers are not offered its pending payments
+    pay,      ///< like `write`, and it must not be watch-only
+};
+
+[[nodiscard]] constexpr bool only_reads(WalletUse use) {
+    return use == WalletUse::read || use == WalletUse::rescan;
+}
 
 /// The flags of a command that needs the chain. They name a wallet, or a node that has one.
 struct WalletLocation {
@@ -17,10 +29,7 @@ struct WalletLocation {
 
     /// Returns a connection to the running node that has the wallet; nothing if the wallet must
     /// ask its servers.
-    [[nodiscard]] Result<std::optional<rpc::HttpClient>> find_node(LightDriver::Use use) const;
-    [[nodiscard]] LightFlags light() const {
-        return {wallet, servers, password_file, node.wait, node.data};
-    }
+    [[nodiscard]] Result<std::optional<rpc::HttpClient>> find_node(WalletUse use) const;
 };
 
 /// Adds all flags, also --password-file and --json. If the command has no arguments so far, it

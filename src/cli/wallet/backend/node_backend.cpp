@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: Apache-2.0
+// The backend for the wallet of a running node.
+#include <fmt/format.h>
+
+#include <chrono>
+
+#include "cli/client/node_answer.hpp"
+#include "cli/client/secret_input.hpp"
+#include "cli/wallet/backend/wallet_backend.hpp"
+#include "core/base/hex.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// The arguments of a method, each in the form NAME=VALUE.
+using Arguments = std::vector<std::string>;
+
+/// Quotes a text, so that the node takes it as a string whatever it looks like.
+std::string text_argument(std::string_view name, const std::string& text) {
+    return fmt::format("{}={}", name, json_text(json::value(text)));
+}
+
+Arguments arguments_of(const FeeFlags& flags) {
+    Arguments arguments;
+    if (flags.fee_rate) arguments.push_back(fmt::format("fee_rate={}", *flags.fee_rate));
+    if (!flags.max_fee.empty()) arguments.push_back("max_fee=" + flags.max_fee);
+    return arguments;
+}
+
+Arguments arguments_of(const PaymentFlags& flags, const Payee& payee) {
+    Arguments arguments = arguments_of(flags.fee);
+    arguments.insert(arguments.end(),
+                     {"address=" + payee.address, "amount=" + payee.amount,
+                      fmt::format("subtractfeefromamount={}", flags.fee_included)});
+    if (payee.requested > Amount{}) arguments.push_back("requested=" + to_text(payee.requested));
+    return arguments;
+}
+
+Result<PaymentCost> cost_in(const json::value& answer, std::string_view method) {
+    const auto amount = amount_in(answer, "amount");
+    const auto fee = amount_in(answer, "fee");
+    if (!amount || !fee) return not_understood(method);
+    return PaymentCost{.amount = *amount, .fee = *fee};
+}
+
+Result<void> report_payment(const json::value& answer, std::string_view method,
+                            const PaymentReport& report) {
+    const auto cost = cost_in(answer, method);
+    const auto id = fixed_from_hex_reversed<TransactionId>(text_in(answer, "txid"));
+    if (!cost || !id) return not_understood(method);
+    report({.id = *id,
+            .cost = *cost,
+            .is_repeated = member_of(answer, "repeated") == json::value(true),
+            .fee_rate = static_cast<std::uint64_t>(count_in(answer, "fee_rate")),
+            .coins = static_cast<std::size_t>(count_in(answer, "coins"))});
+    return {};
+}
+
+class NodeBackend final : public WalletBackend {
+public:
+    NodeBackend(rpc::HttpClient node, WalletLocation location)
+        : node_(std::move(node)), location_(std::move(location)) {}
+
+    Result<BlockHash> genesis() override {
+        const auto answer = call(connection(), "getblockhash", Arguments{"0"});
+        if (!answer) return unexpected{answer.error()};
+        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
+        return not_understood("getblockhash");
+    }
+
+    Result<json::value> balances() override { return ask("getbalances"); }
+
+    Result<json::value> history(const HistoryQuery& query) override {
+        Arguments arguments{fmt::format("count={}", query.count)};
+        if (query.after) arguments.push_back("after=" + to_hex_reversed(query.after->view()));
+        if (query.since) arguments.push_back(fmt::format("since={}", *query.since));
+        if (query.until) arguments.push_back(fmt::format("until={}", *query.until));
+        auto page = ask("listtransactions", arguments);
+        const auto has_amounts = [](const json::value& item) {
+            return amount_in(item, "received") && amount_in(item, "sent");
+        };
+        if (!page || std::ranges::all_of(items_of(*page), has_amounts)) return page;
+        return not_understood("listtransactions");
+    }
+
+    Result<json::value> requests() override { return ask("listrequests"); }
+
+    Result<void> check_complete(std::string_view /*consequence*/) override { return {}; }
+
+    Result<WalletStatement> statement() override {
+        const auto answer = ask("getstatement");
+        if (!answer) return unexpected{answer.error()};
+        if (auto rows = statement_from_json(*answer)) return *std::move(rows);
+        return not_understood("getstatement");
+    }
+
+    Result<bool> owns(const std::string& address) override {
+        const auto about = ask("getaddressinfo", {text_argument("address", address)});
+        if (!about) return unexpected{about.error()};
+        return member_of(*about, "ismine") == json::value(true);
+    }
+
+    Result<light::Link> invitation() override {
+        const auto answer = ask("getinvitation");
+        if (!answer) return unexpected{answer.error()};
+        if (auto link = light::link_from_text(text_in(*answer, "invitation"))) return link;
+        return not_understood("getinvitation");
+    }
+
+    bool warn_of_epoch(const light::Fingerprint& epoch) override {
+        if (epoch.empty()) return false;
+        const auto answer = call(connection(), "checklink", Arguments{"#epoch=" + epoch});
+        // A released node lacks the method, and still pays.
+        if (!answer)
+            print_warning("the node has not checked the link's signers: " + answer.error().what);
+        const std::string warning = answer ? text_in(json_or_null(*answer), "warning") : "";
+        if (!warning.empty()) print_warning(warning);
+        return !warning.empty();
+    }
+
+    Result<std::int64_t> rescan() override {
+        const auto answer = ask("rescanblockchain");
+        if (!answer) return unexpected{answer.error()};
+        return count_in(*answer, "stop_height");
+    }
+
+    Result<std::string> new_address(const std::string& label) override {
+        return call(connection(), "getnewaddress", Arguments{label});
+    }
+
+    Result<json::value> request(const RequestTerms& terms) override {
+        Arguments arguments{text_argument("note", terms.note),
+                            fmt::format("standing={}", terms.is_standing),
+                            fmt::format("repeat_last={}", terms.may_repeat_last)};
+        if (terms.amount > Amount{}) arguments.push_back("amount=" + to_text(terms.amount));
+        auto made = ask("createrequest", arguments);
+        if (!made) return made;
+        const auto link = light::link_from_text(text_in(*made, "link"));
+        if (!link || link->address.empty()) return not_understood("createrequest");
+        return made;
+    }
+
+    Result<void> comment(const TransactionId& id, const std::string& text) override {
+        return order("setcomment", {to_hex_reversed(id.view()), json_text(json::value(text))});
+    }
+
+    Result<void> abandon(const TransactionId& id) override {
+        return order("abandontransaction", {to_hex_reversed(id.view())});
+    }
+
+    Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(const PaymentFlags& flags,
+                                                                  const Payee& payee) override {
+        const auto answer = ask("preparepayment", arguments_of(flags, payee));
+        if (!answer) return unexpected{answer.error()};
+        const auto cost = cost_in(*answer, "preparepayment");
+        auto payment = keys::unsigned_payment_from_text(text_in(*answer, "payment"));
+        if (!cost || !payment) return not_understood("preparepayment");
+        return std::pair{*std::move(payment), *cost};
+    }
+
+    Result<void> submit(const Transaction& payment, const std::function<void()>& report) override {
+        auto sent = order("sendrawtransaction", {to_hex(encoded(payment))});
+        if (sent) report();
+        return sent;
+    }
+
+    Result<void> unlock() override {
+        if (!passwords_.empty()) return {};
+        const auto state = ask("getwalletinfo");
+        if (!state) return unexpected{state.error()};
+        if (member_of(*state, "private_keys_enabled") != json::value(true))
+            return unexpected{watch_only_error("the node has")};
+        if (member_of(*state, "unlocked_until") != json::value(0)) return {};
+        auto passwords = passwords_from(location_.password_file);
+        if (!passwords) return unexpected{passwords.error()};
+        passwords_ = *std::move(passwords);
+        return {};
+    }
+
+    Result<SecretBytes<64>> seed() override {
+        const auto file = node::read_wallet_file(location_.wallet);
+        if (!file) return unexpected{file.error()};
+        if (!file->secret) return unexpected{watch_only_error(location_.wallet + " is")};
+        const auto secret = secret_of(*file, location_.password_file, &passwords_);
+        if (!secret) return unexpected{secret.error()};
+        return secret->seed();
+    }
+
+    Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
+                      const PaymentReport& report) override {
+        Arguments arguments = arguments_of(flags, payee);
+        const auto quote = ask("quotepayment", arguments);
+        const auto cost = quote ? cost_in(*quote, "quotepayment") : unexpected{quote.error()};
+        if (cost) print_cost(*cost, payee.address);
+        // A repeated payment may have been made already, and have left no money to quote for.
+        if (!cost && payee.requested == Amount{} && key.empty()) return unexpected{cost.error()};
+        if (auto unlocked = unlock(); !unlocked) return unlocked;
+        const std::string used_key = key_or_random(key);
+        arguments.insert(arguments.end(), {"idempotency_key=" + used_key, "verbose=true",
+                                           text_argument("comment", payee.note)});
+        auto answer = pay("sendtoaddress", std::move(arguments));
+        if (!answer && answer.error().kind == ErrorKind::environment)
+            answer.error().advice =
+                "the payment may have been made. To repeat it safely, add --idempotency-key " +
+                used_key;
+        if (!answer) return unexpected{answer.error()};
+        const json::value made = json_or_null(*answer);
+        if (auto read = report_payment(made, "sendtoaddress", report); !read) return read;
+        if (member_of(made, "stuck") != json::value(true)) return {};
+        return unexpected{check_error(
+            "the payment is neither confirmed nor in the node's mempool",
+            fmt::format("give it up with 'bezant wallet abandon {}', and repeat this command",
+                        text_in(made, "txid")))};
+    }
+
+    Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
+                                    const std::string& key) override {
+        json::array links;
+        for (const Payout& each : payouts)
+            links.emplace_back(to_text(light::Link{
+                .server = {}, .address = each.address, .amount = each.amount, .note = each.note}));
+        Arguments arguments = arguments_of(fee);
+        arguments.insert(arguments.end(), {"links=" + json_text(links), "idempotency_key=" + key});
+        if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
+        const auto answer = pay("sendlinks", std::move(arguments));
+        if (!answer) return unexpected{answer.error()};
+        if (const auto id = fixed_from_hex_reversed<TransactionId>(*answer)) return *id;
+        return not_understood("sendlinks");
+    }
+
+    Result<void> bump(const TransactionId& id, const FeeFlags& fee,
+                      const PaymentReport& report) override {
+        Arguments arguments = arguments_of(fee);
+        arguments.push_back("txid=" + to_hex_reversed(id.view()));
+        return pay_itself("bumppayment", std::move(arguments), report);
+    }
+
+    Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
+                       const PaymentReport& report) override {
+        Arguments arguments = arguments_of(fee);
+        if (largest) arguments.push_back("max_amount=" + to_text(*largest));
+        return pay_itself("mergecoins", std::move(arguments), report);
+    }
+
+private:
+    /// A node closes a connection that is idle while the user reads or types. A node that has
+    /// restarted meanwhile may have another wallet, and refuses the new connection's calls.
+    rpc::HttpClient& connection() {
+        const auto now = std::chrono::steady_clock::now();
+        if (now - std::exchange(called_at_, now) > std::chrono::seconds{10}) {
+            if (auto again = node_.reconnected()) node_ = *std::move(again);
+        }
+        return node_;
+    }
+
+    Result<json::value> ask(std::string_view method, const Arguments& arguments = {}) {
+        const auto answer = call_named(connection(), method, arguments);
+        if (!answer) return unexpected{answer.error()};
+        return json_or_null(*answer);
+    }
+
+    /// Calls a method with arguments in their order, and ignores its result.
+    Result<void> order(std::string_view method, const std::vector<std::string>& words) {
+        const auto answer = call(connection(), method, words);
+        if (!answer) return unexpected{answer.error()};
+        return {};
+    }
+
+    /// Calls a method with each password in turn, while the node refuses. The node unlocks the
+    /// wallet for this payment only, even if other callers lock or unlock it at the same time.
+    Result<std::string> pay(std::string_view method, Arguments arguments) {
+        if (passwords_.empty()) return call_named(connection(), method, arguments);
+        Result<std::string> answer;
+        for (const SecretBuffer& password : passwords_) {
+            std::string& word = arguments.emplace_back("passphrase=").append(as_text(password));
+            answer = call_named(connection(), method, arguments);
+            wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
+            arguments.pop_back();
+            if (answer || answer.error().kind == ErrorKind::environment) break;
+        }
+        return answer;
+    }
+
+    Result<void> pay_itself(std::string_view method, Arguments arguments,
+                            const PaymentReport& report) {
+        if (auto unlocked = unlock(); !unlocked) return unlocked;
+        const auto answer = pay(method, std::move(arguments));
+        if (!answer) return unexpected{answer.error()};
+        return report_payment(json_or_null(*answer), method, report);
+    }
+
+    rpc::HttpClient node_;
+    WalletLocation location_;
+    std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
+    std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
+};
+
+}  // namespace
+
+Backend node_backend(rpc::HttpClient node, const WalletLocation& location) {
+    return std::make_unique<NodeBackend>(std::move(node), location);
+}
+
+}  // namespace bezant::cli

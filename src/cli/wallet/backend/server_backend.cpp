@@ -1,0 +1,377 @@
+// SPDX-License-Identifier: Apache-2.0
+// The backend for a light wallet, which asks its servers.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "core/base/hex.hpp"
+#include "core/books/payment_advice.hpp"
+#include "core/ledger/address.hpp"
+#include "core/light/link_epoch.hpp"
+#include "core/text/shell_word.hpp"
+#include "node/rpc/json/wallet_json.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+using system::time_of_day;
+
+/// Returns an invitation that names a server that answers, if there is one.
+light::Link invitation_of(const light::LightWallet& wallet) {
+    std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
+    const std::vector<light::KnownServer>& servers = wallet.stored().servers;
+    for (const light::KnownServer& server : servers) urls.push_back(server.url);
+    // The link's page reads a voucher's secret, so it is one that the owner has chosen.
+    std::ranges::stable_partition(urls, [&](const std::string& url) {
+        return std::ranges::find(servers, url, &light::KnownServer::url)->source ==
+               light::KnownServer::Source::owner;
+    });
+    return wallet.source().invitation(urls.empty() ? "" : urls.front());
+}
+
+class ServerBackend final : public WalletBackend {
+public:
+    ServerBackend(std::unique_ptr<LightDriver> driver, bool is_json)
+        : driver_(std::move(driver)), wallet_(driver_->wallet()), is_json_(is_json) {}
+
+    Result<BlockHash> genesis() override { return rules().genesis_hash; }
+
+    Result<json::value> balances() override {
+        json::object object = rpc::balances_in_json(wallet_.books());
+        json::array warnings;
+        for (const light::Problem& each : wallet_.source().problems(time_of_day()))
+            warnings.emplace_back(each.text);
+        if (is_json_) object["warnings"] = std::move(warnings);
+        return object;
+    }
+
+    Result<json::value> history(const HistoryQuery& query) override {
+        const WalletBooks& books = wallet_.books();
+        json::array page;
+        const PaymentFacts* const after = query.after ? books.graph().find(*query.after) : nullptr;
+        books.visit_history(after, [&](const PaymentFacts* payment) {
+            if (page.size() == query.count) return false;
+            const std::int64_t time = books.item_of(payment).value().time;
+            if (time >= query.since.value_or(0) && time <= query.until.value_or(UINT32_MAX))
+                page.emplace_back(rpc::payment_in_json(*payment, books, wallet_.keyring(),
+                                                       wallet_.stored().records));
+            return true;
+        });
+        return page;
+    }
+
+    Result<json::value> requests() override {
+        const light::Link link = invitation_of(wallet_);
+        json::array list;
+        for (const RequestReport& each : decider().requests())
+            list.emplace_back(rpc::request_in_json(each, link, rules()));
+        return list;
+    }
+
+    Result<void> check_complete(std::string_view consequence) override {
+        driver_->warn();
+        return driver_->check_up_to_date(consequence);
+    }
+
+    Result<WalletStatement> statement() override {
+        wallet_.source().wake();
+        auto known = driver_->sync();
+        if (known) known = check_complete("so payments may be missing");
+        if (!known) return unexpected{known.error()};
+        return wallet_statement(wallet_.books(), wallet_.keyring(), wallet_.stored().records);
+    }
+
+    Result<bool> owns(const std::string& address) override {
+        const auto owner = owner_named(address);
+        if (!owner) return unexpected{owner.error()};
+        return wallet_.keyring().path_of(*owner).has_value();
+    }
+
+    Result<light::Link> invitation() override { return invitation_of(wallet_); }
+
+    bool warn_of_epoch(const light::Fingerprint& epoch) override {
+        const auto warning =
+            light::epoch_warning({.server = {}, .epoch = epoch}, wallet_, time_of_day());
+        if (warning) print_warning(light::terminal_text(*warning));
+        return warning.has_value();
+    }
+
+    Result<std::int64_t> rescan() override {
+        wallet_.source().rescan();
+        auto done = driver_->refresh();
+        if (done) done = check_synced("and its next command reads the rest");
+        if (!done) return unexpected{done.error()};
+        return wallet_.source().progress().scanned.value;
+    }
+
+    Result<std::string> new_address(const std::string& label) override {
+        const auto owner = issue(UserWallet::AddressUse::any, label);
+        if (!owner) return unexpected{owner.error()};
+        return address_of(*owner, rules().address_prefix);
+    }
+
+    Result<json::value> request(const RequestTerms& terms) override {
+        // A long list of requests may outlast the servers' last answers, and the derived keys.
+        auto ready = std::exchange(has_requested_, true) ? driver_->refresh() : Result<void>{};
+        if (!ready) return unexpected{ready.error()};
+        if (auto synced = check_synced("so it cannot know which addresses were paid"); !synced)
+            return terms.may_repeat_last ? link_without_server(terms) : unexpected{synced.error()};
+        if (driver_->has_secret() && decider().needs_keys_to_request()) {
+            fmt::print(stderr, "the wallet derives more addresses with its password\n");
+            if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
+        }
+        const auto made = wallet_.request(terms, time_of_day());
+        if (!made) return unexpected{made.error()};
+        if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
+        return rpc::request_in_json(*made, invitation_of(wallet_), rules());
+    }
+
+    Result<void> comment(const TransactionId& id, const std::string& text) override {
+        if (auto plain = light::check_note(text); !plain) return plain;
+        if (wallet_.books().graph().find(id) == nullptr)
+            return unexpected{
+                input_error("the wallet has no payment of this id", "copy it from the history")};
+        wallet_.apply({.records = {.labels = {{{LabelKind::payment, id.bytes}, text}}}});
+        return driver_->save();
+    }
+
+    // The servers were asked whether they have the payment, but not offered it once more. If one
+    // says that it has, the others are offered it, because that server may only pretend.
+    Result<void> abandon(const TransactionId& id) override {
+        if (wallet_.source().is_delivered(id)) {
+            wallet_.source().wake();
+            if (auto synced = driver_->sync(); !synced) return synced;
+        }
+        if (auto synced = check_synced("so the payment is kept"); !synced) return synced;
+        if (auto given_up = wallet_.abandon(id, time_of_day()); !given_up) return given_up;
+        return driver_->save();
+    }
+
+    Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(const PaymentFlags& flags,
+                                                                  const Payee& payee) override {
+        const auto order = order_of(flags, payee);
+        if (!order) return unexpected{order.error()};
+        const UserWallet now = decider();
+        const auto plan = now.quote(*order);
+        if (!plan) return refusal_of(plan.error(), *order);
+        auto payment = wallet_.apply(now.prepare(*order));
+        if (!payment) return refusal_of(payment.error(), *order);
+        if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
+        driver_->warn();
+        return std::pair{*std::move(payment), PaymentCost{plan->paid, plan->fee}};
+    }
+
+    Result<void> submit(const Transaction& payment, const std::function<void()>& report) override {
+        auto kept = wallet_.submit(payment, time_of_day());
+        if (kept) return deliver(transaction_id(payment), report);
+        auto synced = check_synced("and does not know the coins of this payment");
+        return synced ? kept : synced;
+    }
+
+    Result<void> unlock() override { return driver_->unlock(); }
+
+    Result<SecretBytes<64>> seed() override { return driver_->unlock_for_seed(); }
+
+    Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
+                      const PaymentReport& report) override {
+        if (auto plain = light::check_note(payee.note); !plain) {
+            plain.error().where = "--comment";
+            return unexpected{as_kind(ErrorKind::usage, plain.error())};
+        }
+        auto order = order_of(flags, payee);
+        if (!order) return unexpected{order.error()};
+        order->idempotency_key = key_or_random(key);
+        order->label = payee.note;
+        const auto before = decider().made_before(*order);
+        if (!before) return refusal_of(before.error(), *order);
+        if (!*before) {
+            const auto plan = decider().quote(*order);
+            if (!plan) return refusal_of(plan.error(), *order);
+            print_cost({plan->paid, plan->fee}, payee.address);
+        }
+        const auto receipt = *before ? **before : pay(*order);
+        if (!receipt) return unexpected{receipt.error()};
+        const SignedPayment paid{
+            receipt->payment, {receipt->paid, receipt->fee}, before->has_value()};
+        return deliver(paid.id, [&] { report(paid); }, order->idempotency_key);
+    }
+
+    Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
+                                    const std::string& key) override {
+        if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
+        SendOrder order{.outputs = {}, .fee = fee_order_of(fee), .idempotency_key = key};
+        for (const Payout& each : payouts) {
+            order.outputs.push_back({each.amount, owner_named(each.address).value()});
+            order.notes.push_back(each.note);
+        }
+        const auto receipt = pay(order);
+        if (!receipt) return unexpected{receipt.error()};
+        if (auto sent = deliver(receipt->payment, [] {}); !sent) return unexpected{sent.error()};
+        return receipt->payment;
+    }
+
+    Result<void> bump(const TransactionId& id, const FeeFlags& fee,
+                      const PaymentReport& report) override {
+        return pay_itself(fee, report, [&](const FeeOrder& limits) {
+            return decider().planner().bump(id, limits, wallet_.keyring());
+        });
+    }
+
+    Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
+                       const PaymentReport& report) override {
+        return pay_itself(fee, report, [&](const FeeOrder& limits) {
+            return decider().planner().merge(largest.value_or(Amount{UINT64_MAX}), limits);
+        });
+    }
+
+private:
+    [[nodiscard]] const Parameters& rules() const { return wallet_.stored().parameters; }
+    /// The result is valid until the wallet changes or asks its servers.
+    [[nodiscard]] UserWallet decider() const { return wallet_.at(time_of_day()); }
+
+    /// Prints the wallet's problems, and fails if no server has told it all payments.
+    Result<void> check_synced(std::string_view consequence) {
+        driver_->warn();
+        return driver_->check_synced(consequence);
+    }
+
+    [[nodiscard]] Result<PublicKeyHash> owner_named(const std::string& address) const {
+        const auto owner = owner_of_address(address, rules().address_prefix);
+        if (owner) return *owner;
+        return unexpected{input_error(owner.error().text, "copy the whole address")};
+    }
+
+    /// Hands out an address, even if no server has said whether it is still unused.
+    Result<PublicKeyHash> issue(UserWallet::AddressUse use, const std::string& label) {
+        const auto path = decider().next_address(use);
+        if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+        const PublicKeyHash owner = public_key_hash(wallet_.keyring().public_key(*path));
+        ChangeSet changes{.issued = *path};
+        if (!label.empty()) changes.records.labels[{LabelKind::address, owner.bytes}] = label;
+        wallet_.apply(std::move(changes));
+        if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
+        if (const auto synced = driver_->check_synced("so this address may have been used");
+            !synced)
+            print_warning(synced.error().what);
+        return owner;
+    }
+
+    /// `address --link` works without a server. It then makes no request, but labels an address.
+    Result<json::value> link_without_server(const RequestTerms& terms) {
+        const auto owner = issue(UserWallet::AddressUse::one_payer, terms.note);
+        if (!owner) return unexpected{owner.error()};
+        print_warning("the link is not listed among the wallet's requests");
+        const light::Link link =
+            light::link_to({*owner, {terms.amount, terms.is_standing, 0, {}}, terms.note},
+                           invitation_of(wallet_), rules());
+        return json::value{{"address", link.address}, {"link", to_text(link)}};
+    }
+
+    /// Returns the limits of the flags, or else the fee rate that the servers advise.
+    [[nodiscard]] FeeOrder fee_order_of(const FeeFlags& flags) const {
+        const std::uint64_t advised = wallet_.source().fee_rate(time_of_day()).value_or(0);
+        return {.units_per_byte = flags.fee_rate ? *flags.fee_rate : advised,
+                .fee_max = amount_from_text(flags.max_fee).value_or(keys::fee_max_default)};
+    }
+
+    [[nodiscard]] Result<SendOrder> order_of(const PaymentFlags& flags, const Payee& payee) const {
+        const auto owner = owner_named(payee.address);
+        if (!owner) return unexpected{owner.error()};
+        const auto amount = amount_from_text(payee.amount);
+        const auto meaning =
+            flags.fee_included ? keys::AmountMeaning::spent : keys::AmountMeaning::paid;
+        return SendOrder{.outputs = {{amount.value_or(Amount{}), *owner}},
+                         .fee = fee_order_of(flags.fee),
+                         .meaning = amount ? meaning : keys::AmountMeaning::all,
+                         .requested = payee.requested};
+    }
+
+    /// Without a synced server that is the reason, unless the records alone refuse the order.
+    unexpected<Error> refusal_of(SendError why, const SendOrder& order) {
+        if (auto synced = check_synced("so nothing was paid");
+            !synced && why != SendError::key_of_another)
+            return unexpected{synced.error()};
+        return unexpected{explain_refusal(why, order, decider(), FrontEnd::terminal,
+                                          "--wallet " + shell_word(driver_->path()))};
+    }
+
+    /// Unlocks and signs. The payment is neither saved nor sent until `deliver`.
+    Result<Receipt> pay(const SendOrder& order) {
+        if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
+        const auto receipt = wallet_.pay(order, time_of_day());
+        if (!receipt) return refusal_of(receipt.error(), order);
+        return *receipt;
+    }
+
+    /// Plans before it asks for the password, and again afterwards, when there may be news.
+    Result<void> pay_itself(const FeeFlags& fee, const PaymentReport& report,
+                            const std::function<PaymentPlanner::Plan(const FeeOrder&)>& plan) {
+        const SendOrder order{.outputs = {}, .fee = fee_order_of(fee)};
+        if (const auto trial = plan(order.fee); !trial) return refusal_of(trial.error(), order);
+        if (auto unlocked = unlock(); !unlocked) return unlocked;
+        const auto receipt = wallet_.apply(decider().sign(plan(order.fee)));
+        if (!receipt) return refusal_of(receipt.error(), order);
+        const Transaction& made = wallet_.stored().payments.at(receipt->payment).transaction;
+        const SignedPayment paid{.id = receipt->payment,
+                                 .cost = {made.outputs.front().amount, receipt->fee},
+                                 .fee_rate = order.fee.units_per_byte,
+                                 .coins = made.inputs.size()};
+        return deliver(paid.id, [&] { report(paid); });
+    }
+
+    /// Saves a payment of the wallet, calls `report`, and offers the payment to the servers. Fails
+    /// unless one of them has it then. The error names the idempotency key, if there is one.
+    Result<void> deliver(const TransactionId& payment, const std::function<void()>& report,
+                         const std::string& key = {}) {
+        const std::string repeating =
+            key.empty() ? "" : ". To repeat this command safely, add --idempotency-key " + key;
+        auto done = driver_->save();
+        if (done) report();
+        std::fflush(stdout);
+        if (done) done = driver_->sync();
+        if (!done) {
+            done.error().advice = "the payment may have been made" + repeating;
+            return done;
+        }
+        driver_->warn();
+        if (wallet_.source().is_delivered(payment)) return {};
+        const bool is_refused =
+            std::ranges::count(wallet_.source().problems(time_of_day()),
+                               light::ProblemKind::refuses_payment, &light::Problem::kind) > 0;
+        const Error failure = environment_error(
+            "no server has said that it took the payment",
+            fmt::format("the wallet keeps it, and offers it again whenever it asks its servers, so "
+                        "do not pay again. To give it up: bezant wallet abandon {} --wallet {}{}",
+                        to_hex_reversed(payment.view()), shell_word(driver_->path()), repeating));
+        return unexpected{is_refused ? as_kind(ErrorKind::check, failure) : failure};
+    }
+
+    std::unique_ptr<LightDriver> driver_;
+    light::LightWallet& wallet_;
+    bool is_json_;
+    bool has_requested_ = false;
+};
+
+}  // namespace
+
+Result<Backend> server_backend(const WalletLocation& location, WalletUse use) {
+    auto driver =
+        LightDriver::open({location.wallet, location.servers, location.password_file,
+                           location.node.wait, location.node.data},
+                          only_reads(use) ? LightDriver::Use::look : LightDriver::Use::change);
+    if (!driver) return unexpected{driver.error()};
+    if (use == WalletUse::pay && !(*driver)->has_secret())
+        return unexpected{watch_only_error(location.wallet + " is")};
+    if (use != WalletUse::rescan) {
+        const auto done = (*driver)->refresh(
+            use == WalletUse::abandon ? LightDriver::Offers::withhold : LightDriver::Offers::send);
+        if (!done) return unexpected{done.error()};
+    }
+    return std::make_unique<ServerBackend>(*std::move(driver), location.is_json);
+}
+
+}  // namespace bezant::cli

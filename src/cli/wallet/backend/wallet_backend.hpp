@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "cli/wallet/payment_flags.hpp"
+#include "core/books/payout_table.hpp"
+#include "core/keys/unsigned_payment.hpp"
+
+namespace bezant::cli {
+
+/// A payment that a wallet has signed and stored.
+struct SignedPayment {
+    TransactionId id;
+    PaymentCost cost;
+    bool is_repeated = false;    ///< an earlier command has made it, so nothing more was paid
+    std::uint64_t fee_rate = 0;  ///< in units a byte; only of `bump` and `merge`
+    std::size_t coins = 0;       ///< that it spends; only of `bump` and `merge`
+};
+
+/// Is called once a payment is stored, so the user gets its id even if its delivery then fails.
+using PaymentReport = std::function<void(const SignedPayment&)>;
+
+/// Selects a page of the history, which lists the newest payments first.
+struct HistoryQuery {
+    std::size_t count = 0;
+    std::optional<TransactionId> after{};  ///< the last payment of the page before
+    std::optional<std::uint32_t> since{};  ///< in seconds since 1970, inclusive
+    std::optional<std::uint32_t> until{};  ///< likewise
+};
+
+/// The wallet of one command: that of a running node, or a light wallet with its servers. JSON has
+/// the form of the node's method that the comment names (docs/api.md). A method that signs asks for
+/// the password if it needs one.
+///
+/// The two backends differ in the following, and released programs rely on it:
+/// - A node gives its warnings with each answer, and its balance lists them on standard output. A
+///   light wallet prints them last, on standard error.
+/// - If a light wallet is not up to date, a command prints what it knows and then fails
+///   (`check_complete`). A node either answers or refuses.
+/// - A node's errors are those of its methods, with their codes.
+/// - A node takes any comment. A light wallet takes one short line (light::check_note).
+/// - A node shows the cost and needs the password for a repeated payment, too.
+/// - A node has a payment in its mempool when it returns it. A light wallet fails if no server
+///   takes the payment, but keeps it.
+class WalletBackend {
+public:
+    virtual ~WalletBackend() = default;
+
+    /// Returns the hash of the genesis block, which identifies the wallet's network.
+    [[nodiscard]] virtual Result<BlockHash> genesis() = 0;
+    /// Returns the result of getbalances.
+    [[nodiscard]] virtual Result<json::value> balances() = 0;
+    /// Returns the result of listtransactions. Each item has the amounts `received` and `sent`.
+    [[nodiscard]] virtual Result<json::value> history(const HistoryQuery& query) = 0;
+    /// Returns the result of listrequests.
+    [[nodiscard]] virtual Result<json::value> requests() = 0;
+    /// Call it after printing one of those three. It prints the warnings that are left, and fails
+    /// unless the result was complete. `consequence` continues "the wallet is not up to date,".
+    [[nodiscard]] virtual Result<void> check_complete(std::string_view consequence) = 0;
+    /// Returns the statement as of this call. It fails unless the wallet is up to date.
+    [[nodiscard]] virtual Result<WalletStatement> statement() = 0;
+    /// Whether the wallet has the key of an address. It fails for an invalid address.
+    [[nodiscard]] virtual Result<bool> owns(const std::string& address) = 0;
+    /// Returns an invitation to the wallet's network. It fails for a node that serves no wallets.
+    [[nodiscard]] virtual Result<light::Link> invitation() = 0;
+    /// Prints a warning if a link's epoch is unknown to the wallet, and returns whether it is.
+    virtual bool warn_of_epoch(const light::Fingerprint& epoch) = 0;
+    /// Reads the whole chain again, and returns its height.
+    [[nodiscard]] virtual Result<std::int64_t> rescan() = 0;
+
+    /// Hands out an address, and gives it the label unless that is empty.
+    [[nodiscard]] virtual Result<std::string> new_address(const std::string& label) = 0;
+    /// Makes a request for money, and returns the result of createrequest.
+    [[nodiscard]] virtual Result<json::value> request(const RequestTerms& terms) = 0;
+    /// Replaces the comment of a payment that the wallet knows.
+    [[nodiscard]] virtual Result<void> comment(const TransactionId& id,
+                                               const std::string& text) = 0;
+    /// Gives up a payment that is stuck (UserWallet::abandon).
+    [[nodiscard]] virtual Result<void> abandon(const TransactionId& id) = 0;
+    /// Makes a payment for another machine to sign. Its coins are not reserved.
+    [[nodiscard]] virtual Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(
+        const PaymentFlags& flags, const Payee& payee) = 0;
+    /// Sends a payment that was signed elsewhere. `report` is called once the wallet has it.
+    [[nodiscard]] virtual Result<void> submit(const Transaction& payment,
+                                              const std::function<void()>& report) = 0;
+
+    /// Gets the password now, unless it is known or needless, so that no later method asks.
+    [[nodiscard]] virtual Result<void> unlock() = 0;
+    /// Decrypts and returns the seed in the file of --wallet, and unlocks with the same password.
+    [[nodiscard]] virtual Result<SecretBytes<64>> seed() = 0;
+    /// Prints the cost and pays, unless the idempotency key or the payee's request was paid before.
+    /// An error after which the payment may have been made says how to repeat it safely.
+    [[nodiscard]] virtual Result<void> send(const PaymentFlags& flags, const Payee& payee,
+                                            const std::string& key,
+                                            const PaymentReport& report) = 0;
+    /// Pays all payouts by one payment, unless this idempotency key has one. Returns its id.
+    [[nodiscard]] virtual Result<TransactionId> send_many(std::span<const Payout> payouts,
+                                                          const FeeFlags& fee,
+                                                          const std::string& key) = 0;
+    /// Speeds up a pending payment by a child that pays the wallet itself (PaymentPlanner::bump).
+    [[nodiscard]] virtual Result<void> bump(const TransactionId& id, const FeeFlags& fee,
+                                            const PaymentReport& report) = 0;
+    /// Turns the smallest coins, up to an amount, into one (PaymentPlanner::merge).
+    [[nodiscard]] virtual Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
+                                             const PaymentReport& report) = 0;
+};
+
+using Backend = std::unique_ptr<WalletBackend>;
+
+/// Connects to the running node that has the wallet, or else opens it as a light wallet.
+[[nodiscard]] Result<Backend> open_backend(const WalletLocation& location, WalletUse use);
+[[nodiscard]] Backend node_backend(rpc::HttpClient node, const WalletLocation& location);
+/// Locks the wallet's files until the backend is destroyed, and asks its servers for news. It
+/// succeeds even if none answers.
+[[nodiscard]] Result<Backend> server_backend(const WalletLocation& location, WalletUse use);
+
+/// Opens the wallet that is to pay a payee, and refuses a link for another network.
+[[nodiscard]] Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use,
+                                          const Payee& payee);
+
+}  // namespace bezant::cli

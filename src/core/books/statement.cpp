@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/books/statement.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
+
+namespace bezant {
+
+namespace {
+
+std::string statement_time(std::int64_t time) {
+    std::int64_t day = time / 86'400;
+    for (int year = 1970;; ++year) {
+        const bool is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+        int month = 1;
+        for (const int length : {31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}) {
+            if (day < length)
+                return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", year, month, day + 1,
+                                   time / 3'600 % 24, time / 60 % 60, time % 60);
+            day -= length;
+            ++month;
+        }
+    }
+}
+
+std::string comment_on(const PaymentFacts& payment, const WalletRecords& records) {
+    std::string comment = records.label({LabelKind::payment, payment.id.bytes});
+    if (!comment.empty() || !payment.transaction.is_coinbase()) return comment;
+    return payment.transaction.lock_height == Height{0} ? "as a first owner" : "for making a block";
+}
+
+void add_statement_rows(WalletStatement& rows, const PaymentFacts& payment,
+                        const WalletBooks& books, const keys::Keyring& keyring,
+                        const WalletRecords& records) {
+    const HistoryItem item = books.item_of(&payment).value();
+    const std::string& prefix = books.ledger().parameters().address_prefix;
+    const bool is_outgoing = item.payment.kind == PaymentKind::ours;
+    const StatementRow common{
+        .payment = payment.id,
+        .time = statement_time(item.time),
+        .status = item.status,
+        .is_stuck = item.status == PaymentStatus::waiting && !books.ledger().holds(payment.id),
+        .is_counted = books.counts(&payment),
+        .note = comment_on(payment, records)};
+    const std::size_t first = rows.size();
+    const auto add_row = [&](Amount amount, bool leaves_wallet) -> StatementRow& {
+        StatementRow& row = rows.emplace_back(common);
+        row.amount = amount;
+        row.is_outgoing = leaves_wallet;
+        return row;
+    };
+    const std::vector<Output>& outputs = payment.transaction.outputs;
+    for (std::uint32_t i = 0; i < outputs.size(); ++i) {
+        if (is_ours(outputs[i], keyring) == is_outgoing) continue;
+        StatementRow& row = add_row(outputs[i].amount, is_outgoing);
+        row.output = i;
+        row.address = address_of(outputs[i].owner, prefix);
+        const std::string label = records.label_in(payment, outputs[i].owner);
+        if (is_outgoing)
+            row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
+        const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
+        if (!note.empty()) row.note = note;
+        if (item.payment.kind == PaymentKind::others)
+            row.payer =
+                address_of(public_key_hash(payment.transaction.inputs.front().public_key), prefix);
+    }
+    if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
+    if (rows.size() == first) add_row(Amount{}, false);
+    if (is_outgoing && common.is_counted) rows[first].fee = item.payment.fee;
+}
+
+}  // namespace
+
+WalletStatement wallet_statement(const WalletBooks& books, const keys::Keyring& keyring,
+                                 const WalletRecords& records) {
+    std::vector<const PaymentFacts*> payments;
+    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        payments.push_back(payment);
+        return true;
+    });
+    std::ranges::reverse(payments);
+    WalletStatement rows;
+    for (const PaymentFacts* payment : payments)
+        add_statement_rows(rows, *payment, books, keyring, records);
+    return rows;
+}
+
+// A partial sum may wrap around, but the whole one does not.
+Amount balance_of(const WalletStatement& statement) {
+    std::uint64_t units = 0;
+    for (const StatementRow& row : statement) {
+        if (!row.is_counted) continue;
+        units = row.is_outgoing ? units - row.amount.value : units + row.amount.value;
+        units -= row.fee.value_or(Amount{}).value;
+    }
+    return Amount{units};
+}
+
+std::string_view status_text(const StatementRow& row) {
+    return row.is_stuck ? "stuck" : to_text(row.status);
+}
+
+Error error_of_stuck(const StatementRow& row) {
+    return check_error(
+        "an earlier payment for this is neither confirmed nor in a mempool",
+        fmt::format("wait, or give it up with 'bezant wallet abandon {}'; then repeat this command",
+                    to_hex_reversed(row.payment.view())));
+}
+
+}  // namespace bezant

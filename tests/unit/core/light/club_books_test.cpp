@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+// Statement, tables, vouchers and advice of core/books, with a light wallet as their source.
+#include "core/books/payment_advice.hpp"
+#include "core/books/voucher_book.hpp"
+#include "core/ledger/address.hpp"
+#include "tests/seeds.hpp"
+#include "tests/unit/core/light/light_world.hpp"
+
+namespace bezant::light {
+namespace {
+
+/// A treasurer with 60 BZT.
+struct Treasurer {
+    explicit Treasurer(std::uint64_t seed = 1)
+        : world(local_network(9, std::vector<Output>(6, {bezants(10), mine_at(0)})), seed) {
+        world.join(KeyAge::used);
+        world.settle();
+    }
+
+    [[nodiscard]] const std::string& prefix() const {
+        return world.wallet->stored().parameters.address_prefix;
+    }
+    [[nodiscard]] std::string member(std::uint64_t number) const {
+        return address_of(PublicKeyHash{sha256(as_bytes(std::to_string(number))).bytes}, prefix());
+    }
+    [[nodiscard]] WalletStatement statement() const {
+        const LightWallet& own = *world.wallet;
+        return wallet_statement(own.books(), own.keyring(), own.stored().records);
+    }
+
+    void pay(std::span<const Payout> payouts, const std::string& key) {
+        SendOrder order{.outputs = {}, .fee = {.units_per_byte = 2}, .idempotency_key = key};
+        for (const Payout& each : payouts) {
+            order.outputs.push_back(
+                {each.amount, owner_of_address(each.address, prefix()).value()});
+            order.notes.push_back(each.note);
+        }
+        ASSERT_TRUE(world.wallet->pay(order, world.now));
+        world.settle();
+    }
+    void confirm() {
+        world.node().mine();
+        world.run_for(seconds(5));
+    }
+
+    LightWorld world;
+};
+
+void expect_consistent_statement(const Treasurer& treasurer) {
+    const WalletStatement rows = treasurer.statement();
+    const WalletBalance balance = treasurer.world.balance();
+    EXPECT_EQ(balance_of(rows).value, balance.spendable.value + balance.immature.value +
+                                          balance.waiting_change.value +
+                                          balance.waiting_incoming.value);
+    EXPECT_EQ(statement_from_json(json_or_null(json_text(statement_json(rows)))), rows);
+}
+
+TEST(ClubBooks, ATableThatGrowsAndIsReorderedPaysEachRowOnce) {
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(20) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        Treasurer treasurer{seed};
+        Random random{seed};
+        std::vector<ListedPayout> table;
+        for (int round = 0; round < 4; ++round) {
+            for (auto left = random.below(4); left > 0; --left)
+                table.push_back({"row",
+                                 {treasurer.member(random.below(3)), bezants(1 + random.below(2)),
+                                  random.chance(1, 2) ? "Beer" : ""}});
+            random.shuffle(table);
+            const TablePlan plan = plan_table(table, treasurer.statement(), false).value();
+            std::vector<Payout> payouts;
+            for (const std::size_t row : plan.rows) payouts.push_back(table[row].payout);
+            if (!payouts.empty()) treasurer.pay(payouts, plan.idempotency_key(0, payouts.size()));
+            if (random.chance(1, 2)) treasurer.world.node().pay(mine_at(1), bezants(1));
+            if (random.chance(1, 2)) treasurer.confirm();
+            expect_consistent_statement(treasurer);
+            EXPECT_EQ(std::ranges::count(treasurer.statement(), true, &StatementRow::is_outgoing),
+                      std::ssize(table));
+        }
+    }
+}
+
+TEST(ClubBooks, AnEditedRowIsNotPaidUnaskedAndASingleRequestNever) {
+    Treasurer treasurer;
+    const Payout paid{treasurer.member(1), bezants(2), "Beer"};
+    treasurer.pay({&paid, 1}, "first");
+    const auto rows_to_pay = [&](const ListedPayout& row, bool may_repeat) {
+        const auto plan = plan_table({&row, 1}, treasurer.statement(), may_repeat);
+        return plan ? std::optional{plan->rows.size()} : std::nullopt;
+    };
+    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(2), " beer"}}, false), 0U);
+    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(3), "Wine"}}, false), 1U);
+    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(3), "Wine"}, true}, true), std::nullopt);
+    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(99), "Wine"}}, true), std::nullopt);
+    for (const Payout& edit :
+         {Payout{paid.address, bezants(3), "Beer"}, Payout{paid.address, bezants(2), "Wine"}}) {
+        EXPECT_EQ(rows_to_pay({"row", edit}, false), std::nullopt);
+        EXPECT_EQ(rows_to_pay({"row", edit}, true), 1U);
+    }
+}
+
+TEST(ClubBooks, VouchersFollowFromTheStatementAndKeepTheirNumbers) {
+    Treasurer treasurer;
+    VoucherBook book{test_seed(), treasurer.prefix()};
+    const std::vector<VoucherOrder> orders{{"1", "Mia", bezants(1)}, {"2", "Ben", bezants(2)}};
+    const std::string key = book.next_idempotency_key();
+    treasurer.pay(book.payouts_for(orders, PublicKeyHash{sha256(as_bytes("salt")).bytes}), key);
+    ASSERT_TRUE(book.read(treasurer.statement()));
+    EXPECT_TRUE(book.has_pending() && book.issued().empty());
+    EXPECT_NE(book.next_idempotency_key(), key);
+
+    treasurer.confirm();
+    ASSERT_TRUE(book.read(treasurer.statement()));
+    EXPECT_TRUE(!book.has_pending() && book.unfunded(orders, false).value().empty());
+    const std::vector<VoucherOrder> respelled{{"1", "MIA", bezants(1)}};
+    EXPECT_FALSE(book.unfunded(respelled, false));
+    EXPECT_EQ(book.unfunded(respelled, true).value().size(), 1U);
+
+    const IssuedVoucher mia = book.issued().at(0);
+    PlainNode& node = treasurer.world.node();
+    const BlockHash& genesis = node.parameters.genesis_hash;
+    const Submit back{redemption_of(mia.voucher, mia.amount, mine_at(1), 2, genesis)};
+    ASSERT_TRUE(std::holds_alternative<Accepted>(node.answer({genesis, back})));
+    treasurer.confirm();
+    ASSERT_TRUE(book.read(treasurer.statement()));
+    ASSERT_EQ(book.issued().size(), 1U);
+    EXPECT_EQ(std::pair(book.issued()[0].number, book.issued()[0].name),
+              std::pair(2U, std::string{"Ben"}));
+    EXPECT_EQ(book.unfunded(orders, false).value().at(0).name, "Mia");
+}
+
+TEST(ClubBooks, EveryRefusalIsExplainedEverywhereWithAllItsValues) {
+    const Treasurer treasurer;
+    const UserWallet wallet = treasurer.world.wallet->at(treasurer.world.now);
+    for (std::uint8_t number = 0; number <= std::to_underlying(SendError::dust); ++number) {
+        for (const FrontEnd front_end : {FrontEnd::rpc, FrontEnd::terminal, FrontEnd::phone}) {
+            const auto why = static_cast<SendError>(number);
+            const Error error = explain_refusal(why, order_of(bezants(99)), wallet, front_end);
+            EXPECT_FALSE(error.what.empty() || to_text(error).contains('{')) << to_text(error);
+            EXPECT_EQ(error.kind == ErrorKind::environment, why == SendError::scanning);
+            EXPECT_TRUE(why != SendError::insufficient_funds || error.advice.contains("59.99"));
+        }
+    }
+}
+
+/// Passes all questions on, and counts how often a payment's confirmations are weighed.
+class CountingLedger final : public LedgerView {
+public:
+    explicit CountingLedger(const LedgerView& real) : real_(real) {}
+
+    mutable std::size_t weighings = 0;
+
+    const Parameters& parameters() const override { return real_.parameters(); }
+    BlockIndex tip() const override { return real_.tip(); }
+    Height height_of(BlockIndex tip) const override { return real_.height_of(tip); }
+    Height fork_height(BlockIndex one, BlockIndex other) const override {
+        return real_.fork_height(one, other);
+    }
+    bool has_block(BlockIndex tip, Height height, const BlockHash& block) const override {
+        return real_.has_block(tip, height, block);
+    }
+    bool has_coin(const OutPoint& coin) const override { return real_.has_coin(coin); }
+    double work_of_newest(std::uint32_t blocks) const override {
+        ++weighings;
+        return real_.work_of_newest(blocks);
+    }
+    double usual_work() const override { return real_.usual_work(); }
+    bool holds(const TransactionId& id) const override { return real_.holds(id); }
+    bool allows_child_of(std::span<const TransactionId> parents) const override {
+        return real_.allows_child_of(parents);
+    }
+    Ancestry ancestry_of(const TransactionId& id) const override { return real_.ancestry_of(id); }
+    std::vector<TransactionId> descendants_of(const TransactionId& id) const override {
+        return real_.descendants_of(id);
+    }
+    std::span<const Output> outputs_of(const TransactionId& id) const override {
+        return real_.outputs_of(id);
+    }
+
+private:
+    const LedgerView& real_;
+};
+
+TEST(ClubBooks, APaymentOfManyCrumbsToARequestIsReadOnce) {
+    Treasurer bar;
+    LightWallet& own = *bar.world.wallet;
+    const PublicKeyHash code = own.request({.is_standing = true}, bar.world.now).value().owner;
+    bar.pay(std::vector<Payout>(200, {address_of(code, bar.prefix()), Amount{1'000}}), "crumbs");
+    bar.confirm();
+    const CountingLedger ledger{own.books().ledger()};
+    WalletBooks books{own.books().graph(), own.keyring(), ledger};
+    books.update(false);
+    const UserWallet wallet{books, own.keyring(), own.stored().records, {}};
+    EXPECT_EQ(wallet.requests().at(0).received, Amount{200'000});
+    EXPECT_LE(ledger.weighings, 1U);
+}
+
+}  // namespace
+}  // namespace bezant::light
