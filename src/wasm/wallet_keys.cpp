@@ -158,7 +158,10 @@ Answer load(const Call& call) {
     return {};
 }
 
+// The page stores the result, so the next turn need not store the same before it sends a payment.
+// If storing an action fails, the page loads its old record; news can be learnt again.
 Answer save(const Call& call) {
+    (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;
     file.keys = call.light().keyring().keys();
     file.gap_limit = call.light().keyring().gap_limit();
