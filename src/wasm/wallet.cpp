@@ -102,8 +102,6 @@ constexpr auto routes = std::to_array<Route>({
     {"/network", read_network},
     {"/create", create},
     {"/restore", restore},
-    {"/load", load},
-    {"/save", save},
     {"/unlock", unlock},
     {"/words", show_words},
     {"/turn", take_turn},
@@ -138,21 +136,29 @@ constexpr auto routes = std::to_array<Route>({
 namespace bezant::web {
 
 // Each target has the parameter `now`, in milliseconds since 1970. The body of "/answered" is a
-// server's reply; the others are JSON.
+// server's reply. That of "/load" and the answer to "/save" are files. All others are JSON.
 Reply module_reply(std::string_view target, std::string_view body) {
     static std::optional<wallet::OpenWallet> open;
     const std::string_view path = path_of(target);
     const auto now = static_cast<std::int64_t>(number_of(target, "now"));
-    const json::value request = path == "/answered" ? json::value() : json_or_null(body);
+    const json::value request =
+        path == "/answered" || path == "/load" ? json::value() : json_or_null(body);
     const wallet::Call call{.open = open, .request = request, .now = Time{} + milliseconds(now)};
+    const auto reply_with = [](const wallet::Answer& answer) {
+        return answer ? Reply{.body = json_text(*answer)} : failure_reply(400, answer.error());
+    };
     if (path == "/answered") {
         call.light().source().answered(number_of(target, "number"), as_bytes(body), call.now);
-        return {.body = "null"};
+        return reply_with({});
+    }
+    if (path == "/load") return reply_with(wallet::load(call, as_bytes(body)));
+    if (path == "/save") {
+        const Bytes parts = wallet::save(call);
+        return {.form = Reply::Form::ledger, .body = {parts.begin(), parts.end()}};
     }
     const auto route = std::ranges::find(wallet::routes, path, &wallet::Route::path);
     CHECK(route != wallet::routes.end(), "the page makes only known requests");
-    const wallet::Answer answer = route->answer(call);
-    return answer ? Reply{.body = json_text(*answer)} : failure_reply(400, answer.error());
+    return reply_with(route->answer(call));
 }
 
 bool advance_module() { return false; }

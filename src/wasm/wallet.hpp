@@ -49,8 +49,12 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer create(const Call& call);
 /// Opens the wallet of some words, unlocked. If theirs is open already, only its password changes.
 [[nodiscard]] Answer restore(const Call& call);
-[[nodiscard]] Answer load(const Call& call);
-[[nodiscard]] Answer save(const Call& call);
+/// Opens the wallet of three parts: wallet file, light file and its base, which may be empty. Each
+/// part follows its length (u32). Without any part it only closes the wallet that is open.
+[[nodiscard]] Answer load(const Call& call, ByteView parts);
+/// Returns four such parts: wallet file, light file, a new base, and the checksum of the base. The
+/// request has the checksum of the `base` that is stored (light::SplitFile).
+[[nodiscard]] Bytes save(const Call& call);
 [[nodiscard]] Answer unlock(const Call& call);
 [[nodiscard]] Answer show_words(const Call& call);
 /// Returns what `unlock` takes in place of the password.

@@ -20,14 +20,10 @@ Fixed drawn(const Call& call, std::string_view name) {
     return *bytes;
 }
 
-Bytes hex_member(const Call& call, std::string_view name) {
-    return bytes_in(member_of(call.request, name));
-}
-
 Result<light::Network> network_of(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
-    return light::network_in_reply(*link, hex_member(call, "reply"));
+    return light::network_in_reply(*link, bytes_in(member_of(call.request, "reply")));
 }
 
 Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
@@ -143,12 +139,14 @@ Answer restore(const Call& call) {
     return call.open ? replace_password(call, secret) : join(call, secret, light::KeyAge::used);
 }
 
-// Without a file it only closes the wallet that is open.
-Answer load(const Call& call) {
+Answer load(const Call& call, ByteView parts) {
     call.open.reset();
-    if (member_of(call.request, "file").is_null()) return {};
-    auto file = keys::wallet_file_from_bytes(hex_member(call, "file"));
-    auto stored = light::stored_state_from_bytes(hex_member(call, "memory"));
+    if (parts.empty()) return {};
+    Decoder in{parts};
+    const auto next_part = [&] { return in.raw(in.u32("length"), "part"); };
+    auto file = keys::wallet_file_from_bytes(next_part());
+    const ByteView memory = next_part();
+    auto stored = light::stored_state_from_bytes(memory, next_part());
     if (!file || !stored || !file->secret || file->genesis != stored->parameters.genesis_hash)
         return unexpected{damaged_record()};
     const std::vector<PublicKey>& receiving = file->keys.front().keys;
@@ -160,13 +158,22 @@ Answer load(const Call& call) {
 
 // The page stores the result, so the next turn need not store the same before it sends a payment.
 // If storing an action fails, the page loads its old record; news can be learnt again.
-Answer save(const Call& call) {
+Bytes save(const Call& call) {
     (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;
     file.keys = call.light().keyring().keys();
     file.gap_limit = call.light().keyring().gap_limit();
-    return json::value{{"file", to_hex(encoded(file))},
-                       {"memory", to_hex(encoded(call.light().stored()))}};
+    const light::SplitFile split =
+        call.light().split_file(fixed_from_hex<Hash256>(call.text("base")));
+    const Bytes keys = encoded(file);
+    Bytes parts;
+    Encoder out{parts};
+    for (const ByteView part : {ByteView{keys}, ByteView{split.file}, ByteView{split.new_base},
+                                split.base ? ByteView{split.base->view()} : ByteView{}}) {
+        out.u32(static_cast<std::uint32_t>(part.size()));
+        out.raw(part);
+    }
+    return parts;
 }
 
 Answer show_seed(const Call& call) {

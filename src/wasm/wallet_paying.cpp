@@ -86,16 +86,8 @@ std::optional<json::value> paid_before(const Call& call, const SendOrder& order)
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
 /// limit.
 bool needs_password(const Call& call, Amount sum) {
-    const Amount limit = amount_from_text(call.text("limit")).value_or(Amount{});
-    const WalletBooks& books = call.light().books();
-    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        const HistoryItem item = books.item_of(payment).value();
-        if (std::max(item.time, unix_seconds(payment->seen_at)) + 86'400 > unix_seconds(call.now) &&
-            !item.is_impossible)
-            add(sum, checked_subtract(item.payment.sent, item.payment.received).value_or(Amount{}));
-        return sum <= limit;
-    });
-    return sum > limit;
+    add(sum, call.decider().spent_after(unix_seconds(call.now) - 86'400));
+    return sum > amount_from_text(call.text("limit")).value_or(Amount{});
 }
 
 /// Whether the wallet knows another payee under the name that a link claims.

@@ -79,15 +79,19 @@ std::string note_of(const light::LightWallet& light, const PaymentFacts& payment
 json::value day_of(const Call& call, const RequestReport& report) {
     const WalletBooks& books = call.light().books();
     const std::uint64_t start = number_in(call.request, "dayStart").value_or(0);
+    const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
+    const auto is_of_today = [&](const Sighting& block) { return block.time >= start; };
     std::size_t count = 0;
     Amount sum;
-    for (const TransactionId& id : report.payments) {
-        const PaymentFacts* const payment = books.graph().find(id);
-        const HistoryItem item = books.item_of(payment).value();
-        if (item.weighed_confirmations == 0 || std::cmp_less(item.time, start)) continue;
+    for (const Income& income : books.incomes_of(report.owner)) {
+        const PaymentFacts& payment = *income.payment;
+        if (std::ranges::none_of(payment.sightings, is_of_today) ||
+            books.next_height().value - income.height.value < confirmations_min ||
+            report.request.is_later_than(payment) ||
+            (payment.sightings.size() > 1 && !is_of_today(*books.on_chain(&payment))))
+            continue;
         ++count;
-        for (const Output& output : payment->transaction.outputs)
-            if (output.owner == report.owner) add(sum, output.amount);
+        add(sum, income.sum);
     }
     return {{"count", count}, {"sum", to_text(sum)}};
 }
@@ -103,13 +107,50 @@ json::value handover_json(const Call& call) {
     return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
 }
 
-json::array history_json(const Call& call, std::uint64_t count) {
-    json::array history;
-    call.light().books().visit_history(nullptr, [&](const PaymentFacts* payment) {
-        history.push_back(entry_of(call, *payment));
-        return history.size() < count;
+/// The newest payments, as the page lists them.
+struct History {
+    std::vector<const PaymentFacts*> payments;
+    std::size_t unlisted_crumbs = 0;  ///< payments that are left out between those
+    bool has_older = false;
+};
+
+/// Lists so many payments, and among them a tenth as many that give only crumbs. So nobody can push
+/// real payments off the screen for nothing.
+History history_of(const light::LightWallet& light, std::uint64_t count) {
+    History history;
+    std::uint64_t crumbs = 0;
+    std::uint64_t others = 0;
+    light.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
+        if (others == count) {
+            history.has_older = true;
+            return false;
+        }
+        const bool is_crumb = gives_only_crumbs(*payment, light.keyring());
+        ++(is_crumb ? crumbs : others);
+        if (is_crumb && crumbs > count / 10) {
+            ++history.unlisted_crumbs;
+        } else {
+            history.payments.push_back(payment);
+        }
+        return true;
     });
     return history;
+}
+
+/// Returns the standing requests and so many others, and whether there are more.
+std::pair<json::array, bool> requests_json(const Call& call, const History& history,
+                                           std::size_t count) {
+    std::vector<TransactionId> listed;
+    for (const PaymentFacts* payment : history.payments) listed.push_back(payment->id);
+    std::ranges::sort(listed);
+    json::array requests;
+    for (RequestReport& each : call.decider().requests(count)) {
+        std::erase_if(each.payments,
+                      [&](const auto& id) { return !std::ranges::binary_search(listed, id); });
+        requests.push_back(request_of(call, each));
+    }
+    const bool has_more = requests.size() < call.light().stored().records.requests.size();
+    return {std::move(requests), has_more};
 }
 
 }  // namespace
@@ -172,14 +213,13 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
 Answer view(const Call& call) {
     const light::LightWallet& light = call.light();
     const light::Progress progress = light.source().progress();
-    const std::uint64_t entries = number_in(call.request, "entries").value_or(0);
-    json::array history = history_json(call, entries + 1);
-    const UserWallet decider = call.decider();
-    json::array requests;
-    for (const RequestReport& each : decider.requests()) requests.push_back(request_of(call, each));
+    const auto entries =
+        static_cast<std::size_t>(number_in(call.request, "entries", UINT32_MAX).value_or(0));
+    const History listed = history_of(light, entries);
+    json::array history;
+    for (const PaymentFacts* payment : listed.payments) history.push_back(entry_of(call, *payment));
+    auto [requests, has_older_requests] = requests_json(call, listed, entries);
     const auto proof = light.source().proof();
-    const bool has_older = history.size() > entries;
-    if (has_older) history.pop_back();
     return json::value{{"name", call.parameters().name},
                        {"state", to_text(light.source().state(call.now))},
                        {"problems", problems_json(light, call.now)},
@@ -193,11 +233,14 @@ Answer view(const Call& call) {
                        {"newServers", urls_json(light.source().new_servers())},
                        {"offeredServers", offers_json(call)},
                        {"history", std::move(history)},
-                       {"hasOlder", has_older},
+                       {"entries", entries},
+                       {"hasOlder", listed.has_older},
+                       {"unlistedCrumbs", listed.unlisted_crumbs},
                        {"handover", handover_json(call)},
                        {"proof", proof ? to_hex(file_with(*proof)) : ""},
                        {"requests", std::move(requests)},
-                       {"needsKeys", decider.needs_keys_to_request()}};
+                       {"hasOlderRequests", has_older_requests},
+                       {"needsKeys", call.decider().needs_keys_to_request()}};
 }
 
 }  // namespace bezant::web::wallet

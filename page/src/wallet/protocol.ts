@@ -50,15 +50,20 @@ export interface View {
   newServers: string[];
   /** Others that a link or a server names. Nothing verifies them. */
   offeredServers: string[];
-  /** The newest entries, as many as were asked for. */
+  /** How many payments, and how many single requests, were asked for. */
+  entries: number;
+  /** The newest payments. Those of others below 0.001 BZT do not count as such, and a tenth as many of them are listed. */
   history: Entry[];
   hasOlder: boolean;
+  /** How many of those small payments are left out between the listed ones. */
+  unlistedCrumbs: number;
   /** The forced handover that the opened link names, until the owner decides. */
   handover: { signers: string[]; undone: Entry[] } | null;
   /** The file that proves a conflict of the signers, in hexadecimal; empty without one. */
   proof: string;
-  /** Newest first. */
+  /** All standing ones and the newest others, newest first. */
   requests: PaymentRequest[];
+  hasOlderRequests: boolean;
   /** The next request needs the password. */
   needsKeys: boolean;
 }
@@ -84,7 +89,7 @@ export interface PaymentRequest extends Payee {
   /** With and without a confirmation; empty if they are 0. */
   received: string;
   waiting: string;
-  /** Their ids. */
+  /** The ids of its payments that the history lists. */
   payments: string[];
   /** Those that were confirmed since `dayStartHour`. */
   today: { count: number; sum: string };
@@ -217,9 +222,6 @@ type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | 
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
   link: Link;
   network: Pick<Opened, "network" | "name">;
-  load: null;
-  /** In hexadecimal. */
-  save: { file: string; memory: string };
   turn: Turn;
   failed: null;
   seed: string;

@@ -25,7 +25,7 @@ const errno = { success: 0, badDescriptor: 8, notImplemented: 52 };
 const exitCodeWithoutMemory = 100;
 const outputCharactersMax = 2000;
 
-const noMemory = phrasedFailure(
+export const noMemory = phrasedFailure(
   phrase("The simulation ran out of memory. A run may use 2 GB, or less if the device has less."),
   phrase("Choose fewer participants or a shorter run."),
 );

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -43,6 +43,33 @@ export class Founder {
   /** Makes a network whose blocks ada.key signs. */
   async createSigned(): Promise<void> {
     await this.run(["network", "create", "chess-club.toml", "--owner", "ada.bzw=1000", "--signer", "ada.key", ...password]);
+  }
+
+  /** Starts a signed network for `payEach`. With 250 coins, the founder need not wait for her change. */
+  async serveForMany(): Promise<void> {
+    await this.createSigned();
+    await this.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key", "--data", "data");
+    await this.run(["rpc", "--data", "data", "--wait", "20", "walletpassphrase", "the founder's password", "36000"]);
+    const coins: Record<string, number> = {};
+    for (let count = 0; count < 250; count += 1) coins[(await this.call("getnewaddress")) as string] = 3;
+    await this.call("sendmany", "", coins);
+    await this.payEach([], 0);
+  }
+
+  /** Calls a method of that node, far quicker than `run`. */
+  async call(method: string, ...params: unknown[]): Promise<unknown> {
+    const [address, cookie] = ["rpc.address", ".cookie"].map((name) => readFileSync(join(this.folder, "data", name), "utf8").trim());
+    const headers = { authorization: `Basic ${btoa(cookie)}`, "content-type": "application/json" };
+    const reply = await fetch(`http://${address}/`, { method: "POST", headers, body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }) });
+    const { result, error } = (await reply.json()) as { result: unknown; error?: unknown };
+    assert.ok(!error, JSON.stringify(error));
+    return result;
+  }
+
+  /** Pays up to 250 addresses, each in a payment of its own, and waits for the blocks. */
+  async payEach(addresses: string[], amount: number): Promise<void> {
+    for (const address of addresses) await this.call("sendtoaddress", address, amount);
+    while (((await this.call("getrawmempool")) as string[]).length > 0) await new Promise((done) => setTimeout(done, 10));
   }
 
   /** Forces a handover, and gives the new invitation. */

@@ -14,7 +14,7 @@ import { Founder } from "./founder";
 
 /** The compiler demands a member for each request, state and status, and the test that each has occurred. */
 const answers: Record<ModuleName, unknown[]> = {
-  link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
+  link: [], network: [], create: [], restore: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
 };
@@ -60,7 +60,7 @@ async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
 async function acceptHandover(module: Module, founder: Founder): Promise<void> {
   await founder.createSigned();
   await founder.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key");
-  module.ask("load");
+  module.load();
   module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
   await redeemVoucher(module, founder);
   assert.equal(module.ask("checkLink", { link: founder.invitation }), null);
@@ -98,21 +98,21 @@ void test("the wallet's module answers each request with the members and kinds o
   await syncUntilOneIs("confirmed");
 
   // A payment that is never sent is given up in one copy of the wallet. In another it is lost, because a third spends its coin.
-  const [before, address] = [module.ask("save"), await founder.address()];
+  const [before, address] = [module.save(), await founder.address()];
   const { paid } = pay(module, address, "1");
-  const unsent = module.ask("save");
+  const unsent = module.save();
   module.ask("abandon", { id: paid.id });
   await syncUntilOneIs("abandoned");
-  module.ask("load", before);
+  module.load(before);
   await syncUntilOneIs("confirmed");
   pay(module, address, "2");
   await syncUntil(module, ({ state, history }) => state === "up_to_date" && history.every(({ status }) => status === "confirmed"));
   module.ask("quote", { address, amount: "2", note: "", mayRepeat: true });
-  module.ask("load", unsent);
+  module.load(unsent);
   await syncUntilOneIs("lost");
 
   const { words } = module.ask("words", { password });
-  module.ask("load");
+  module.load();
   module.ask("restore", { ...joining, words, passphrase: "" });
   await syncUntilOneIs("confirmed");
   module.ask("unlock", { password });

@@ -35,8 +35,7 @@ std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
     std::optional<keys::SpentCoin> largest;
     for (const OutPoint& coin : coins) {
         if (!books.is_usable(coin)) continue;
-        const Output& output =
-            books.graph().find(coin.transaction)->transaction.outputs[coin.index];
+        const Output& output = *books.graph().find(coin.transaction)->output(coin.index);
         if (!largest || output.amount > largest->output.amount)
             largest = keys::SpentCoin{coin, output};
     }
@@ -73,7 +72,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
             for (const PaymentFacts* spender : books.graph().spenders(coin)) {
                 if (is_known_failure(spender, books) || !followed.insert(spender).second) continue;
                 for (std::uint32_t i = 0; i < spender->transaction.outputs.size(); ++i)
-                    descendants.push_back({spender->id, i});
+                    descendants.push_back(spender->coin_at(i));
             }
         }
         if (const auto coin = largest_free(coins, books)) return {coin, depth};

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/chain/fact_index.hpp"
+#include "core/keys/unsigned_payment.hpp"
 #include "core/ledger/parameters.hpp"
 
 namespace bezant {
@@ -50,8 +51,9 @@ public:
     /// Returns the payment and its descendants in the mempool.
     [[nodiscard]] virtual std::vector<TransactionId> descendants_of(
         const TransactionId& payment) const = 0;
-    /// A wallet that is full of waiting payments has no facts of further ones.
-    [[nodiscard]] virtual std::span<const Output> outputs_of(
+    /// Returns the coins that the payment creates: at least those of the wallet. A wallet that is
+    /// full of waiting payments has no facts of further ones, so it asks here.
+    [[nodiscard]] virtual std::vector<keys::SpentCoin> coins_of(
         const TransactionId& payment) const = 0;
 };
 

@@ -31,6 +31,16 @@ bool is_earlier(const PaymentGraph::Position& left, const PaymentGraph::Position
 
 }  // namespace
 
+const Output* PaymentFacts::output(std::uint32_t index) const {
+    std::size_t at = index;
+    if (is_excerpt()) {
+        const auto found = std::ranges::lower_bound(output_indexes, index);
+        if (found == output_indexes.end() || *found != index) return nullptr;
+        at = static_cast<std::size_t>(found - output_indexes.begin());
+    }
+    return at < transaction.outputs.size() ? &transaction.outputs[at] : nullptr;
+}
+
 PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent, Height height, Time now) {
     if (spent.empty() && !transaction.is_coinbase()) {
         for (const Input& input : transaction.inputs)
@@ -81,17 +91,44 @@ const PaymentFacts* PaymentGraph::overrule(const PaymentFacts& facts) {
 }
 
 bool PaymentGraph::add(std::span<const std::pair<TransactionId, Sighting>> sightings) {
-    seen_.reserve(seen_.size() + sightings.size());
+    const std::ptrdiff_t known = std::ssize(seen_);
+    if (seen_.empty()) seen_.reserve(sightings.size());
     for (const auto& [id, sighting] : sightings) {
         const auto found = by_id_.find(id);
         if (found == by_id_.end()) return false;
         (*found)->sightings.insert(sighting);
         seen_.push_back({sighting.height, sighting.position, *found});
     }
-    std::ranges::sort(
-        seen_, [](const Position& left, const Position& right) { return is_earlier(left, right); });
-    seen_.erase(std::ranges::unique(seen_).begin(), seen_.end());
+    if (sightings.empty()) return true;
+    const auto order = [](const Position& one, const Position& other) {
+        return is_earlier(one, other);
+    };
+    const auto added = seen_.begin() + known;
+    std::sort(added, seen_.end(), order);
+    const auto first = std::lower_bound(seen_.begin(), added, *added, order);
+    std::inplace_merge(first, added, seen_.end(), order);
+    seen_.erase(std::unique(first, seen_.end()), seen_.end());
     return true;
+}
+
+void PaymentGraph::truncate(std::size_t count) {
+    Height lowest{UINT32_MAX};
+    for (std::size_t at = count; at < payments_.size(); ++at) {
+        const PaymentFacts& payment = payments_[at];
+        by_id_.erase(payment.id);
+        if (!payment.sightings.empty())
+            lowest = std::min(lowest, payment.sightings.begin()->height);
+        for (const Input& input : payment.transaction.inputs) {
+            const auto found = spenders_.find(input.previous);
+            if (found == spenders_.end()) continue;
+            std::erase(found->second, &payment);
+            if (found->second.empty()) spenders_.erase(found);
+        }
+    }
+    const auto first = std::ranges::lower_bound(seen_, lowest, {}, &Position::height);
+    const auto is_gone = [&](const Position& each) { return !by_id_.contains(each.payment->id); };
+    seen_.erase(std::remove_if(first, seen_.end(), is_gone), seen_.end());
+    while (payments_.size() > count) payments_.pop_back();
 }
 
 const PaymentFacts* PaymentGraph::find(const TransactionId& id) const {

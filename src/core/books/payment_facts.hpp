@@ -41,6 +41,18 @@ struct PaymentFacts {
     Height seen_height;  ///< of its first block, or of the next one when it was first seen
     bool is_abandoned = false;
     Time offered_at;  ///< when its time in the pool began; the latest, if there were several
+    /// Empty, unless `transaction` is an excerpt: then the real index of each of its outputs,
+    /// rising. Only a light wallet has excerpts, of payments of others (core/light/excerpt.hpp). An
+    /// excerpt has another hash than `id`, so it must never be signed, sent or verified.
+    std::vector<std::uint32_t> output_indexes{};
+
+    [[nodiscard]] bool is_excerpt() const { return !output_indexes.empty(); }
+    /// Returns the coin that `transaction.outputs[at]` creates.
+    [[nodiscard]] OutPoint coin_at(std::size_t at) const {
+        return {id, is_excerpt() ? output_indexes[at] : static_cast<std::uint32_t>(at)};
+    }
+    /// Returns the output with a coin's index; null if there is none, or the excerpt lacks it.
+    [[nodiscard]] const Output* output(std::uint32_t index) const;
 
     friend bool operator==(const PaymentFacts&, const PaymentFacts&) = default;
 };
@@ -53,7 +65,7 @@ struct PaymentFacts {
 void copy_decision(const PaymentFacts& from, PaymentFacts& to);
 
 /// The transactions that a wallet knows: those that concern it, their rivals, and unconfirmed ones
-/// that they depend on. It only grows, and references to its facts stay valid. Adding facts twice,
+/// that they depend on. References to its facts stay valid until `truncate`. Adding facts twice,
 /// or in another order, gives the same result. The model is `TxGraph` of the Bitcoin Dev Kit.
 class PaymentGraph {
 public:
@@ -78,8 +90,11 @@ public:
     /// Does the same, but replaces what the owner decides: whether the payment is abandoned, since
     /// which height, and when it was last offered.
     const PaymentFacts* overrule(const PaymentFacts& facts);
-    /// Adds many sightings in O(n log n). Returns false if one is of an unknown transaction.
+    /// Adds n sightings in O(n log n), plus a pass over the known ones that come after the first of
+    /// them. Returns false if one is of an unknown transaction.
     [[nodiscard]] bool add(std::span<const std::pair<TransactionId, Sighting>> sightings);
+    /// Removes all transactions but the first `count` of `all()`. Books must `forget` them first.
+    void truncate(std::size_t count);
 
     [[nodiscard]] const PaymentFacts* find(const TransactionId& id) const;
     [[nodiscard]] const auto& all() const { return payments_; }

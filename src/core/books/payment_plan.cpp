@@ -294,14 +294,12 @@ Result<keys::SpentCoin, SendError> PaymentPlanner::coin_to_bump(
     const TransactionId& payment, const keys::Keyring& keyring) const {
     Result<keys::SpentCoin, SendError> best = unexpected{SendError::no_coin_to_bump};
     for (const TransactionId& id : pool_.descendants_of(payment)) {
-        const std::span<const Output> outputs = pool_.outputs_of(id);
-        for (std::uint32_t i = 0; i < outputs.size(); ++i) {
-            const Output& output = outputs[i];
-            if (!is_ours(output, keyring) || books_.is_reserved({id, i}) ||
+        for (const auto& [coin, output] : pool_.coins_of(id)) {
+            if (!is_ours(output, keyring) || books_.is_reserved(coin) ||
                 (best && best->output.amount >= output.amount))
                 continue;
             if (pool_.allows_child_of({&id, 1})) {
-                best = keys::SpentCoin{{id, i}, output};
+                best = keys::SpentCoin{coin, output};
             } else if (!best) {
                 best = unexpected{SendError::chain_too_long};
             }

@@ -33,9 +33,10 @@ std::string comment_on(const PaymentFacts& payment, const WalletRecords& records
     return payment.transaction.lock_height == Height{0} ? "as a first owner" : "for making a block";
 }
 
-void add_statement_rows(WalletStatement& rows, const PaymentFacts& payment,
-                        const WalletBooks& books, const keys::Keyring& keyring,
-                        const WalletRecords& records) {
+}  // namespace
+
+WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
+                             const keys::Keyring& keyring, const WalletRecords& records) {
     const HistoryItem item = books.item_of(&payment).value();
     const std::string& prefix = books.ledger().parameters().address_prefix;
     const bool is_outgoing = item.payment.kind == PaymentKind::ours;
@@ -46,7 +47,7 @@ void add_statement_rows(WalletStatement& rows, const PaymentFacts& payment,
         .is_stuck = item.status == PaymentStatus::waiting && !books.ledger().holds(payment.id),
         .is_counted = books.counts(&payment),
         .note = comment_on(payment, records)};
-    const std::size_t first = rows.size();
+    WalletStatement rows;
     const auto add_row = [&](Amount amount, bool leaves_wallet) -> StatementRow& {
         StatementRow& row = rows.emplace_back(common);
         row.amount = amount;
@@ -54,10 +55,18 @@ void add_statement_rows(WalletStatement& rows, const PaymentFacts& payment,
         return row;
     };
     const std::vector<Output>& outputs = payment.transaction.outputs;
+    std::map<PublicKeyHash, std::size_t> rows_of_crumbs;
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
         if (is_ours(outputs[i], keyring) == is_outgoing) continue;
+        if (!is_outgoing && keys::is_crumb(outputs[i].amount)) {
+            const auto [known, is_new] = rows_of_crumbs.emplace(outputs[i].owner, rows.size());
+            if (!is_new) {
+                add(rows[known->second].amount, outputs[i].amount);
+                continue;
+            }
+        }
         StatementRow& row = add_row(outputs[i].amount, is_outgoing);
-        row.output = i;
+        row.output = payment.coin_at(i).index;
         row.address = address_of(outputs[i].owner, prefix);
         const std::string label = records.label_in(payment, outputs[i].owner);
         if (is_outgoing)
@@ -69,23 +78,17 @@ void add_statement_rows(WalletStatement& rows, const PaymentFacts& payment,
                 address_of(public_key_hash(payment.transaction.inputs.front().public_key), prefix);
     }
     if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
-    if (rows.size() == first) add_row(Amount{}, false);
-    if (is_outgoing && common.is_counted) rows[first].fee = item.payment.fee;
+    if (rows.empty()) add_row(Amount{}, false);
+    if (is_outgoing && common.is_counted) rows.front().fee = item.payment.fee;
+    return rows;
 }
-
-}  // namespace
 
 WalletStatement wallet_statement(const WalletBooks& books, const keys::Keyring& keyring,
                                  const WalletRecords& records) {
-    std::vector<const PaymentFacts*> payments;
-    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        payments.push_back(payment);
-        return true;
-    });
-    std::ranges::reverse(payments);
     WalletStatement rows;
-    for (const PaymentFacts* payment : payments)
-        add_statement_rows(rows, *payment, books, keyring, records);
+    for (const PaymentFacts* payment : books.history())
+        std::ranges::move(statement_of(*payment, books, keyring, records),
+                          std::back_inserter(rows));
     return rows;
 }
 

@@ -13,7 +13,8 @@
 namespace bezant {
 
 /// One movement of a wallet's money. A payment of the wallet has a row for each payee, and a
-/// payment of others a row for each output that the wallet gets. Change has no row.
+/// payment of others a row for each output that the wallet gets. Its crumbs to one address
+/// (keys::is_crumb) share the row of the first. Change has no row.
 struct StatementRow {
     TransactionId payment;
     std::string time;  ///< in UTC, such as "2026-12-31 18:30:00"
@@ -38,6 +39,10 @@ struct StatementRow {
 /// outputs.
 using WalletStatement = std::vector<StatementRow>;
 
+/// Returns the rows of one payment of the history.
+[[nodiscard]] WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
+                                           const keys::Keyring& keyring,
+                                           const WalletRecords& records);
 /// Makes the statement of books that are up to date. It is linear in the history.
 [[nodiscard]] WalletStatement wallet_statement(const WalletBooks& books,
                                                const keys::Keyring& keyring,

@@ -18,6 +18,9 @@ struct SourceFacts {
     std::function<std::vector<TransactionId>()> found;
     /// Returns whether a mempool holds a payment, and nothing is known to keep it from a block.
     std::function<bool(const PaymentFacts&)> is_on_its_way;
+    /// The payees of pending payments that may be the wallet's own, but cannot be verified. The
+    /// wallet does not pay them until a block has shown what is true.
+    std::set<PublicKeyHash> unverified_payees{};
 };
 
 /// What the owner asks for.
@@ -69,7 +72,7 @@ public:
         std::optional<Receipt> newest;
     };
     /// Returns what own payments that have not failed give a payee, or only those of one amount. It
-    /// is linear in the history.
+    /// is linear in the wallet's own payments.
     [[nodiscard]] PaidTo paid_to(const PublicKeyHash& payee, std::optional<Amount> only = {}) const;
     struct EarlierPayment {
         Receipt receipt;
@@ -78,11 +81,15 @@ public:
     /// Finds a payment that a person should see before she pays an order with one payee. That is
     /// the payment of its idempotency key or, unless she `may_repeat`, the newest one of any device
     /// that gave the payee the same amount; for a single request, any amount. Failed payments do
-    /// not count. It is linear in the history.
+    /// not count. It is linear in the wallet's own payments.
     [[nodiscard]] std::optional<EarlierPayment> paid_before(SendOrder order, bool may_repeat) const;
     /// Returns the newest payment that may have been made for this order, although the records
     /// lack its idempotency key; null if there is none, or the owner has given it a comment.
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;
+    /// Returns by how much the wallet's own payments that were seen or confirmed after this time,
+    /// in seconds since 1970, have lowered its money, fees included. Those that can never be
+    /// confirmed do not count.
+    [[nodiscard]] Amount spent_after(std::int64_t time) const;
     /// Returns the coins that `pay` or `prepare` would choose.
     [[nodiscard]] PaymentPlanner::Plan quote(const SendOrder& order) const;
     /// Signs a payment, unless one was made before: then nothing changes. If it repeats one that
@@ -111,8 +118,9 @@ public:
     [[nodiscard]] bool needs_keys_to_request() const;
     /// Makes a request. A standing one is made only once with the same terms.
     [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
-    /// Returns all requests, newest first. It is linear in the history.
-    [[nodiscard]] std::vector<RequestReport> requests() const;
+    /// Returns all standing requests and so many of the newest single ones, newest first. It is
+    /// linear in the requests, and in the payments to those that it returns.
+    [[nodiscard]] std::vector<RequestReport> requests(std::size_t single_max = SIZE_MAX) const;
 
 private:
     [[nodiscard]] Hash256 key_of(const SendOrder& order) const;

@@ -83,20 +83,33 @@ UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
     const auto matches = [&](const Output& output) {
         return output.owner == payee && only.value_or(output.amount) == output.amount;
     };
-    books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        if (std::ranges::none_of(payment->transaction.outputs, matches) ||
-            !concerns({}, payment->spent, keyring_) || has_failed(books_.status_of(payment)) ||
-            !claims_coins(payment))
-            return true;
+    std::vector<WalletBooks::Payment> payments;
+    for (const PaymentFacts* payment : books_.own_payments())
+        if (std::ranges::any_of(payment->transaction.outputs, matches)) payments.push_back(payment);
+    books_.sort_newest_first(payments);
+    for (const PaymentFacts* payment : payments) {
+        if (has_failed(books_.status_of(payment)) || !claims_coins(payment)) continue;
         for (const auto& [amount, owner] : payment->transaction.outputs) {
             if (!matches({amount, owner})) continue;
             add(paid.sum, amount);
             if (!paid.newest)
                 paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
         }
-        return true;
-    });
+    }
     return paid;
+}
+
+Amount UserWallet::spent_after(std::int64_t time) const {
+    Amount sum;
+    for (const PaymentFacts* payment : books_.own_payments()) {
+        const Sighting* const block = books_.on_chain(payment);
+        if (unix_seconds(payment->seen_at) <= time && (block == nullptr || block->time <= time))
+            continue;
+        const HistoryItem item = books_.item_of(payment).value();
+        if (!item.is_impossible)
+            add(sum, checked_subtract(item.payment.sent, item.payment.received).value_or(Amount{}));
+    }
+    return sum;
 }
 
 std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder order,
@@ -146,7 +159,11 @@ Random UserWallet::random_for(const SendOrder& order) const {
 }
 
 PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
-    if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
+    const auto may_be_paid = [&](const Output& output) {
+        return source_.unverified_payees.contains(output.owner);
+    };
+    if (has_unread_blocks(source_.state) || std::ranges::any_of(order.outputs, may_be_paid))
+        return unexpected{SendError::scanning};
     std::optional<Amount> rest;
     if (order.requested > Amount{}) {
         const Amount paid = paid_to(order.outputs.front().owner).sum;
@@ -297,7 +314,7 @@ Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
                 std::max(changes.payments[next].seen_height, books_.next_height());
         for (std::uint32_t i = 0; i < changes.payments[next].transaction.outputs.size(); ++i)
             for (const PaymentFacts* child :
-                 books_.graph().spenders({changes.payments[next].id, i}))
+                 books_.graph().spenders(changes.payments[next].coin_at(i)))
                 if (listed.insert(child->id).second) changes.payments.push_back(*child);
     }
     return changes;

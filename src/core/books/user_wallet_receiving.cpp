@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which address a payer gets, and what has become of requests.
 #include <algorithm>
+#include <ranges>
 
 #include "core/books/user_wallet.hpp"
 
@@ -15,6 +16,38 @@ RequestState state_of(const RequestReport& report, Amount smallest) {
     if (report.received.value < wanted) return RequestState::paid_in_part;
     return report.received.value - smallest.value < wanted ? RequestState::paid
                                                            : RequestState::paid_more_than_once;
+}
+
+/// Adds the outputs of waiting payments that count or are undone, newest first.
+void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) {
+    std::map<PublicKeyHash, RequestReport*> by_owner;
+    for (RequestReport& report : reports) by_owner[report.owner] = &report;
+    const std::vector<WalletBooks::Payment> waiting = books.waiting();
+    for (const PaymentFacts* payment : std::views::reverse(waiting)) {
+        if (!books.counts(payment) && !books.item_of(payment).value().is_undone) continue;
+        for (const auto& [amount, owner] : payment->transaction.outputs) {
+            const auto found = by_owner.find(owner);
+            if (found == by_owner.end() || found->second->request.is_later_than(*payment)) continue;
+            RequestReport& report = *found->second;
+            if (report.payments.empty() || report.payments.back() != payment->id)
+                report.payments.push_back(payment->id);
+            add(report.waiting, amount);
+        }
+    }
+}
+
+/// Adds the confirmed payments, newest first. Those with fewer than `confirmations_min` still wait.
+void add_confirmed(RequestReport& report, const WalletBooks& books,
+                   std::uint32_t confirmations_min) {
+    Amount smallest{UINT64_MAX};
+    for (const Income& income : std::views::reverse(books.incomes_of(report.owner))) {
+        if (report.request.is_later_than(*income.payment)) continue;
+        report.payments.push_back(income.payment->id);
+        const bool counts = books.next_height().value - income.height.value >= confirmations_min;
+        add(counts ? report.received : report.waiting, income.sum);
+        if (counts) smallest = std::min(smallest, income.smallest);
+    }
+    report.state = state_of(report, smallest);
 }
 
 }  // namespace
@@ -71,7 +104,7 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
             input_error(phrase(to_text(SendError::dust)),
                         phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
     if (terms.is_standing || terms.may_repeat_last) {
-        for (RequestReport& each : requests()) {
+        for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
             if (each.request.is_standing == terms.is_standing &&
                 each.request.amount == terms.amount && each.note == terms.note &&
                 (terms.is_standing || each.payments.empty()))
@@ -93,38 +126,24 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
     return Decided<RequestReport>{made, std::move(changes)};
 }
 
-std::vector<RequestReport> UserWallet::requests() const {
-    if (records_.requests.empty()) return {};
-    std::map<PublicKeyHash, RequestReport> reports;
-    std::map<PublicKeyHash, Amount> smallest;
-    for (const auto& [owner, request] : records_.requests)
-        reports[owner] = {owner, request, records_.label({LabelKind::address, owner.bytes})};
-    books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        std::optional<HistoryItem> item;  // costs a pass over all outputs, so it is made once
-        for (const auto& [amount, owner] : payment->transaction.outputs) {
-            const auto found = reports.find(owner);
-            if (found == reports.end() || found->second.request.is_later_than(*payment)) continue;
-            if (!item) {
-                item = books_.item_of(payment).value();
-                if (!books_.counts(payment) && !item->is_undone) break;
-            }
-            RequestReport& report = found->second;
-            if (report.payments.empty() || report.payments.back() != payment->id)
-                report.payments.push_back(payment->id);
-            add(item->weighed_confirmations > 0 ? report.received : report.waiting, amount);
-            if (item->weighed_confirmations == 0) continue;
-            Amount& least = smallest.try_emplace(owner, amount).first->second;
-            least = std::min(least, amount);
-            report.state = state_of(report, least);
-        }
-        return true;
-    });
-    std::vector<RequestReport> all;
-    for (auto& [owner, report] : reports) all.push_back(std::move(report));
-    std::ranges::sort(all, std::greater{}, [&](const RequestReport& each) {
-        return keyring_.path_of(each.owner).value_or(keys::KeyPath{}).index;
-    });
-    return all;
+std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
+    using Listed = std::pair<std::uint32_t, const decltype(records_.requests)::value_type*>;
+    std::vector<Listed> listed;
+    for (const auto& each : records_.requests)
+        listed.emplace_back(keyring_.path_of(each.first).value_or(keys::KeyPath{}).index, &each);
+    std::ranges::stable_sort(listed, std::greater{}, &Listed::first);
+    std::vector<RequestReport> reports;
+    std::size_t singles = 0;
+    for (const auto& [index, each] : listed) {
+        const auto& [owner, request] = *each;
+        if (request.is_standing || singles++ < single_max)
+            reports.push_back({owner, request, records_.label({LabelKind::address, owner.bytes})});
+    }
+    if (reports.empty()) return reports;
+    add_waiting(reports, books_);
+    const std::uint32_t confirmations_min = books_.confirmations_to_weigh(1);
+    for (RequestReport& report : reports) add_confirmed(report, books_, confirmations_min);
+    return reports;
 }
 
 }  // namespace bezant

@@ -12,7 +12,7 @@ namespace {
 struct FreeCoin {
     std::uint64_t inverted_amount = 0;
     std::uint32_t start_of_id = 0;
-    std::uint32_t index = 0;
+    std::uint32_t at = 0;  ///< among the outputs of the creator
     const PaymentFacts* creator = nullptr;
 };
 
@@ -36,8 +36,7 @@ void insert_all(std::vector<FreeCoin>& found, keys::CoinsByAmount& coins) {
             prefetch(found[i + ahead].creator->transaction.outputs.data(), sizeof(Output));
         }
         const FreeCoin& coin = found[i];
-        coins.insert(
-            {{coin.creator->id, coin.index}, coin.creator->transaction.outputs[coin.index]});
+        coins.insert({coin.creator->coin_at(coin.at), coin.creator->transaction.outputs[coin.at]});
     }
 }
 
@@ -59,6 +58,16 @@ void WalletBooks::note(Payment payment, bool is_new) {
     file(payment);
     if (!is_new || !payment->sightings.empty() || are_verdicts_stale_ || !judge_alone(payment))
         are_verdicts_stale_ = true;
+}
+
+void WalletBooks::forget(Payment payment) {
+    CHECK(unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 1,
+          "only unconfirmed payments are forgotten");
+    changed_.erase(payment);
+    own_payments_.erase(payment);
+    verdicts_.erase(payment);
+    revived_.clear();
+    are_verdicts_stale_ = true;
 }
 
 void WalletBooks::mark_changed(Height first) {
@@ -85,17 +94,18 @@ void WalletBooks::start_over() {
     std::vector<FreeCoin> found;
     found.reserve(graph_.all().size());
     for (const PaymentFacts& payment : graph_.all()) {
-        note_other_owners(&payment);
-        const Sighting* const block = on_chain(&payment);
-        if (block == nullptr) {
-            unconfirmed_.insert(&payment);
-            continue;
-        }
-        count(&payment, true);
-        for (std::uint32_t i = 0; i < payment.transaction.outputs.size(); ++i)
-            if (enter_coin(&payment, *block, i))
-                found.push_back({~payment.transaction.outputs[i].amount.value, start_of(payment.id),
-                                 i, &payment});
+        note_owners(&payment);
+        if (payment.sightings.empty()) unconfirmed_.insert(&payment);
+    }
+    for (const auto& [height, position, payment] : graph_.seen({}, Height{UINT32_MAX})) {
+        const Sighting* const block = on_chain(payment);
+        if (block == nullptr) unconfirmed_.insert(payment);
+        if (block == nullptr || block->height != height || block->position != position) continue;
+        add_incomes(payment, *block);
+        const std::vector<Output>& outputs = payment->transaction.outputs;
+        for (std::uint32_t i = 0; i < outputs.size(); ++i)
+            if (enter_coin(payment->coin_at(i), outputs[i], *block))
+                found.push_back({~outputs[i].amount.value, start_of(payment->id), i, payment});
     }
     insert_all(found, free_);
     are_verdicts_stale_ = true;
@@ -130,36 +140,61 @@ void WalletBooks::move_to(BlockIndex tip) {
 void WalletBooks::file(Payment payment) {
     changed_.insert(payment);
     const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
-    const bool is_confirmed = on_chain(payment) != nullptr;
-    if (!is_confirmed) unconfirmed_.insert(payment);
-    if (is_confirmed != was_confirmed) count(payment, is_confirmed);
-    note_other_owners(payment);
+    const Sighting* const block = on_chain(payment);
+    if (block == nullptr) unconfirmed_.insert(payment);
+    const bool has_stayed = was_confirmed && block != nullptr && payment->sightings.size() == 1;
+    if (was_confirmed && !has_stayed) remove_incomes(payment);
+    if (block != nullptr && !has_stayed) add_incomes(payment, *block);
+    note_owners(payment);
     for (std::size_t i = 0; i < payment->spent.size(); ++i)
         if (is_ours(payment->spent[i], keyring_))
             update_coin(payment->transaction.inputs[i].previous);
     for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
-        if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin({payment->id, i});
+        if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin(payment->coin_at(i));
 }
 
-void WalletBooks::note_other_owners(Payment payment) {
+void WalletBooks::note_owners(Payment payment) {
     for (const auto* outputs : {&payment->spent, &payment->transaction.outputs})
         for (const Output& output : *outputs)
             if (!is_ours(output, keyring_)) other_owners_.insert(DigestHasher{}(output.owner));
+    if (concerns({}, payment->spent, keyring_)) own_payments_.insert(payment);
 }
 
-/// Adds a payment's outputs to what their owners received, or subtracts them.
-void WalletBooks::count(Payment payment, bool is_confirmed) {
-    for (const Output& output : payment->transaction.outputs) {
-        const Wide amount = output.amount.value;
-        const auto path = keyring_.path_of(output.owner);
+/// Adds a payment's outputs to what their owners received.
+void WalletBooks::add_incomes(Payment payment, const Sighting& block) {
+    const auto place = [](const auto& each) { return std::pair{each.height, each.position}; };
+    for (const auto& [amount, owner] : payment->transaction.outputs) {
+        const auto path = keyring_.path_of(owner);
         if (!path) continue;
-        const Wide sum = received_[output.owner] += is_confirmed ? amount : -amount;
-        if (sum > 0) {
-            paid_keys_.insert({path->branch, path->index});
-        } else {
-            paid_keys_.erase({path->branch, path->index});
-            restorable_ = {};
-        }
+        auto& [sum, incomes] = received_[owner];
+        if (sum == 0 && amount > Amount{}) paid_keys_.insert({path->branch, path->index});
+        sum += amount.value;
+        auto next = std::ranges::upper_bound(incomes, place(block), {}, place);
+        if (next == incomes.begin() || std::prev(next)->payment != payment)
+            next = incomes.insert(next, {payment, block.height, block.position, {}, amount}) + 1;
+        Income& income = *std::prev(next);
+        add(income.sum, amount);
+        income.smallest = std::min(income.smallest, amount);
+    }
+}
+
+/// Takes that back. It searches from the newest income, because the chain changes at its end.
+void WalletBooks::remove_incomes(Payment payment) {
+    std::set<PublicKeyHash> owners;
+    for (const Output& output : payment->transaction.outputs) {
+        const auto found = received_.find(output.owner);
+        if (found == received_.end() || !owners.insert(output.owner).second) continue;
+        auto& [sum, incomes] = found->second;
+        const auto income = std::find_if(incomes.rbegin(), incomes.rend(), [&](const Income& each) {
+            return each.payment == payment;
+        });
+        if (income == incomes.rend()) continue;  // the key is newer than the last update
+        sum -= income->sum.value;
+        incomes.erase(std::next(income).base());
+        if (sum > 0) continue;
+        const keys::KeyPath path = keyring_.path_of(output.owner).value();
+        paid_keys_.erase({path.branch, path.index});
+        restorable_ = {};
     }
 }
 
@@ -179,18 +214,17 @@ void WalletBooks::update_coin(const OutPoint& outpoint) {
     free_.erase(outpoint);
     const Payment creator = graph_.find(outpoint.transaction);
     const Sighting* const block = creator == nullptr ? nullptr : on_chain(creator);
-    if (block != nullptr && enter_coin(creator, *block, outpoint.index))
-        free_.insert({outpoint, creator->transaction.outputs[outpoint.index]});
+    const Output* const output = block == nullptr ? nullptr : creator->output(outpoint.index);
+    if (output != nullptr && enter_coin(outpoint, *output, *block))
+        free_.insert({outpoint, *output});
 }
 
-/// Enters an output of a confirmed payment if it is an immature or reserved coin of the wallet.
+/// Enters an output of a payment in this block if it is an immature or reserved coin of the wallet.
 /// Returns whether it is a free one.
-bool WalletBooks::enter_coin(Payment creator, const Sighting& block, std::uint32_t index) {
-    const OutPoint outpoint{creator->id, index};
-    const Output& output = creator->transaction.outputs.at(index);
-    if (!is_ours(output, keyring_) || confirmed_spender(outpoint) != nullptr) return false;
-    if (is_mature(block) && !reserved_.contains(outpoint)) return true;
-    (is_mature(block) ? mature_and_reserved_ : immature_).emplace(outpoint, output);
+bool WalletBooks::enter_coin(const OutPoint& coin, const Output& output, const Sighting& block) {
+    if (!is_ours(output, keyring_) || confirmed_spender(coin) != nullptr) return false;
+    if (is_mature(block) && !reserved_.contains(coin)) return true;
+    (is_mature(block) ? mature_and_reserved_ : immature_).emplace(coin, output);
     return false;
 }
 

@@ -50,6 +50,15 @@ struct UnspentCoin {
     friend bool operator==(const UnspentCoin&, const UnspentCoin&) = default;
 };
 
+/// What one confirmed payment gives one address of the wallet.
+struct Income {
+    const PaymentFacts* payment = nullptr;
+    Height height;
+    std::uint32_t position = 0;  ///< in the block
+    Amount sum;
+    Amount smallest;  ///< of its outputs to that address
+};
+
 /// What follows from a wallet's facts, its keys, a chain and a pool: the status
 /// of each payment, the coins, the balance and the history. All members are caches of that
 /// function, so nothing depends on the order in which things happened. The tests have its plain
@@ -66,6 +75,9 @@ public:
     /// Notes that the graph has new facts of this payment. O(log n) for each of its coins.
     /// `is_new` says that they are its first.
     void note(Payment payment, bool is_new);
+    /// Drops an unconfirmed payment that is about to leave the graph. The next `update` frees its
+    /// coins.
+    void forget(Payment payment);
     /// Lets `take_changed` also return the payments that are confirmed from this height on.
     void mark_changed(Height first);
     /// Follows the chain and the keys. After a new block this also costs a pass over the
@@ -84,6 +96,14 @@ public:
     /// Returns all that an owner received in payments with at least so many confirmations.
     [[nodiscard]] Amount received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                      bool with_immature) const;
+    /// Returns the confirmed payments to an address, in the order of the chain. The result is valid
+    /// until the books change.
+    [[nodiscard]] std::span<const Income> incomes_of(const PublicKeyHash& owner) const;
+    /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
+    /// Nobody else can add to them.
+    [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
+    /// Sorts payments as `visit_history` does.
+    void sort_newest_first(std::vector<Payment>& payments) const;
     /// Returns for how many confirmations so many of the newest blocks count, by their work.
     [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
     /// Returns how many blocks satisfy a caller who asks for so many confirmations: a signed one is
@@ -145,6 +165,8 @@ public:
     [[nodiscard]] Height next_height() const { return next_height_; }
     /// Returns all unspent coins, ordered by outpoint.
     [[nodiscard]] std::vector<UnspentCoin> unspent() const;
+    /// Returns all payments of `visit_history`, oldest first.
+    [[nodiscard]] std::vector<Payment> history() const;
     /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
     /// Waiting ones come first, then the others from new to old. A lost or abandoned payment stands
     /// at the height at which it was first seen.
@@ -170,14 +192,22 @@ private:
         bool is_trusted = true;     ///< it and its waiting ancestors spend our coins only
     };
 
+    /// What an address has received in confirmed payments.
+    struct Received {
+        Wide sum = 0;
+        boost::container::small_vector<Income, 1> incomes;  ///< in the order of the chain
+    };
+
     // The chain (wallet_books.cpp).
     void start_over();
     void move_to(BlockIndex tip);
     void file(Payment payment);
-    void count(Payment payment, bool is_confirmed);
-    void note_other_owners(Payment payment);
+    void add_incomes(Payment payment, const Sighting& block);
+    void remove_incomes(Payment payment);
+    void note_owners(Payment payment);
     void update_coin(const OutPoint& outpoint);
-    [[nodiscard]] bool enter_coin(Payment creator, const Sighting& block, std::uint32_t index);
+    [[nodiscard]] bool enter_coin(const OutPoint& coin, const Output& output,
+                                  const Sighting& block);
     [[nodiscard]] bool is_mature(const Sighting& block) const;
     [[nodiscard]] bool is_in_history(const PaymentGraph::Position& seen) const;
     [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
@@ -213,8 +243,9 @@ private:
     std::set<Payment> changed_;
 
     std::array<std::size_t, keys::key_branches.size()> key_counts_{};
-    std::set<std::size_t> other_owners_;      ///< the first bytes of owners that were not ours
-    std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments
+    std::set<std::size_t> other_owners_;  ///< the first bytes of owners that were not ours
+    std::map<PublicKeyHash, Received> received_;
+    std::set<Payment> own_payments_;
     std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
     mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least
     // Each coin that is unspent on the chain is in one of these.

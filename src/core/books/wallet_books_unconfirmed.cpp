@@ -116,7 +116,7 @@ void WalletBooks::reserve_coins(Payment payment) {
     std::ranges::sort(verdict.rivals);
     const std::vector<Output>& outputs = payment->transaction.outputs;
     for (std::uint32_t i = 0; verdict.is_trusted && i < outputs.size(); ++i)
-        if (is_ours(outputs[i], keyring_)) change_.insert({{payment->id, i}, outputs[i]});
+        if (is_ours(outputs[i], keyring_)) change_.insert({payment->coin_at(i), outputs[i]});
 }
 
 const WalletBooks::Verdict* WalletBooks::verdict_of(Payment payment) const {

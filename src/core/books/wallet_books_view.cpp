@@ -32,7 +32,7 @@ Amount WalletBooks::spendable(std::uint32_t confirmations) const {
 Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                 bool with_immature) const {
     const auto found = received_.find(owner);
-    Wide sum = found == received_.end() ? 0 : found->second;
+    Wide sum = found == received_.end() ? 0 : found->second.sum;
     std::map<OutPoint, Output> too_young;
     visit_recent(confirmations, [&](const OutPoint& coin, const Output& output) {
         if (output.owner == owner) too_young.emplace(coin, output);
@@ -44,6 +44,12 @@ Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confir
     for (const UnspentCoin& coin : waiting_coins())
         if (coin.output.owner == owner) sum += coin.output.amount.value;
     return keys::at_most_largest(sum);
+}
+
+std::span<const Income> WalletBooks::incomes_of(const PublicKeyHash& owner) const {
+    const auto found = received_.find(owner);
+    if (found == received_.end()) return {};
+    return {found->second.incomes.data(), found->second.incomes.size()};
 }
 
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
@@ -79,7 +85,7 @@ void WalletBooks::visit_recent(
         if (!is_in_history(seen)) continue;
         const Payment payment = seen.payment;
         for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
-            visit({payment->id, i}, payment->transaction.outputs[i]);
+            visit(payment->coin_at(i), payment->transaction.outputs[i]);
     }
 }
 
@@ -91,9 +97,9 @@ std::vector<UnspentCoin> WalletBooks::waiting_coins() const {
         for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i) {
             const Output& output = payment->transaction.outputs[i];
             if (!is_ours(output, keyring_)) continue;
-            coins.push_back({.outpoint = {payment->id, i},
+            coins.push_back({.outpoint = payment->coin_at(i),
                              .output = output,
-                             .is_reserved = reserved_.contains({payment->id, i}),
+                             .is_reserved = reserved_.contains(payment->coin_at(i)),
                              .is_change = verdict.is_trusted});
         }
     }
@@ -107,19 +113,30 @@ void WalletBooks::each_coin(const std::function<void(const OutPoint&)>& visit) c
         for (const auto& [coin, output] : *coins) visit(coin);
 }
 
+// Sorting payments takes far less time than sorting coins if somebody has sent thousands at once.
 std::vector<UnspentCoin> WalletBooks::unspent() const {
+    std::map<TransactionId, std::vector<std::uint32_t>> confirmed;
+    each_coin([&](const OutPoint& coin) { confirmed[coin.transaction].push_back(coin.index); });
     std::vector<UnspentCoin> coins = waiting_coins();
     for (UnspentCoin& coin : coins) coin.is_usable = is_usable(coin.outpoint);
-    each_coin([&](const OutPoint& outpoint) {
-        const Payment creator = graph_.find(outpoint.transaction);
-        coins.push_back({.outpoint = outpoint,
-                         .output = creator->transaction.outputs[outpoint.index],
-                         .confirmations = next_height().value - on_chain(creator)->height.value,
-                         .is_mature = !immature_.contains(outpoint),
-                         .is_reserved = reserved_.contains(outpoint),
-                         .is_usable = free_.contains(outpoint)});
-    });
-    std::ranges::sort(coins, {}, &UnspentCoin::outpoint);
+    const std::ptrdiff_t waiting = std::ssize(coins);
+    coins.reserve(coins.size() + free_.size() + immature_.size() + mature_and_reserved_.size());
+    for (auto& [id, indexes] : confirmed) {
+        const Payment creator = graph_.find(id);
+        const std::uint32_t confirmations = next_height().value - on_chain(creator)->height.value;
+        std::ranges::sort(indexes);
+        for (const std::uint32_t index : indexes) {
+            const bool is_mature = !immature_.contains({id, index});
+            const bool is_reserved = reserved_.contains({id, index});
+            coins.push_back({.outpoint = {id, index},
+                             .output = *creator->output(index),
+                             .confirmations = confirmations,
+                             .is_mature = is_mature,
+                             .is_reserved = is_reserved,
+                             .is_usable = is_mature && !is_reserved});
+        }
+    }
+    std::ranges::inplace_merge(coins, coins.begin() + waiting, {}, &UnspentCoin::outpoint);
     return coins;
 }
 
@@ -151,6 +168,14 @@ WalletBooks::Place WalletBooks::place_of(Payment payment) const {
     return {height, UINT32_MAX, payment->seen_at, payment->id};
 }
 
+void WalletBooks::sort_newest_first(std::vector<Payment>& payments) const {
+    std::vector<std::pair<Place, Payment>> placed;
+    placed.reserve(payments.size());
+    for (const Payment payment : payments) placed.emplace_back(place_of(payment), payment);
+    std::ranges::sort(placed, std::greater{});
+    std::ranges::copy(std::views::values(placed), payments.begin());
+}
+
 std::map<WalletBooks::Place, WalletBooks::Payment> WalletBooks::unconfirmed_history() const {
     std::map<Place, Payment> history;
     for (const Payment payment : unconfirmed_)
@@ -174,6 +199,16 @@ void WalletBooks::visit_history(Payment after, const std::function<bool(Payment)
         if (!visit(seen.payment)) return;
     }
     while (off != unconfirmed.rend() && visit(off->second)) ++off;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::history() const {
+    std::vector<Payment> payments;
+    visit_history(nullptr, [&](Payment payment) {
+        payments.push_back(payment);
+        return true;
+    });
+    std::ranges::reverse(payments);
+    return payments;
 }
 
 std::vector<WalletBooks::Payment> WalletBooks::since(Height known, std::uint32_t ahead) const {
@@ -205,7 +240,8 @@ std::vector<WalletBooks::Payment> WalletBooks::waiting() const {
 
 std::vector<WalletBooks::Payment> WalletBooks::failed() const {
     std::vector<Payment> payments = failed_;
-    std::ranges::sort(payments, {}, [&](Payment payment) { return place_of(payment); });
+    sort_newest_first(payments);
+    std::ranges::reverse(payments);
     return payments;
 }
 

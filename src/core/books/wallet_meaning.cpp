@@ -13,8 +13,8 @@ std::vector<Output> coins_spent_by(const PaymentFacts& facts, const PaymentGraph
     for (std::size_t i = 0; i < spent.size(); ++i) {
         const auto& [id, index] = facts.transaction.inputs[i].previous;
         const PaymentFacts* parent = spent[i].amount == Amount{} ? graph.find(id) : nullptr;
-        if (parent != nullptr && index < parent->transaction.outputs.size())
-            spent[i] = parent->transaction.outputs[index];
+        if (const Output* coin = parent == nullptr ? nullptr : parent->output(index))
+            spent[i] = *coin;
     }
     return spent;
 }
@@ -30,6 +30,13 @@ bool concerns(const Transaction& transaction, std::span<const Output> spent,
               const keys::Keyring& keyring) {
     const auto ours = [&](const Output& output) { return is_ours(output, keyring); };
     return std::ranges::any_of(spent, ours) || std::ranges::any_of(transaction.outputs, ours);
+}
+
+bool gives_only_crumbs(const PaymentFacts& payment, const keys::Keyring& keyring) {
+    return !is_plain_reward(payment.transaction) && !concerns({}, payment.spent, keyring) &&
+           std::ranges::none_of(payment.transaction.outputs, [&](const Output& output) {
+               return !keys::is_crumb(output.amount) && is_ours(output, keyring);
+           });
 }
 
 WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/books/payment_facts.hpp"
+#include "core/keys/coin_choice.hpp"
 #include "core/keys/keyring.hpp"
 
 namespace bezant {
@@ -83,6 +84,16 @@ struct HistoryItem {
 /// Returns whether a transaction that spends these coins pays these keys, or spends their coins.
 [[nodiscard]] bool concerns(const Transaction& transaction, std::span<const Output> spent,
                             const keys::Keyring& keyring);
+
+/// Whether it is a coinbase with one output. A signer earns such ones in any size, so their amount
+/// is no sign of abuse.
+[[nodiscard]] inline bool is_plain_reward(const Transaction& transaction) {
+    return transaction.is_coinbase() && transaction.outputs.size() == 1;
+}
+
+/// Returns whether a payment spends no coin of these keys, gives them nothing but crumbs
+/// (keys::is_crumb), and is no plain reward.
+[[nodiscard]] bool gives_only_crumbs(const PaymentFacts& payment, const keys::Keyring& keyring);
 
 /// Returns what a transaction means to the owner of these keys. Amounts that its facts lack are
 /// taken from its parents in the graph.

@@ -17,6 +17,9 @@ namespace {
 /// the fee.
 constexpr std::size_t small_count_max = 252;
 
+/// Or else whoever sends a wallet crumbs would decide how long its payments are.
+constexpr std::size_t drawn_crumbs_max = 20;
+
 void add(Amount& sum, Amount amount) { sum = at_most_largest(Wide{sum.value} + amount.value); }
 
 /// Computes what a transaction for this order costs.
@@ -160,8 +163,10 @@ std::optional<CoinChoice> Chooser::at_random() {
     RandomPositions positions{worthwhile_, random_};
     std::vector<SpentCoin> drawn;
     Amount sum;
+    std::size_t crumbs = 0;
     while (drawn.size() < worthwhile_ && prices_.fits(drawn.size() + 1, 1)) {
         drawn.push_back(coins_[positions.next()]);
+        if (is_crumb(drawn.back().output.amount) && ++crumbs > drawn_crumbs_max) break;
         add(sum, drawn.back().output.amount);
         const Amount change = change_of(drawn.size(), sum);
         if (change == Amount{}) continue;
@@ -200,9 +205,13 @@ bool is_in_range(const ChoiceOrder& order, std::size_t candidates) {
 /// Converts an order with `all` into the same order with an amount.
 ChoiceOrder order_of_all(const CoinsByAmount& candidates, ChoiceOrder order) {
     order.amount = {};
-    std::size_t left = worthwhile_among(candidates, order);
-    for (auto coin = candidates.begin(); left > 0; ++coin, --left)
+    const Prices prices{order};
+    const std::size_t worthwhile = worthwhile_among(candidates, order);
+    std::size_t count = 0;
+    for (auto coin = candidates.begin(); count < worthwhile; ++coin) {
+        if (!prices.fits(++count, 0) && is_crumb(coin->output.amount)) break;
         add(order.amount, coin->output.amount);
+    }
     order.meaning = AmountMeaning::spent;
     return order;
 }

@@ -25,11 +25,17 @@ inline constexpr std::uint64_t units_per_byte_max = 10 * units_per_bezant;
 /// -maxtxfee. At 2 units a byte the longest payment costs a fiftieth of it.
 inline constexpr Amount fee_max_default{units_per_bezant / 10};
 
+/// An output below this, 0.001 BZT, is a crumb. Anybody can afford to send a wallet thousands.
+inline constexpr Amount crumb_limit{units_per_bezant / 1'000};
+[[nodiscard]] constexpr bool is_crumb(Amount amount) { return amount < crumb_limit; }
+
 /// The meaning of an order's amount.
 enum class AmountMeaning : Byte {
     paid,   ///< the payees receive it, and the fee is added
     spent,  ///< the fee is taken from it, and the payees receive the rest
-    all,    ///< ignored: all coins that are worth their fee are spent, without change
+    /// ignored: all coins that are worth their fee are spent, without change, except crumbs for
+    /// which the payment has no room
+    all,
 };
 
 /// The request for a choice of coins.
@@ -81,7 +87,8 @@ enum class ChoiceError : Byte {
 ///   Selection Strategies", 2016, section 3.2; as in Bitcoin Core, at most 100,000 steps);
 /// - otherwise random coins until the change is not dust (Bitcoin Core's "single random draw"), so
 ///   that the coins do not reveal which output is the change;
-/// - otherwise, if those would be too long or too expensive, the largest coins.
+/// - otherwise, if those would be too long or too expensive, or have more than 20 crumbs, the
+///   largest coins.
 /// Coins that are worth less than their own fee are never spent. The fee is exactly that of the
 /// rate. Without change it may be higher by at most cost_of_change(), and by the fee of two bytes
 /// where 252 outputs would become 253. The same candidates, order and state of `random` lead to the

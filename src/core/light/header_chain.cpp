@@ -195,7 +195,7 @@ HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
         in.fail(DecodeReason::bad_value, "tip");
     for (const BlockName& block : read_list(in, "block count", SIZE_MAX, decode_block_name)) {
         if (block.height > chain.tip_.height()) in.fail(DecodeReason::bad_value, "height");
-        chain.older_.emplace(block.height, block.hash);
+        chain.older_.emplace_hint(chain.older_.end(), block.height, block.hash);
     }
     if (!in.error()) chain.estimate_weights();
     return chain;

@@ -50,6 +50,12 @@ public:
     /// Returns whether they do.
     [[nodiscard]] bool link(const BlockName& block, std::span<const BlockHeader> headers);
 
+    /// Keeps the hashes of an earlier state of this chain, which has only grown since then.
+    void take_hashes_of(HeaderChain earlier) {
+        older_.swap(earlier.older_);
+        older_.merge(earlier.older_);
+    }
+
     /// Returns the tip and then checkpoints at growing distances, down to genesis.
     [[nodiscard]] std::vector<BlockName> locator() const;
     /// Returns the chain up to its last checkpoint at or below this height.

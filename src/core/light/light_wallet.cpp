@@ -20,14 +20,15 @@ UserWallet LightWallet::at(Time now) const {
                  [this, now](const PaymentFacts& payment) {
                      return source_.is_delivered(payment.id) &&
                             !source_.is_refused(payment.id, now);
-                 }}};
+                 },
+             .unverified_payees = source_.ledger().unverified_payees()}};
 }
 
 std::vector<TransactionId> LightWallet::found() const {
     std::vector<TransactionId> ids;
-    for (const PaymentFacts& payment : books().graph().all())
-        if (concerns({}, payment.spent, keyring_) && !made_.contains(payment.id))
-            ids.push_back(payment.id);
+    for (const PaymentFacts* payment : books().own_payments())
+        if (!made_.contains(payment->id)) ids.push_back(payment->id);
+    std::ranges::sort(ids);
     return ids;
 }
 
@@ -45,7 +46,9 @@ void LightWallet::apply(ChangeSet changes) {
     for (const auto& [subject, note] : changes.records.labels)
         CHECK(check_note(note), "the caller has checked the note");
     const auto keep = [&](const PaymentFacts& facts) {
-        copy_decision(facts, stored_.payments.try_emplace(facts.id, facts).first->second);
+        PaymentFacts& kept = stored_.payments.try_emplace(facts.id, facts).first->second;
+        copy_decision(facts, kept);
+        source_.change(kept);
     };
     std::ranges::for_each(changes.payments, keep);
     if (changes.made) {
@@ -53,6 +56,7 @@ void LightWallet::apply(ChangeSet changes) {
         made_.insert(changes.made->id);
     }
     stored_.records.add(changes.records);
+    if (stored_.recent) stored_.recent->records.add(changes.records);
     source_.change();
     if (changes.issued) {
         keyring_.note_issued(changes.issued->index + 1, changes.issued->branch);
@@ -70,6 +74,11 @@ Result<void> LightWallet::abandon(const TransactionId& payment, Time now) {
 
 Result<RequestReport> LightWallet::request(const RequestTerms& terms, Time now) {
     if (auto plain = check_note(terms.note); !plain) return unexpected{plain.error()};
+    if (stored_.ignores_crumbs && terms.amount > Amount{} && keys::is_crumb(terms.amount)) {
+        return unexpected{
+            input_error(phrase("this wallet ignores such small amounts"),
+                        phrase("ask for at least {amount} BZT", {{"amount", keys::crumb_limit}}))};
+    }
     return apply(at(now).request(terms));
 }
 

@@ -24,6 +24,12 @@ public:
     [[nodiscard]] Result<void, keys::KeyringError> unlock(const SecretBytes<64>& seed);
     void lock() { keyring_.lock(); }
 
+    /// Returns the files that a driver must store, which keeps a base
+    /// (core/light/stored_state.hpp).
+    [[nodiscard]] SplitFile split_file(const std::optional<Hash256>& stored_base) {
+        return split(stored_, stored_base);
+    }
+
     /// Labels must pass `check_note`.
     void apply(ChangeSet changes);
     template <class Value, class Failure>

@@ -94,6 +94,10 @@ constexpr auto wordings = std::to_array<Wording>({
     {"undone", phrase_id("a payment to you has left the chain, and a server refuses it now, but it "
                          "may come back; make no new request for it: ask the payer to open her "
                          "wallet, and give the payment up only if that calls it lost")},
+    {"ignores_crumbs",
+     phrase_id(
+         "this wallet has received so many amounts below {detail} BZT that it ignores further "
+         "ones; they are not lost: a node counts them if you restore your words there")},
     {"expired", phrase_id("a payment has waited for two weeks, and is no longer offered; give it "
                           "up, and pay the same amount to the same address again")},
 });

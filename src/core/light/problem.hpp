@@ -49,6 +49,7 @@ enum class ProblemKind : std::uint8_t {
     old_gap_limit,
     cheap_confirmations,
     undone,
+    ignores_crumbs,
     expired,
 };
 
@@ -72,7 +73,7 @@ enum class ProblemKind : std::uint8_t {
 [[nodiscard]] constexpr bool is_harmless_to_balance(ProblemKind kind) {
     using enum ProblemKind;
     return kind == old_conflict || kind == old_gap_limit || kind == cheap_confirmations ||
-           kind == undone || kind == expired;
+           kind == undone || kind == ignores_crumbs || kind == expired;
 }
 
 /// Something that the owner of a wallet should know.

@@ -22,10 +22,9 @@ struct Scan {
     std::vector<PublicKeyHash> owners;  ///< that are left; each request names the last owners_max
     Place next;                         ///< where the next page begins
     std::deque<ProvenPayment> page{};   ///< received, and not yet checked
-    std::vector<PaymentFacts> proved{};  ///< checked, and not yet stored
-    bool is_last_page = false;           ///< for these owners
-    std::set<TransactionId> seen{};      ///< for these owners
-    std::set<OutPoint> spent{};          ///< the coins that the payments in `seen` spend
+    bool is_last_page = false;          ///< for these owners
+    std::set<TransactionId> seen{};     ///< for these owners
+    std::set<OutPoint> spent{};         ///< the coins that the payments in `seen` spend
 };
 
 /// What a light wallet knows of one server since its own start.
@@ -69,6 +68,8 @@ struct Session {
     bool needs_consent = false;  ///< its branch becomes an Offer
     std::optional<Scan> scan;
     std::optional<Synced> synced;  ///< the last one
+    /// It is known to have proved each stored payment of the chain below this height.
+    mutable Height told_below;
 
     /// Its last answer to GetServers.
     struct Listed {

@@ -11,11 +11,17 @@ namespace bezant::light {
 
 namespace {
 
-void write_server(Encoder& out, const KnownServer& server) {
+/// The payments that a file has, in the order of their ids.
+using Listed = std::vector<const PaymentFacts*>;
+
+void write_server(Encoder& out, const KnownServer& server, const RecentChanges* only) {
     out.text(server.url);
     out.fields(server.keys[0], server.keys[1], server.height.value);
-    out.size(server.told.size());
-    for (const TransactionId& id : server.told) out.raw(id.view());
+    std::vector<TransactionId> told;
+    for (const TransactionId& id : only == nullptr ? server.told : only->payments)
+        if (only == nullptr || server.told.contains(id)) told.push_back(id);
+    out.size(told.size());
+    for (const TransactionId& id : told) out.raw(id.view());
 }
 
 KnownServer read_server(Decoder& in) {
@@ -24,7 +30,7 @@ KnownServer read_server(Decoder& in) {
     server.keys = {in.u32("receiving keys"), in.u32("change keys")};
     server.height = Height{in.u32("asked height")};
     for (std::size_t left = in.size("told count", TransactionId::size_bytes); left > 0; --left)
-        server.told.insert(in.fixed<TransactionId>("told"));
+        server.told.insert(server.told.end(), in.fixed<TransactionId>("told"));
     return server;
 }
 
@@ -58,6 +64,33 @@ PaymentFacts read_payment(Decoder& in) {
         payment.sightings.insert(seen);
     }
     return payment;
+}
+
+void write_excerpt(Encoder& out, const PaymentFacts& excerpt) {
+    write_payment(out, excerpt);
+    out.raw(excerpt.id.view());
+    for (const std::uint32_t index : excerpt.output_indexes) out.u32(index);
+}
+
+PaymentFacts read_excerpt(Decoder& in) {
+    PaymentFacts excerpt = read_payment(in);
+    excerpt.id = in.fixed<TransactionId>("id");
+    for (std::size_t left = excerpt.transaction.outputs.size(); left > 0; --left)
+        excerpt.output_indexes.push_back(in.u32("output index"));
+    const auto& indexes = excerpt.output_indexes;
+    if (indexes.empty() || excerpt.transaction.inputs.size() != 1 ||
+        std::ranges::adjacent_find(indexes, std::greater_equal{}) != indexes.end())
+        in.fail(DecodeReason::bad_value, "output index");
+    return excerpt;
+}
+
+void read_payments(Decoder& in, std::string_view field, PaymentFacts (*read)(Decoder&),
+                   StoredState& stored) {
+    for (std::uint64_t left = in.number(field, SIZE_MAX); left > 0 && !in.failed(); --left) {
+        PaymentFacts payment = read(in);
+        stored.payments.emplace_hint(stored.payments.end(), TransactionId{payment.id},
+                                     std::move(payment));
+    }
 }
 
 /// Writes the records that version 1 had.
@@ -136,7 +169,7 @@ void read_requests(Decoder& in, WalletRecords& records) {
 /// Whether it has anything that version 2 cannot hold, but for times of silence. Older releases
 /// read all other files.
 bool needs_version_3(const StoredState& stored) {
-    return stored.club != ClubServers{} ||
+    return stored.club != ClubServers{} || stored.ignores_crumbs ||
            std::ranges::any_of(stored.servers, [](const KnownServer& each) {
                return each.source != KnownServer::Source::owner;
            });
@@ -171,51 +204,56 @@ void read_club(Decoder& in, StoredState& stored) {
         stored.club.removed_keys.insert(in.fixed<PublicKey>("removed key"));
 }
 
-}  // namespace
-
-StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyAge age) {
-    const auto start = age == KeyAge::fresh ? std::optional{network.checkpoint} : std::nullopt;
-    return {
-        .parameters = network.parameters,
-        .first_owner = public_key_hash(keyring.public_key({keys::KeyBranch::receiving, 0})),
-        .least_work = network.checkpoint.work,
-        .born = start ? start->height() : Height{0},
-        .chain = HeaderChain{network.parameters, start},
-        .finality = network.parameters.is_signed()
-                        ? std::optional{Finality{Epochs{network.parameters}, network.invited_epoch}}
-                        : std::nullopt};
-}
-
-void encode(Encoder& out, const StoredState& stored) {
-    Bytes bytes;
-    Encoder body{bytes};
-    const std::uint32_t version = needs_version_3(stored) ? 3 : 2;
-    begin_file(body, light_file_magic, version);
-    encode(body, stored.parameters);
-    body.fields(stored.first_owner, stored.born.value);
-    encode_work(body, stored.least_work);
+/// Returns a whole light file, or one with `only` what has changed since a base.
+Bytes light_file(const StoredState& stored, const RecentChanges* only) {
+    Listed whole;
+    Listed excerpts;
     std::set<Height> heights;
-    for (const auto& [id, payment] : stored.payments)
+    const auto list = [&](const PaymentFacts& payment) {
+        (payment.is_excerpt() ? excerpts : whole).push_back(&payment);
         for (const Sighting& seen : payment.sightings) heights.insert(seen.height);
+    };
+    if (only == nullptr) {
+        for (const auto& [id, payment] : stored.payments) list(payment);
+    } else {
+        for (const TransactionId& id : only->payments) list(stored.payments.at(id));
+    }
     for (const KnownServer& server : stored.servers) heights.insert(server.height);
-    stored.chain.encode(body, heights);
-    body.size(stored.servers.size());
-    for (const KnownServer& server : stored.servers) write_server(body, server);
-    body.size(stored.payments.size());
-    for (const auto& [id, payment] : stored.payments) write_payment(body, payment);
+    const bool is_version_3 = only != nullptr || !excerpts.empty() || needs_version_3(stored);
+
+    Bytes bytes;
+    Encoder out{bytes};
+    begin_file(out, light_file_magic, is_version_3 ? 3 : 2);
+    encode(out, stored.parameters);
+    out.fields(stored.first_owner, stored.born.value);
+    encode_work(out, stored.least_work);
+    stored.chain.encode(out, heights);
+    out.size(stored.servers.size());
+    for (const KnownServer& server : stored.servers) write_server(out, server, only);
+    out.size(whole.size());
+    for (const PaymentFacts* payment : whole) write_payment(out, *payment);
     const WalletRecords none;
-    const WalletRecords& records = stored.is_cache ? none : stored.records;
-    write_orders_and_notes(body, records);
-    stored.chain.encode_weights(body);
-    write_requests(body, records);
-    write_flag(body, stored.is_cache);
-    if (stored.finality) write_finality(body, *stored.finality);
-    if (version > 2) write_club(body, stored);
-    end_file(body, bytes);
-    out.raw(bytes);
+    const WalletRecords& all = only == nullptr ? stored.records : only->records;
+    const WalletRecords& records = stored.is_cache ? none : all;
+    write_orders_and_notes(out, records);
+    stored.chain.encode_weights(out);
+    write_requests(out, records);
+    write_flag(out, stored.is_cache);
+    if (stored.finality) write_finality(out, *stored.finality);
+    if (is_version_3) {
+        write_club(out, stored);
+        write_flag(out, stored.ignores_crumbs);
+        out.size(excerpts.size());
+        for (const PaymentFacts* excerpt : excerpts) write_excerpt(out, *excerpt);
+        write_flag(out, only != nullptr);
+        if (only != nullptr) out.raw(only->base.view());
+    }
+    end_file(out, bytes);
+    return bytes;
 }
 
-Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
+/// Reads one file. If it names a base, the result has only the recent payments and records.
+Result<StoredState, DecodeError> read_file(ByteView bytes) {
     Decoder in{bytes};
     const std::uint32_t version = read_beginning(in, bytes, light_file_magic, light_file_version);
     const Parameters parameters = decode_parameters(in);
@@ -233,8 +271,7 @@ Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
     for (const KnownServer& server : stored.servers) {
         if (!stored.chain.hash_at(server.height)) in.fail(DecodeReason::bad_value, "asked height");
     }
-    for (PaymentFacts& payment : read_list(in, "payment count", SIZE_MAX, read_payment))
-        stored.payments.emplace(TransactionId{payment.id}, std::move(payment));
+    read_payments(in, "payment count", read_payment, stored);
     read_orders_and_notes(in, stored.records);
     if (version > 1) {
         stored.chain.decode_weights(in);
@@ -242,9 +279,84 @@ Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
         stored.is_cache = read_flag(in, "cache");
     }
     if (parameters.is_signed()) stored.finality = read_finality(in, parameters);
-    if (version > 2) read_club(in, stored);
+    if (version > 2) {
+        read_club(in, stored);
+        stored.ignores_crumbs = read_flag(in, "ignores crumbs");
+        read_payments(in, "excerpt count", read_excerpt, stored);
+        if (read_flag(in, "has base")) stored.recent = {.base = in.fixed<Hash256>("base")};
+    }
     if (const auto end = read_end(in, bytes); !end) return unexpected{end.error()};
     return stored;
+}
+
+/// Returns the checksum at the end of a file that was read or written without an error.
+Hash256 checksum_of(ByteView file) {
+    return Decoder{file.last(Hash256::size_bytes)}.fixed<Hash256>("checksum");
+}
+
+/// Completes the state of a file that names this base.
+void add_base(StoredState& stored, StoredState base) {
+    RecentChanges& recent = stored.recent.value();
+    for (auto& [id, payment] : stored.payments) {
+        recent.payments.insert(id);
+        base.payments.insert_or_assign(id, std::move(payment));
+    }
+    stored.payments = std::move(base.payments);
+    recent.records = std::exchange(stored.records, std::move(base.records));
+    stored.records.add(recent.records);
+    stored.chain.take_hashes_of(std::move(base.chain));
+    for (KnownServer& server : stored.servers) {
+        const auto before = std::ranges::find(base.servers, server.url, &KnownServer::url);
+        if (before == base.servers.end()) continue;
+        before->told.merge(server.told);
+        server.told = std::move(before->told);
+    }
+}
+
+}  // namespace
+
+StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyAge age) {
+    const auto start = age == KeyAge::fresh ? std::optional{network.checkpoint} : std::nullopt;
+    return {
+        .parameters = network.parameters,
+        .first_owner = public_key_hash(keyring.public_key({keys::KeyBranch::receiving, 0})),
+        .least_work = network.checkpoint.work,
+        .born = start ? start->height() : Height{0},
+        .chain = HeaderChain{network.parameters, start},
+        .finality = network.parameters.is_signed()
+                        ? std::optional{Finality{Epochs{network.parameters}, network.invited_epoch}}
+                        : std::nullopt};
+}
+
+void encode(Encoder& out, const StoredState& stored) { out.raw(light_file(stored, nullptr)); }
+
+Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes, ByteView base) {
+    auto stored = read_file(bytes);
+    if (!stored || !stored->recent) return stored;
+    auto earlier = read_file(base);
+    if (!earlier || earlier->recent || checksum_of(base) != stored->recent->base) {
+        Decoder in{bytes};
+        in.fail(DecodeReason::bad_value, "base");
+        return unexpected{in.error().value()};
+    }
+    add_base(*stored, *std::move(earlier));
+    return stored;
+}
+
+SplitFile split(StoredState& stored, const std::optional<Hash256>& stored_base) {
+    if (stored.payments.size() <= payments_without_base_max) return {light_file(stored, nullptr)};
+    std::optional<RecentChanges>& recent = stored.recent;
+    const auto is_long = [](const RecentChanges& changes) {
+        const WalletRecords& records = changes.records;
+        return std::max({changes.payments.size(), records.labels.size(), records.requests.size()}) >
+               recent_changes_max;
+    };
+    Bytes new_base;
+    if (!recent || recent->base != stored_base || is_long(*recent)) {
+        new_base = light_file(stored, nullptr);
+        recent = {.base = checksum_of(new_base)};
+    }
+    return {light_file(stored, &*recent), recent->base, std::move(new_base)};
 }
 
 }  // namespace bezant::light

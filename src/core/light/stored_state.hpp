@@ -58,6 +58,14 @@ struct Finality {
     [[nodiscard]] bool is_halted() const { return conflict && epochs.is_stopped_by(*conflict); }
 };
 
+/// What has changed since a whole light file, the base, was written. Servers, tip and certificates
+/// are short, so they are not listed here.
+struct RecentChanges {
+    Hash256 base;                        ///< its checksum
+    std::set<TransactionId> payments{};  ///< that are new or changed, or that a server has proved
+    WalletRecords records{};
+};
+
 /// What a light wallet keeps between two starts, besides its keys (docs/formats.md, "Light wallet
 /// file"). It has only what was proved, or what the owner did. The words restore all but the
 /// records, and payments that no server has got.
@@ -74,6 +82,10 @@ struct StoredState {
     bool is_cache = false;
     std::optional<Finality> finality{};  ///< on a signed network
     ClubServers club{};                  ///< empty on a mined network
+    bool ignores_crumbs = false;         ///< see PaymentTrimmer
+    /// Is set while a base is valid. Whoever removes anything from the payments or the chain resets
+    /// it.
+    std::optional<RecentChanges> recent{};
 };
 
 /// Whether the keys of a wallet can have had money before now.
@@ -86,7 +98,27 @@ enum class KeyAge : std::uint8_t {
 [[nodiscard]] StoredState new_state(const Network& network, const keys::Keyring& keyring,
                                     KeyAge age);
 
+/// Writes a whole light file.
 void encode(Encoder& out, const StoredState& stored);
-[[nodiscard]] Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes);
+/// Reads a light file. `base` is needed if the file names one, and is ignored otherwise.
+[[nodiscard]] Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes,
+                                                                       ByteView base = {});
+
+/// A wallet with up to so many payments needs no base, so older releases can read its file.
+inline constexpr std::size_t payments_without_base_max = 500;
+/// After so many changes a new base is written.
+inline constexpr std::size_t recent_changes_max = 200;
+
+/// A light file that may leave the history to a base. A driver stores both in one transaction.
+struct SplitFile {
+    Bytes file;
+    std::optional<Hash256> base{};  ///< the checksum of the base that `file` needs
+    Bytes new_base{};               ///< empty if the driver has that base already
+};
+
+/// Encodes the state in a time that does not depend on its history, unless a new base is due.
+/// `stored_base` is the checksum of the base that the driver has. If storing fails, a later call
+/// makes up for it.
+[[nodiscard]] SplitFile split(StoredState& stored, const std::optional<Hash256>& stored_base);
 
 }  // namespace bezant::light

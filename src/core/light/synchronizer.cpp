@@ -23,9 +23,18 @@ Synchronizer::Synchronizer(StoredState& stored, keys::Keyring& keyring)
     : stored_(stored), keyring_(keyring), sessions_(stored_.servers.size()) {
     const keys::AccountKeys before = keyring_.keys();
     // The keys may be from an earlier moment than the stored state.
-    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
+    mark_keys();
+    trimmer_.emplace(stored_, keyring_);
+    // The trimmer may have erased payments that `unmarked_` points to.
+    if (trimmer_->has_trimmed_stored()) marked_key_count_ = 0;
+    mark_keys();
     learn_genesis();
-    has_changed_ = keyring_.keys() != before;
+    has_changed_ = keyring_.keys() != before || trimmer_->has_trimmed_stored();
+}
+
+bool Synchronizer::take_changed() {
+    if (has_changed_) unsaved_payments_ = 0;
+    return std::exchange(has_changed_, false);
 }
 
 std::vector<Outgoing> Synchronizer::requests(Time now) {
@@ -103,7 +112,7 @@ void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem
 
 // A fork that is half checked and a scan that is half done go on after the rest.
 void Synchronizer::set_back(Session& session, Problem problem, Time now) {
-    ledger_.reset();
+    is_ledger_old_ = true;
     session.resting_until =
         now + std::min(rest_max, seconds(1) * (1 << std::min(session.failures, 5U)));
     ++session.failures;
@@ -165,7 +174,7 @@ void Synchronizer::rescan() {
 
 void Synchronizer::follow_keys(bool has_lacked) {
     change();
-    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
+    mark_keys();
     learn_genesis();
     for (Session& session : sessions_) {
         if (has_lacked) session.synced.reset();
@@ -176,31 +185,75 @@ void Synchronizer::follow_keys(bool has_lacked) {
 
 void Synchronizer::change() {
     has_changed_ = true;
-    ledger_.reset();
+    is_ledger_old_ = true;
 }
 
-void Synchronizer::learn(PaymentFacts facts) {
+void Synchronizer::change(const PaymentFacts& stored) {
     change();
-    mark_keys_of(facts);
-    PaymentFacts& known = stored_.payments.try_emplace(facts.id, facts).first->second;
-    for (const Sighting& seen : facts.sightings) {
-        // Two servers may give one payment of a block different positions.
-        if (std::ranges::count(known.sightings, seen.block, &Sighting::block) == 0)
-            known.sightings.insert(seen);
-    }
+    note(stored);
 }
 
-// An overdue block must not move the gap limit. Each key that is marked may bring further keys, to
-// which the same payment pays.
-void Synchronizer::mark_keys_of(const PaymentFacts& payment) {
+/// Passes a new or changed payment to all that follows the stored ones.
+void Synchronizer::note(const PaymentFacts& stored) {
+    is_ledger_old_ = true;
+    if (ledger_) ledger_->note(stored);
+    if (stored_.recent) stored_.recent->payments.insert(stored.id);
+    for (const Sighting& seen : stored.sightings)
+        for (Session& session : sessions_)
+            session.told_below = std::min(session.told_below, seen.height);
+}
+
+/// Stores what the wallet needs of a proved payment, and marks the keys that it pays as used.
+/// Returns the stored payment; null if the wallet ignores it. The caller has the state saved.
+const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
+    const bool is_marked = mark_keys_of(whole);
+    auto facts = trimmer_->trim(std::move(whole));
+    if (!facts) return nullptr;
+    const auto [entry, is_new] = stored_.payments.try_emplace(facts->id, *facts);
+    PaymentFacts& known = entry->second;
+    bool has_news = is_new;
+    if (known.is_excerpt() && known.output_indexes != facts->output_indexes) {
+        known.transaction = std::move(facts->transaction);
+        known.spent = std::move(facts->spent);
+        known.output_indexes = std::move(facts->output_indexes);
+        has_news = true;
+    }
+    for (const Sighting& seen : facts->sightings) {
+        // Two servers may give one payment of a block different positions.
+        if (std::ranges::count(known.sightings, seen.block, &Sighting::block) > 0) continue;
+        known.sightings.insert(seen);
+        has_news = true;
+    }
+    if (!is_marked) unmarked_.insert(&known);
+    if (has_news) note(known);
+    return &known;
+}
+
+/// Marks the keys that a payment pays as used, if a block of it counts, and returns whether one
+/// does. An overdue block must not move the gap limit. Each key that is marked may bring further
+/// keys, to which the same payment pays.
+bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     const auto counts = [&](const Sighting& seen) {
         return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
     };
-    if (std::ranges::none_of(payment.sightings, counts)) return;
+    if (std::ranges::none_of(payment.sightings, counts)) return false;
     for (std::size_t count = 0; count != keyring_.key_count();) {
         count = keyring_.key_count();
         for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);
     }
+    return true;
+}
+
+/// Marks the keys of the payments that count by now. It reads all payments only if there are new
+/// keys, which an old payment may pay.
+void Synchronizer::mark_keys() {
+    if (std::exchange(marked_key_count_, keyring_.key_count()) == keyring_.key_count()) {
+        std::erase_if(unmarked_, [&](const PaymentFacts* each) { return mark_keys_of(*each); });
+        return;
+    }
+    unmarked_.clear();
+    for (const auto& [id, payment] : stored_.payments)
+        if (!payment.sightings.empty() && !mark_keys_of(payment)) unmarked_.insert(&payment);
 }
 
 void Synchronizer::learn_genesis() {
@@ -215,6 +268,8 @@ void Synchronizer::learn_genesis() {
 // Called when the blocks above this height have been replaced.
 void Synchronizer::forget_above(Height height) {
     change();
+    ledger_.reset();
+    stored_.recent.reset();
     stored_.born = std::min(stored_.born, height);
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         stored_.servers[i].height = std::min(stored_.servers[i].height, height);
@@ -225,6 +280,7 @@ void Synchronizer::forget_above(Height height) {
         session.scan.reset();
         session.synced.reset();
         session.failed_ancestries = 0;
+        session.told_below = {};
         session.is_status_old = true;
         if (session.shared.height > height)
             session.shared = {Height{0}, stored_.parameters.genesis_hash};

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/books/user_wallet.hpp"
+#include "core/light/excerpt.hpp"
 #include "core/light/light_ledger.hpp"
 #include "core/light/link.hpp"
 #include "core/light/session.hpp"
@@ -68,13 +69,15 @@ public:
     void wake();
 
     /// Returns whether state or keys have changed since the last call.
-    [[nodiscard]] bool take_changed() { return std::exchange(has_changed_, false); }
+    [[nodiscard]] bool take_changed();
 
     /// Checks all headers again, and asks for all payments.
     void rescan();
 
     /// Notes that the books are out of date, and that state or keys must be stored.
     void change();
+    /// Does that after an element of StoredState::payments was added or changed.
+    void change(const PaymentFacts& stored);
     /// Does that after keys were added or handed out, and lets servers be asked for them. If
     /// the wallet `has_lacked` keys, no server is synced until then.
     void follow_keys(bool has_lacked = false);
@@ -150,9 +153,10 @@ private:
     [[nodiscard]] const HeaderChain& chain() const { return stored_.chain; }
     void set_back(Session& session, Problem problem, Time now);
     void end_without_answer(Session& session, bool has_waited, Problem problem, Time now);
-    /// Adds facts that are true, and marks the keys as used that a block shows to be so.
-    void learn(PaymentFacts facts);
-    void mark_keys_of(const PaymentFacts& payment);
+    const PaymentFacts* learn(PaymentFacts whole);
+    void note(const PaymentFacts& stored);
+    bool mark_keys_of(const PaymentFacts& payment);
+    void mark_keys();
     void learn_genesis();
     void forget_above(Height height);
 
@@ -210,7 +214,7 @@ private:
 
     [[nodiscard]] bool is_synced(const Session& session, Time now) const;
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;
-    [[nodiscard]] std::optional<Height> omission_of(const KnownServer& server) const;
+    [[nodiscard]] std::optional<Height> omission_of(std::size_t index) const;
     [[nodiscard]] std::vector<Problem> own_problems(Time now) const;
     [[nodiscard]] bool is_refused(const Session& session, const TransactionId& payment,
                                   Time now) const;
@@ -223,7 +227,13 @@ private:
     std::optional<Offer> offer_;
     Time now_;  ///< of the last reply
     bool has_changed_ = false;
-    mutable std::unique_ptr<LightLedger> ledger_;  ///< null while it is out of date
+    std::size_t unsaved_payments_ = 0;  ///< that scans have added since `take_changed`
+    std::optional<PaymentTrimmer> trimmer_;
+    /// Stored payments of which no block counted when their keys were last marked.
+    std::set<const PaymentFacts*> unmarked_;
+    std::size_t marked_key_count_ = 0;  ///< of the keyring, when all other payments were marked
+    mutable std::unique_ptr<LightLedger> ledger_;  ///< null until it is needed, also after a fork
+    mutable bool is_ledger_old_ = true;
 };
 
 }  // namespace bezant::light

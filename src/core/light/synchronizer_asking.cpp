@@ -46,7 +46,7 @@ std::optional<Question> Synchronizer::next_question(Server server, Time now) {
 // The server has told all that its status promises.
 std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
     Session& session = server.session;
-    if (!std::exchange(session.leaving, {}).empty()) ledger_.reset();
+    if (!std::exchange(session.leaving, {}).empty()) is_ledger_old_ = true;
     // The mempool may have payments of the keys that the scan has brought.
     if (session.status_keys != watched_in_mempool() && !is_synced(session, now))
         return status_question(session, false);
@@ -81,9 +81,8 @@ GetStatus Synchronizer::status_question(const Session& session, bool waits) cons
         .locator = chain().locator(), .owners = owners_between(first, end), .seen = {}};
     std::size_t replaced = 0;
     for (const auto& [owner, request] : stored_.records.requests) {
-        const auto path = keyring_.path_of(owner);
-        if (request.is_standing && path && path->index < first.front() &&
-            replaced < owners_max / 20)
+        const auto path = request.is_standing ? keyring_.path_of(owner) : std::nullopt;
+        if (path && path->index < first.front() && replaced < owners_max / 20)
             question.owners[replaced++] = owner;
     }
     if (stored_.finality) question.shown = shown();
@@ -156,7 +155,7 @@ std::optional<Question> Synchronizer::offer(Session& session, Time now) const {
             return chain().has({seen.height, seen.block});
         });
         if (kept == stored_.payments.end() || is_in_block || held.contains(payment->id) ||
-            payment->transaction.is_coinbase() || payment->is_abandoned)
+            payment->transaction.is_coinbase() || payment->is_abandoned || payment->is_excerpt())
             continue;
         if (session.offered.insert(payment->id).second) return Submit{kept->second.transaction};
     }

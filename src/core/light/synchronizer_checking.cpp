@@ -79,7 +79,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
     const TransactionId id = transaction_id(std::get<Submit>(question).payment);
     server.session.accepted.insert(id);
     server.session.refused.erase(id);
-    ledger_.reset();
+    is_ledger_old_ = true;
     return {};
 }
 
@@ -146,7 +146,7 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
     session.accepted.clear();
     session.is_status_old = false;
     session.status = std::move(status);
-    ledger_.reset();
+    is_ledger_old_ = true;
     return {};
 }
 
@@ -233,18 +233,27 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
         if (!hash) return {};
         if (*hash != block_hash(payment.header))
             return blame(server.known, ProblemKind::stale_proof);
-        PaymentFacts facts = facts_of(std::move(payment.transaction), {}, payment.height,
+        PaymentFacts facts = facts_of(payment.transaction, {}, payment.height,
                                       from_unix_seconds(payment.header.time));
         facts.sightings.insert(
             {payment.height, payment.proof.position, *hash, payment.header.time});
-        scan.proved.push_back(std::move(facts));
+        const TransactionId id = facts.id;
+        const PaymentFacts* const kept = learn(std::move(facts));
+        // What the wallet does not keep cannot slow its books, and must not fill its memory here.
+        const std::span inputs{payment.transaction.inputs};
+        for (const Input& input :
+             inputs.subspan(kept == nullptr ? 0 : kept->transaction.inputs.size()))
+            scan.spent.erase(input.previous);
+        if (kept == nullptr) {
+            scan.seen.erase(id);
+            continue;
+        }
+        server.known.told.insert(id);
+        if (stored_.recent) stored_.recent->payments.insert(id);
+        ++unsaved_payments_;
     }
-    // Each change rebuilds the books and the file. Batches that double keep a long scan linear.
-    if (!scan.is_last_page && scan.proved.size() < stored_.payments.size()) return {};
-    for (PaymentFacts& facts : std::exchange(scan.proved, {})) {
-        server.known.told.insert(facts.id);
-        learn(std::move(facts));
-    }
+    // Saving may write the whole file. Batches that double keep a long scan linear.
+    if (2 * unsaved_payments_ > stored_.payments.size()) change();
     if (!std::exchange(scan.is_last_page, false)) return {};
     scan.owners.resize(scan.owners.size() - std::min(scan.owners.size(), owners_max));
     scan.next = {scan.first, 0};
@@ -254,8 +263,7 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
     server.known.keys = scan.keys;
     server.known.height = scan.last.height;
     server.session.scan.reset();
-    // Earlier payments may count by now, or pay keys that the scan has brought.
-    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
+    mark_keys();
     learn_genesis();
     change();
     return {};

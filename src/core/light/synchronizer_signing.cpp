@@ -158,6 +158,7 @@ Synchronizer::Verdict Synchronizer::end_branch(Server server, const Certificate&
         checked.finality.epochs.find(own.epochs.current().id) == nullptr)
         return stall(server);
     stored_.chain = std::move(checked.chain);
+    ledger_.reset();
     checked.finality.conflict = own.conflict;
     own = std::move(checked.finality);
     return {};
@@ -166,7 +167,7 @@ Synchronizer::Verdict Synchronizer::end_branch(Server server, const Certificate&
 void Synchronizer::consider(const std::string& epoch) {
     if (!stored_.finality || std::exchange(considered_, epoch) == epoch) return;
     offer_.reset();
-    ledger_.reset();
+    is_ledger_old_ = true;
     for (Session& session : sessions_)
         if (!session.has_lied()) session = {};
 }

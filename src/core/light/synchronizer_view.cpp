@@ -12,12 +12,6 @@ namespace {
 /// A server may be so many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
 
-/// What servers say of their mempools.
-struct Hearsay {
-    std::vector<const Transaction*> waiting;
-    std::set<TransactionId> accepted;
-};
-
 // A payment that was given up comes back only if all servers hold it, also the `unheard` ones that
 // the owner has added. A signer's server is not missed, because one of them is often off.
 Hearsay mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
@@ -80,8 +74,7 @@ WalletState Synchronizer::state(Time now) const {
     const bool has_doubt = std::ranges::any_of(
         doubts, [](const Problem& each) { return !is_harmless_to_balance(each.kind); });
     for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
-        if (is_synced(sessions_[i], now) && !sessions_[i].problem &&
-            !omission_of(stored_.servers[i]))
+        if (is_synced(sessions_[i], now) && !sessions_[i].problem && !omission_of(i))
             return WalletState::up_to_date;
     }
     return WalletState::unsure;
@@ -102,7 +95,7 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
                                      short_keys(*status->signing->awaited)));
         if (auto difference = difference_of(i, now)) all.push_back(*std::move(difference));
         if (const auto height =
-                sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(server))
+                sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(i))
             all.push_back(
                 problem_of(ProblemKind::leaves_out, server.url, std::to_string(height->value)));
         for (const auto& [id, rule] : sessions_[i].refused) {
@@ -144,20 +137,30 @@ std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) 
                       std::to_string(tip.height().value - its.height.value));
 }
 
-std::optional<Height> Synchronizer::omission_of(const KnownServer& server) const {
+/// Returns the height of the first payment that a server was asked for, and has not proved.
+std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
+    const KnownServer& server = stored_.servers[index];
     const auto was_asked = [&](const Output& coin) {
         const auto path = keyring_.path_of(coin.owner);
         return path && path->index < server.keys.at(static_cast<std::size_t>(path->branch));
     };
-    for (const auto& [id, payment] : stored_.payments) {
-        if (server.told.contains(id)) continue;
-        for (const Sighting& seen : payment.sightings) {
-            if (seen.height > stored_.born && seen.height <= server.height &&
-                chain().has({seen.height, seen.block}) &&
-                (std::ranges::any_of(payment.transaction.outputs, was_asked) ||
-                 std::ranges::any_of(payment.spent, was_asked)))
-                return seen.height;
-        }
+    Height& told_below = sessions_[index].told_below;
+    const Height first = std::max(told_below, next(stored_.born));
+    told_below = std::max(first, next(server.height));
+    for (const auto& seen : books().graph().seen(first, next(server.height))) {
+        const PaymentFacts& payment = *seen.payment;
+        const auto is_on_chain = [&](const Sighting& each) {
+            return each.height == seen.height && chain().has({each.height, each.block});
+        };
+        // The wallet may have ignored it when this server told it.
+        if (server.told.contains(payment.id) ||
+            std::ranges::none_of(payment.sightings, is_on_chain) ||
+            (stored_.ignores_crumbs && gives_only_crumbs(payment, keyring_)))
+            continue;
+        told_below = std::min(told_below, seen.height);
+        if (std::ranges::any_of(payment.transaction.outputs, was_asked) ||
+            std::ranges::any_of(payment.spent, was_asked))
+            return seen.height;
     }
     return std::nullopt;
 }
@@ -190,15 +193,16 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
                                        has_expired(*payment, now);
                             }),
         ProblemKind::expired);
-    add(std::ranges::any_of(books().waiting(),
-                            [&](const PaymentFacts* payment) {
-                                return books().item_of(payment)->is_undone &&
-                                       !concerns({}, payment->spent, keyring_) &&
-                                       std::ranges::any_of(sessions_, [&](const Session& each) {
-                                           return each.refused.contains(payment->id);
-                                       });
-                            }),
-        ProblemKind::undone);
+    // The wallet cannot offer an excerpt, so no server has refused it.
+    const auto will_not_return = [&](const PaymentFacts* payment) {
+        const auto refuses = [&](const Session& each) {
+            return each.refused.contains(payment->id);
+        };
+        return books().item_of(payment)->is_undone && !concerns({}, payment->spent, keyring_) &&
+               (payment->is_excerpt() || std::ranges::any_of(sessions_, refuses));
+    };
+    add(std::ranges::any_of(books().waiting(), will_not_return), ProblemKind::undone);
+    add(stored_.ignores_crumbs, ProblemKind::ignores_crumbs, keys::crumb_limit);
     return all;
 }
 
@@ -218,7 +222,8 @@ Progress Synchronizer::progress() const {
 }
 
 LightLedger& Synchronizer::ledger() const {
-    if (ledger_) return *ledger_;
+    if (ledger_ && !is_ledger_old_) return *ledger_;
+    if (!ledger_) ledger_ = std::make_unique<LightLedger>(stored_, keyring_);
     std::vector<const Session*> heard;
     std::size_t unheard = 0;
     bool is_behind = true;
@@ -232,8 +237,8 @@ LightLedger& Synchronizer::ledger() const {
         heard.push_back(&session);
         is_behind = is_behind && !is_scanned(stored_.servers[i]);
     }
-    const auto [waiting, accepted] = mempool_of(heard, unheard, stored_);
-    ledger_ = std::make_unique<LightLedger>(stored_, keyring_, waiting, accepted, is_behind, now_);
+    ledger_->update(mempool_of(heard, unheard, stored_), is_behind, now_);
+    is_ledger_old_ = false;
     return *ledger_;
 }
 

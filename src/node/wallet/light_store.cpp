@@ -26,11 +26,12 @@ PaymentFacts without_blocks(PaymentFacts facts) {
     return facts;
 }
 
-/// Whether a block had this payment of others to the wallet. If that is undone, the other source
-/// cannot tell it again.
+/// Whether a block had this whole payment of others to the wallet. If that is undone, the other
+/// source cannot tell it again.
 bool was_received(const PaymentFacts& payment, const keys::Keyring& keyring) {
     return !payment.sightings.empty() && !payment.transaction.is_coinbase() &&
-           !concerns({}, payment.spent, keyring) && concerns(payment.transaction, {}, keyring);
+           !payment.is_excerpt() && !concerns({}, payment.spent, keyring) &&
+           concerns(payment.transaction, {}, keyring);
 }
 
 }  // namespace
@@ -46,7 +47,8 @@ bool has_light_file(const std::filesystem::path& wallet) {
 Result<light::StoredState> read_light_file(const std::string& wallet,
                                            const keys::WalletFile& keys) {
     const std::string path = light_file_of(wallet).string();
-    const auto bytes = system::read_file(path, std::size_t{256} << 20U);
+    // Released programs kept whole whatever others sent, so their files can be of any size.
+    const auto bytes = system::read_file(path, std::size_t{16} << 30U);
     if (!bytes) return unexpected{bytes.error()};
     auto stored = light::stored_state_from_bytes(*bytes);
     if (!stored && stored.error().reason == DecodeReason::bad_version)
@@ -92,6 +94,7 @@ Result<void> import_light_records(const light::StoredState& stored, WalletDataba
     std::set<TransactionId> with_key;
     for (const auto& [key, record] : records.orders) with_key.insert(record.receipt.payment);
     for (const auto& [id, payment] : stored.payments) {
+        if (payment.is_excerpt()) continue;
         if (!payment.sightings.empty() && !payment.is_abandoned && !with_key.contains(id)) continue;
         if (!is_new_import(id.view(), payment.is_abandoned ? "\nabandoned" : "", *content,
                            database))
@@ -154,6 +157,7 @@ Result<void> LightStore::load(light::StoredState stored) {
     for (const PaymentFacts& payment : content->graph.all()) {
         if (!concerns({}, payment.spent, keyring) && !stored.payments.contains(payment.id)) {
             if (!was_received(payment, keyring) ||
+                (stored.ignores_crumbs && gives_only_crumbs(payment, keyring)) ||
                 database_->reported(payment.id).value_or(Reported{}).first == PaymentStatus::lost)
                 continue;
             stored.payments.emplace(payment.id, payment);
@@ -161,7 +165,12 @@ Result<void> LightStore::load(light::StoredState stored) {
         PaymentFacts& kept =
             stored.payments.try_emplace(payment.id, without_blocks(payment)).first->second;
         copy_decision(payment, kept);
-        if (concerns({}, payment.spent, keyring)) kept.spent = payment.spent;
+        if (concerns({}, payment.spent, keyring)) {
+            // It was cut before the key of an input was known.
+            if (!std::exchange(kept.output_indexes, {}).empty())
+                kept.transaction = payment.transaction;
+            kept.spent = payment.spent;
+        }
         if (!content->found.contains(payment.id)) made.insert(payment.id);
     }
     stored.records = std::move(content->records);
@@ -179,6 +188,7 @@ Result<void> LightStore::store(const ChangeSet& changes) {
     if (auto opened = open_database(keyring); !opened) return opened;
     if (auto begun = database_->begin(true); !begun) return begun;
     for (const PaymentFacts& payment : changes.payments) {
+        if (payment.is_excerpt()) continue;  // only the light file can hold it
         if (payments_.find(payment.id) == nullptr && concerns({}, payment.spent, keyring))
             database_->put_found(payment.id);
         database_->put(*payments_.overrule(without_blocks(payment)));

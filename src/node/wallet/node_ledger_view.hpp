@@ -77,8 +77,13 @@ public:
             ids.push_back(driver_.archive().transactions()[each].id);
         return ids;
     }
-    [[nodiscard]] std::span<const Output> outputs_of(const TransactionId& payment) const override {
-        return driver_.archive().transactions()[pool().find(payment).value()].transaction.outputs;
+    [[nodiscard]] std::vector<keys::SpentCoin> coins_of(
+        const TransactionId& payment) const override {
+        std::vector<keys::SpentCoin> coins;
+        for (const Output& output :
+             driver_.archive().transactions()[pool().find(payment).value()].transaction.outputs)
+            coins.push_back({{payment, static_cast<std::uint32_t>(coins.size())}, output});
+        return coins;
     }
 
 private:

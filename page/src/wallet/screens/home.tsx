@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import { t } from "../../language/language";
+import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import type { Failure } from "../../protocol";
 import { go } from "../navigation";
@@ -49,7 +49,7 @@ function NewServers({ view: { newServers } }: { view: View }): ReactNode {
 }
 
 function History({ view }: { view: View }): ReactNode {
-  const { history, hasOlder, state } = view;
+  const { history, entries, hasOlder, unlistedCrumbs, state } = view;
   if (history.length === 0) return state === "up_to_date" && <p className="card soft">{t("No payments yet. Tap Receive, and show the code to the payer.")}</p>;
   return (
     <>
@@ -60,7 +60,10 @@ function History({ view }: { view: View }): ReactNode {
           </li>
         ))}
       </ul>
-      {hasOlder && <Link press={() => void ask("showEntries", { entries: history.length + entriesStep })}>{t("Show older payments")}</Link>}
+      {unlistedCrumbs > 0 && (
+        <p className="soft small">{t("Further payments in pieces below {amount} BZT are not listed here. The statement has them.", { amount: localAmount("0.001") })}</p>
+      )}
+      {hasOlder && <Link press={() => void ask("showEntries", { entries: entries + entriesStep })}>{t("Show older payments")}</Link>}
     </>
   );
 }

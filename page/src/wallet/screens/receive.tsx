@@ -7,7 +7,7 @@ import { QrCode } from "../../qr_code";
 import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
 import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import { dayStartHour, type PaymentRequest, type View } from "../protocol";
+import { dayStartHour, entriesStep, type PaymentRequest, type View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard, When } from "./entry";
 import { Picture, Receipt } from "./payee";
@@ -70,6 +70,7 @@ export function Requests({ view }: { view: View }): ReactNode {
           </li>
         ))}
       </ul>
+      {view.hasOlderRequests && <Link press={() => void ask("showEntries", { entries: view.entries + entriesStep })}>{t("Show older requests")}</Link>}
     </Page>
   );
 }

@@ -40,7 +40,7 @@ function Progress({ view: { state, progress } }: { view: View }): ReactNode {
 }
 
 /** These concern only money that comes in. */
-const ofReceiving = ["cheap_confirmations", "undone", "old_gap_limit"];
+const ofReceiving = ["cheap_confirmations", "undone", "old_gap_limit", "ignores_crumbs"];
 
 /** A server that is off is no news while another keeps the wallet up to date, except in the list of servers. */
 export function Problems({ view, isPaying = false, ofAllServers = false }: { view: View; isPaying?: boolean; ofAllServers?: boolean }): ReactNode {

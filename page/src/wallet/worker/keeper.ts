@@ -8,9 +8,9 @@ import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
 import { dayStartHour, entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
-import { fromHex, randomHex, toHex, type Module } from "./module";
+import { randomHex, type Module } from "./module";
 import { post } from "./post";
-import { allRecords, swapRecord, type WalletRecord } from "./records";
+import { readRecord, swapRecord, type WalletRecord } from "./records";
 
 /** The view changes with the time, too. */
 const idleMilliseconds = 20_000;
@@ -119,7 +119,7 @@ export class Keeper {
 
   /** Loads the stored record if it has another revision. Returns whether it has. */
   async followRecord(): Promise<boolean> {
-    const stored = (await allRecords()).find(({ network }) => network === this.place.network);
+    const stored = await readRecord(this.place.network, this.record?.revision);
     if (stored?.revision === this.record?.revision) return false;
     this.followsOtherTab = this.record !== undefined;
     this.load(stored);
@@ -131,7 +131,7 @@ export class Keeper {
     this.record = record;
     this.damage = null;
     try {
-      this.module.ask("load", record && { file: toHex(record.file), memory: toHex(record.memory) });
+      this.module.load(record);
       if (record) this.module.ask("consider", this.considered);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
@@ -139,36 +139,42 @@ export class Keeper {
     }
   }
 
-  private saved(): WalletRecord {
-    const { file, memory } = this.module.ask("save");
+  /** Stores the module's wallet with these members, or removes it. Returns false if the store has another revision. */
+  private async store(changes: Partial<WalletRecord> | null): Promise<boolean> {
+    const revision = this.record?.revision;
     const before = this.record ?? { ...this.place, revision: "", madeAt: Date.now(), areWordsWritten: false };
-    return { ...before, file: fromHex(file), memory: fromHex(memory) };
+    // Another tab may have stored its news on another base. Then this one writes its own.
+    for (let [base, history] = [this.record?.base, this.record?.history]; ; ) {
+      const files = changes && this.module.save(base);
+      history = files?.base ? (files.history ?? history) : undefined;
+      const next = files && { ...before, ...files, history, ...changes };
+      const found = await swapRecord(this.place.network, { revision, base }, next);
+      if (found.revision !== revision) return false;
+      if (found.base === base) {
+        this.record = next ?? undefined;
+        this.storageFailure = null;
+        return true;
+      }
+      base = found.base;
+    }
   }
 
   /** If it cannot store, it takes the action back, so that nothing of it is ever sent. */
   private async storeAction(changes: Partial<WalletRecord> | null): Promise<boolean> {
-    const next = changes && { ...this.saved(), ...changes, revision: randomHex(16) };
     let isStored = false;
     try {
-      isStored = await swapRecord(this.place.network, this.record?.revision, next);
+      isStored = await this.store(changes && { ...changes, revision: randomHex(16) });
     } finally {
-      if (!isStored) this.load(this.record);
+      if (!isStored || !this.record) this.load(this.record);
     }
-    if (!isStored) return false;
-    if (next) this.record = next;
-    else this.load(undefined);
-    this.storageFailure = null;
-    this.tabs.postMessage(null);
-    return true;
+    if (isStored) this.tabs.postMessage(null);
+    return isStored;
   }
 
   /** Returns false if it had to load another tab's record. A failure only delays the next start, which learns the news again. */
   private async storeNews(): Promise<boolean> {
-    const next = this.saved();
     try {
-      if (!(await swapRecord(next.network, next.revision, next))) return !(await this.followRecord());
-      this.record = next;
-      this.storageFailure = null;
+      if (!(await this.store({}))) return !(await this.followRecord());
     } catch (error) {
       this.noteStorage(error);
     }

@@ -3,7 +3,7 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
-import { Simulator } from "../../worker/simulator";
+import { noMemory, Simulator } from "../../worker/simulator";
 import type { ModuleAnswers, ModuleName } from "../protocol";
 
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
@@ -11,6 +11,36 @@ export const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => 
 export const fromHex = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from({ length: text.length / 2 }, (_, index) => parseInt(text.slice(2 * index, 2 * index + 2), 16));
 export const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
+
+/** The files of a wallet (docs/formats.md, "Wallet in a browser"). */
+export interface WalletFiles {
+  file: Uint8Array;
+  memory: Uint8Array;
+  /** The checksum of the base that `memory` needs, in hexadecimal. */
+  base?: string;
+  /** The bytes of that base. */
+  history?: Uint8Array;
+}
+
+/** Puts its length before each part. */
+function joined(parts: Uint8Array[]): Uint8Array {
+  const all = new Uint8Array(parts.reduce((sum, part) => sum + 4 + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    new DataView(all.buffer).setUint32(at, part.length, true);
+    all.set(part, at + 4);
+    at += 4 + part.length;
+  }
+  return all;
+}
+
+/** Each part gets a buffer of its own, because IndexedDB stores the whole buffer of a view. */
+function partsOf(all: ArrayBuffer): Uint8Array[] {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at < all.byteLength; at += 4 + parts[parts.length - 1].length)
+    parts.push(new Uint8Array(all.slice(at + 4, at + 4 + new DataView(all).getUint32(at, true))));
+  return parts;
+}
 
 export class Module {
   private readonly instance: Simulator;
@@ -29,22 +59,33 @@ export class Module {
 
   /** Throws a ProgramError if the module refuses, and another error if it has stopped. */
   ask<Each extends ModuleName>(name: Each, request: object = {}): ModuleAnswers[Each] {
-    return this.answer(`/${name}?now=${Date.now()}`, JSON.stringify(request)) as ModuleAnswers[Each];
+    return JSON.parse(new TextDecoder().decode(this.answer(name, JSON.stringify(request)))) as ModuleAnswers[Each];
   }
 
   takeReply(number: number, reply: Uint8Array): void {
-    this.answer(`/answered?now=${Date.now()}&number=${number}`, reply);
+    this.answer("answered", reply, `&number=${number}`);
   }
 
-  private answer(target: string, body: string | Uint8Array): unknown {
+  /** Closes the open wallet, and opens that of the files, if there are any. */
+  load(files?: WalletFiles): void {
+    this.answer("load", joined(files ? [files.file, files.memory, files.history ?? new Uint8Array()] : []));
+  }
+
+  /** The result has no `history` if it needs none, or that of `storedBase`. */
+  save(storedBase?: string): WalletFiles {
+    const [file, memory, history, base] = partsOf(this.answer("save", JSON.stringify({ base: storedBase })));
+    return { file, memory, base: base.length > 0 ? toHex(base) : undefined, history: history.length > 0 ? history : undefined };
+  }
+
+  private answer(name: string, body: string | Uint8Array, parameters = ""): ArrayBuffer {
     let reply;
     try {
-      reply = this.instance.answer(target, body);
+      reply = this.instance.answer(`/${name}?now=${Date.now()}${parameters}`, body);
     } catch (error) {
+      if (error instanceof ProgramError && error.failure === noMemory) throw new Error("out of memory");
       throw new Error(String(error).replace(/.*The simulation (stopped: )?/, ""));
     }
-    const answer: unknown = JSON.parse(new TextDecoder().decode(reply.body));
-    if (reply.status !== 200) throw new ProgramError(answer as Failure, reply.status);
-    return answer;
+    if (reply.status !== 200) throw new ProgramError(JSON.parse(new TextDecoder().decode(reply.body)) as Failure, reply.status);
+    return reply.body;
   }
 }

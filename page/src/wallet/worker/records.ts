@@ -2,8 +2,10 @@
 // What the browser keeps of a wallet: one record in IndexedDB for each network (docs/phone.md, "What is stored").
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
+import type { WalletFiles } from "./module";
 
-export interface WalletRecord {
+/** Its `history` is long and seldom changes, so it is stored apart, under the key `[network]`. */
+export interface WalletRecord extends WalletFiles {
   /** The fingerprint of the network, which is the record's key. */
   network: string;
   /** Drawn anew whenever the owner changes something. News from servers do not change it. */
@@ -16,9 +18,6 @@ export interface WalletRecord {
   ownName?: string;
   /** How much it pays in 24 hours without the password, and the secret for that. */
   oneTap?: { limit: string; seed: string };
-  /** The wallet file and the light wallet file of docs/formats.md. */
-  file: Uint8Array;
-  memory: Uint8Array;
 }
 
 /** WebKit can keep the connection of a worker that has ended. A higher version would wait for it until the browser is restarted. */
@@ -53,18 +52,22 @@ function connect(): Promise<IDBDatabase> {
 }
 
 /**
- * Reads all records, lets `change` write, and gives what it has read once all is committed. Each transaction has a connection of
- * its own, so it does not matter that a browser closes those of a sleeping page.
+ * Reads the records of some keys, lets `goOn` read or write more, and gives those records once all is committed. Each transaction has a
+ * connection of its own, so it does not matter that a browser closes those of a sleeping page.
  */
-async function transact(durability: IDBTransactionDurability, change?: (records: WalletRecord[], store: IDBObjectStore) => void): Promise<WalletRecord[]> {
+async function transact(
+  keys: string | IDBKeyRange,
+  access: "readonly" | IDBTransactionDurability,
+  goOn?: (records: WalletRecord[], store: IDBObjectStore) => void,
+): Promise<WalletRecord[]> {
   let connection: IDBDatabase | undefined;
   const timer = setTimeout(() => tellStall(true), stallMilliseconds);
   try {
     connection = await connect();
-    const transaction = connection.transaction(database.store, change ? "readwrite" : "readonly", { durability });
+    const transaction = access === "readonly" ? connection.transaction(database.store) : connection.transaction(database.store, "readwrite", { durability: access });
     const store = transaction.objectStore(database.store);
-    const reading = store.getAll() as IDBRequest<WalletRecord[]>;
-    reading.onsuccess = () => change?.(reading.result, store);
+    const reading = store.getAll(keys) as IDBRequest<WalletRecord[]>;
+    reading.onsuccess = () => goOn?.(reading.result, store);
     return await new Promise((resolve, reject) => {
       transaction.oncomplete = () => resolve(reading.result);
       transaction.onabort = () => reject(transaction.error ?? new Error());
@@ -78,19 +81,36 @@ async function transact(durability: IDBTransactionDurability, change?: (records:
   }
 }
 
-export const allRecords = (): Promise<WalletRecord[]> => transact("relaxed");
+/** Gives them without their histories. Arrays come after all other keys. */
+export const allRecords = (): Promise<WalletRecord[]> => transact(IDBKeyRange.upperBound([], true), "readonly");
+
+/** Gives the record of a network. It has its history unless it has the revision that the caller knows. */
+export async function readRecord(network: string, knownRevision: string | undefined): Promise<WalletRecord | undefined> {
+  const records = await transact(network, "readonly", (found, store) => {
+    const record = found.at(0);
+    if (!record?.base || record.revision === knownRevision) return;
+    const reading = store.get([network]) as IDBRequest<Pick<WalletRecord, "history"> | undefined>;
+    reading.onsuccess = () => (record.history = reading.result?.history);
+  });
+  return records.at(0);
+}
+
+/** What a writer believes to be stored. Both are undefined if that is no record. */
+export type Expected = Partial<Pick<WalletRecord, "revision" | "base">>;
 
 /**
- * Replaces or removes the record of a network if it has this revision; undefined expects no record. Returns whether it had. It
- * waits for the disk unless the revision stays the same. That needs Firefox 126: earlier versions ignore the durability.
+ * Replaces or removes the record of a network if the stored one is as expected, and gives what that was. The history is written only
+ * if the base changes. It waits for the disk unless the revision stays the same. That needs Firefox 126: earlier versions ignore the
+ * durability.
  */
-export async function swapRecord(network: string, revision: string | undefined, next: WalletRecord | null): Promise<boolean> {
-  const isExpected = (records: WalletRecord[]): boolean => records.find((each) => each.network === network)?.revision === revision;
-  return isExpected(
-    await transact(next?.revision === revision ? "relaxed" : "strict", (records, store) => {
-      if (!isExpected(records)) return;
-      if (next) store.put(next);
-      else store.delete(network);
-    }),
-  );
+export async function swapRecord(network: string, expected: Expected, next: WalletRecord | null): Promise<Expected> {
+  const records = await transact(network, next?.revision === expected.revision ? "relaxed" : "strict", (found, store) => {
+    if (found.at(0)?.revision !== expected.revision || found.at(0)?.base !== expected.base) return;
+    if (!next?.base) store.delete([network]);
+    if (!next) return void store.delete(network);
+    const { history, base, ...rest } = next;
+    if (base && base !== expected.base) store.put({ network: [network], history });
+    store.put(base ? { ...rest, base } : rest);
+  });
+  return records.at(0) ?? {};
 }

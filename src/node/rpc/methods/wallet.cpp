@@ -106,20 +106,24 @@ Result<CoinFilter, RpcError> filter_of(const Call& call, const WalletBooks& book
     return filter;
 }
 
-Answer list_unspent(const Call& call) {
+boost::asio::awaitable<Answer> list_unspent(const Call& call) {
     const auto wallet = wallet_to_show(call);
-    if (!wallet) return unexpected{wallet.error()};
+    if (!wallet) co_return unexpected{wallet.error()};
     const auto filter = filter_of(call, (*wallet)->books());
-    if (!filter) return unexpected{filter.error()};
-    json::array coins;
+    if (!filter) co_return unexpected{filter.error()};
+    const std::vector<UnspentCoin> unspent = (*wallet)->books().unspent();
+    JsonList coins;
     Amount sum;
-    for (const UnspentCoin& coin : (*wallet)->books().unspent()) {
+    for (const UnspentCoin& coin : unspent) {
         if (!filter->accepts(coin)) continue;
-        coins.emplace_back(coin_in_json(call, **wallet, coin));
+        coins.add(coin_in_json(call, **wallet, coin), Doubles::shortest);
         add(sum, coin.output.amount);
         if (coins.size() >= filter->count_max || sum >= filter->sum_enough) break;
+        if (coins.size() % items_between_yields != 0) continue;
+        const bool is_open = co_await call.watch.yield();
+        if (!is_open) co_return Answer{};
     }
-    return coins;
+    co_return coins.slice(0, coins.size());
 }
 
 }  // namespace

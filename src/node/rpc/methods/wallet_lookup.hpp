@@ -58,4 +58,8 @@ inline constexpr Parameter weighs_confirmations{
 [[nodiscard]] std::uint32_t wanted_confirmations(const Call& call, const node::NodeWallet& wallet,
                                                  std::size_t number, std::size_t weighed);
 
+/// A method that lists the whole wallet lets the node work after so many items. Others decide how
+/// long such a list is, and the same thread signs blocks.
+inline constexpr std::size_t items_between_yields = 256;
+
 }  // namespace bezant::rpc

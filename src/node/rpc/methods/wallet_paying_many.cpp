@@ -116,12 +116,45 @@ boost::asio::awaitable<Answer> send_links(const Call& call) {
     co_return co_await pay(call, *order);
 }
 
+/// Returns the statement as it is at the call, although the node goes on meanwhile: the rows of
+/// unconfirmed payments are made at once, and those of confirmed ones do not change. Returns
+/// nothing if one of these leaves the chain, or the node stops.
+boost::asio::awaitable<std::optional<json::value>> statement_in_steps(const Call& call) {
+    const node::NodeWallet& wallet = *call.node.wallet();
+    const auto rows_of = [&](const PaymentFacts* payment) {
+        return statement_json(
+            statement_of(*payment, wallet.books(), wallet.keyring(), wallet.records()));
+    };
+    const auto is_confirmed = [&](const PaymentFacts* payment) {
+        return wallet.books().status_of(payment) == PaymentStatus::confirmed;
+    };
+    const std::vector<WalletBooks::Payment> payments = wallet.books().history();
+    std::map<WalletBooks::Payment, json::array> unconfirmed;
+    for (const PaymentFacts* payment : payments)
+        if (!is_confirmed(payment)) unconfirmed[payment] = rows_of(payment);
+    JsonList rows;
+    std::size_t yielded_at = 0;
+    for (const PaymentFacts* payment : payments) {
+        const auto made = unconfirmed.extract(payment);
+        if (!made && !is_confirmed(payment)) co_return std::nullopt;
+        for (const json::value& row : made ? made.mapped() : rows_of(payment)) rows.add(row);
+        if (rows.size() < yielded_at + items_between_yields) continue;
+        yielded_at = rows.size();
+        const bool is_open = co_await call.watch.yield();
+        if (!is_open || !wallet_of(call)) co_return std::nullopt;
+    }
+    co_return rows.slice(0, rows.size());
+}
+
 boost::asio::awaitable<Answer> get_statement(const Call& call) {
-    const auto found = co_await awaited_wallet(call);
-    if (!found) co_return unexpected{found.error()};
-    const node::NodeWallet& wallet = **found;
-    if (wallet.doubt()) co_return unexpected{not_up_to_date(wallet)};
-    co_return statement_json(wallet_statement(wallet.books(), wallet.keyring(), wallet.records()));
+    for (bool is_open = true; is_open; is_open = co_await call.watch.yield()) {
+        const auto wallet = co_await awaited_wallet(call);
+        if (!wallet) co_return unexpected{wallet.error()};
+        if ((*wallet)->doubt()) co_return unexpected{not_up_to_date(**wallet)};
+        auto statement = co_await statement_in_steps(call);
+        if (statement) co_return *std::move(statement);
+    }
+    co_return Answer{};
 }
 
 }  // namespace

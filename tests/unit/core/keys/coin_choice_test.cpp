@@ -353,6 +353,17 @@ TEST(BranchAndBound, DoesNotTryEqualValuesTwice) {
     EXPECT_EQ(positions->size(), 13U);
 }
 
+TEST(CoinChoice, CrumbsNeitherLengthenAPaymentNorKeepAllFromBeingPaid) {
+    std::vector<std::uint64_t> amounts(2'000, 60'000);
+    amounts.push_back(500'000'000);
+    EXPECT_EQ(chosen(amounts, pay(20'000'000, 2)).value().coins.size(), 1U);
+    ChoiceOrder all = pay(0, 2);
+    all.meaning = AmountMeaning::all;
+    EXPECT_EQ(chosen(amounts, all).value().paid, payable_max(coins_worth(amounts), all));
+    std::ranges::fill(amounts, crumb_limit.value);
+    EXPECT_EQ(chosen(amounts, all).error(), ChoiceError::too_many_coins);
+}
+
 TEST(BranchAndBound, KeepsTheFirstOfEqualSums) {
     const std::vector<std::uint64_t> values{10, 8, 6, 4};
     EXPECT_EQ(least_sum_within(values, {13, 14, 4}), (std::vector<std::size_t>{0, 3}));

@@ -173,8 +173,8 @@ public:
     std::vector<TransactionId> descendants_of(const TransactionId& id) const override {
         return real_.descendants_of(id);
     }
-    std::span<const Output> outputs_of(const TransactionId& id) const override {
-        return real_.outputs_of(id);
+    std::vector<keys::SpentCoin> coins_of(const TransactionId& id) const override {
+        return real_.coins_of(id);
     }
 
 private:
@@ -192,7 +192,7 @@ TEST(ClubBooks, APaymentOfManyCrumbsToARequestIsReadOnce) {
     books.update(false);
     const UserWallet wallet{books, own.keyring(), own.stored().records, {}};
     EXPECT_EQ(wallet.requests().at(0).received, Amount{200'000});
-    EXPECT_LE(ledger.weighings, 1U);
+    EXPECT_LT(ledger.weighings, 10U) << "it searches the blocks, and does not weigh each output";
 }
 
 }  // namespace

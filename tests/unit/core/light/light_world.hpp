@@ -73,7 +73,8 @@ public:
     std::unique_ptr<LightWallet> wallet;
     std::uint64_t lost_in_hundred = 0;
     std::size_t request_count = 0;
-    std::function<void()> watch;  ///< is called whenever a user could look at the wallet
+    std::size_t written_bytes = 0;  ///< by all saves
+    std::function<void()> watch;    ///< is called whenever a user could look at the wallet
 
     PlainNode& node(const std::string& url = ada) { return hosts.at(url).node; }
     /// Adds a server that has all that Ada has now. The wallet does not know it yet.
@@ -104,9 +105,9 @@ public:
     /// Ends the wallet without warning, and starts it from what was stored.
     void restart(bool unlocks = true) {
         flights_.clear();
-        auto memory = stored_state_from_bytes(stored_);
+        auto memory = stored_state_from_bytes(stored_.file, base_);
         ASSERT_TRUE(memory) << to_text(memory.error());
-        ASSERT_EQ(encoded(*memory), stored_);
+        ASSERT_TRUE(encoded(*memory) == whole_) << "file and base differ from what was saved";
         wallet = std::make_unique<LightWallet>(
             *std::move(memory), keys::Keyring{keys::test_account, small_gap, stored_keys_});
         if (unlocks) {
@@ -119,7 +120,10 @@ public:
     void turn() {
         const std::vector<Outgoing> requests = wallet->source().requests(now);
         if (wallet->source().take_changed()) {
-            stored_ = encoded(wallet->stored());
+            stored_ = wallet->split_file(stored_.base);
+            if (!stored_.new_base.empty()) base_ = stored_.new_base;
+            written_bytes += stored_.file.size() + stored_.new_base.size();
+            whole_ = stored_.base ? encoded(wallet->stored()) : stored_.file;
             stored_keys_ = wallet->keyring().keys();
         }
         for (const Outgoing& each : requests) send(each);
@@ -257,8 +261,8 @@ private:
         EXPECT_LE(outgoing.body.size(), request_bytes_max);
         Request request = request_from_bytes(outgoing.body).value();
         if (const auto* offer = std::get_if<Submit>(&request.question)) {
-            EXPECT_TRUE(
-                stored_state_from_bytes(stored_)->payments.contains(transaction_id(offer->payment)))
+            EXPECT_TRUE(stored_state_from_bytes(stored_.file, base_)
+                            ->payments.contains(transaction_id(offer->payment)))
                 << "a payment leaves before it is stored";
         }
         // A driver may cancel the request that this one replaces, or let it run.
@@ -297,7 +301,9 @@ private:
     }
 
     std::list<Flight> flights_;
-    Bytes stored_;
+    SplitFile stored_;
+    Bytes base_;
+    Bytes whole_;  ///< the state of both in one file
     keys::AccountKeys stored_keys_;
 };
 

@@ -128,6 +128,16 @@ public:
         const test::Spend spend{coin->first, coin->second.output, &patron()};
         return test::make_payment({&spend, 1}, std::move(outputs), parameters);
     }
+    /// Puts a payment of so many made-up coins into the mempool. A light wallet cannot tell, and it
+    /// is far quicker than `gift`.
+    const Transaction& invent(std::vector<Output> outputs, std::uint32_t inputs = 1) {
+        const TransactionId parent{sha256(as_bytes("coin " + std::to_string(++*blocks_))).bytes};
+        Transaction& payment = mempool.emplace_back();
+        for (std::uint32_t i = 0; i < inputs; ++i)
+            payment.inputs.push_back({{parent, i}, patron().public_key, {}});
+        payment.outputs = std::move(outputs);
+        return payment;
+    }
     TransactionId pay(const PublicKeyHash& owner, Amount amount) {
         mempool.push_back(gift({{amount, owner}}));
         return transaction_id(mempool.back());

@@ -137,9 +137,40 @@ private:
         }
     }
 
+    // Books that were updated in place equal new ones, which are told what the mempools hold.
+    void compare_with_new_books() {
+        const LightWallet& own = *world_.wallet;
+        const WalletBooks& books = own.books();
+        Hearsay hearsay;
+        for (const PaymentFacts& payment : books.graph().all())
+            if (books.ledger().holds(payment.id)) hearsay.waiting.push_back(&payment.transaction);
+        LightLedger twin{own.stored(), own.keyring()};
+        twin.update(hearsay, false, world_.now);
+        if (own.source().state(world_.now) != WalletState::up_to_date ||
+            own.source().progress().scanned != own.stored().chain.tip().height())
+            return;
+        EXPECT_EQ(books.balance(), twin.books().balance());
+        EXPECT_EQ(books.unspent(), twin.books().unspent());
+        EXPECT_EQ(books.own_payments().size(), twin.books().own_payments().size());
+        ASSERT_EQ(books.graph().all().size(), twin.books().graph().all().size());
+        for (const PaymentFacts& payment : books.graph().all())
+            EXPECT_EQ(books.status_of(&payment),
+                      twin.books().status_of(twin.books().graph().find(payment.id)));
+        const auto sums_of = [&](WalletBooks& each) {
+            std::vector<std::tuple<Amount, Amount, RequestState, std::size_t>> sums;
+            for (const RequestReport& report :
+                 UserWallet{each, own.keyring(), own.stored().records, {}}.requests())
+                sums.emplace_back(report.received, report.waiting, report.state,
+                                  report.payments.size());
+            return sums;
+        };
+        EXPECT_EQ(sums_of(own.books()), sums_of(twin.books()));
+    }
+
     // Whatever is confirmed is on the wallet's chain. If it is up to date, nothing before that
     // chain's last block is missing. No honest server is called a liar.
     void check_moment() {
+        compare_with_new_books();
         for (const Problem& each : world_.wallet->source().problems(world_.now)) {
             EXPECT_FALSE(is_lie(each.kind) || each.kind == ProblemKind::leaves_out ||
                          each.kind == ProblemKind::malformed)

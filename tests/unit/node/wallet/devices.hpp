@@ -186,8 +186,13 @@ private:
 class PhoneDevice final : public Device {
 public:
     explicit PhoneDevice(WalletHost& host) : Device(host) {
-        ask("/load",
-            {{"file", to_hex(encoded(host.file()))}, {"memory", to_hex(encoded(first_state()))}});
+        Bytes parts;
+        Encoder out{parts};
+        for (const Bytes& part : {encoded(host.file()), encoded(first_state()), Bytes{}}) {
+            out.u32(static_cast<std::uint32_t>(part.size()));
+            out.raw(part);
+        }
+        (void)web::module_reply(target("/load"), std::string(parts.begin(), parts.end()));
         ask("/unlock", {{"password", WalletHost::password}});
     }
 
@@ -238,7 +243,9 @@ public:
         shown.own = text_in(view.at("balance"), "own");
         return shown;
     }
-    void restart() override { ask("/load", ask("/save").as_object()); }
+    void restart() override {
+        (void)web::module_reply(target("/load"), web::module_reply(target("/save"), "{}").body);
+    }
 
 private:
     static TransactionId id_of(const json::value& entry) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <ranges>
+
 #include <gtest/gtest.h>
 
 #include "tests/unit/node/wallet/wallet_host.hpp"
@@ -21,6 +23,7 @@ public:
     void expect_equal() {
         ASSERT_NO_FATAL_FAILURE(expect_history());
         ASSERT_NO_FATAL_FAILURE(expect_coins());
+        ASSERT_NO_FATAL_FAILURE(expect_incomes());
         for (const std::uint32_t confirmations : {0U, 1U, 2U, 5U}) {
             ASSERT_NO_FATAL_FAILURE(expect_sums(confirmations)) << confirmations;
             ASSERT_NO_FATAL_FAILURE(expect_news(std::min(confirmations, height_))) << confirmations;
@@ -56,6 +59,31 @@ private:
         }
         ASSERT_EQ(coins, naive_.unspent());
         ASSERT_EQ(books_.balance(), naive_.balance());
+    }
+
+    void expect_incomes() {
+        // For each address: the confirmed payments, oldest first, with sum and smallest output.
+        using Incomes = std::vector<std::tuple<TransactionId, Amount, Amount>>;
+        std::map<PublicKeyHash, Incomes> expected;
+        for (const UnspentCoin& coin : naive_.all_coins()) expected[coin.output.owner] = {};
+        const std::vector<TransactionId> confirmed = naive_.confirmed();
+        for (const TransactionId& id : std::views::reverse(confirmed)) {
+            for (const auto& [amount, owner] : graph_.find(id)->transaction.outputs) {
+                if (!expected.contains(owner)) continue;
+                Incomes& incomes = expected[owner];
+                if (incomes.empty() || std::get<0>(incomes.back()) != id)
+                    incomes.emplace_back(id, Amount{}, amount);
+                auto& [payment, sum, smallest] = incomes.back();
+                add(sum, amount);
+                smallest = std::min(smallest, amount);
+            }
+        }
+        for (const auto& [owner, incomes] : expected) {
+            Incomes found;
+            for (const Income& each : books_.incomes_of(owner))
+                found.emplace_back(each.payment->id, each.sum, each.smallest);
+            ASSERT_EQ(found, incomes);
+        }
     }
 
     void expect_sums(std::uint32_t confirmations) {
