@@ -93,7 +93,7 @@ public:
     /// Adds n sightings in O(n log n), plus a pass over the known ones that come after the first of
     /// them. Returns false if one is of an unknown transaction.
     [[nodiscard]] bool add(std::span<const std::pair<TransactionId, Sighting>> sightings);
-    /// Removes all transactions but the first `count` of `all()`. Books must `forget` them first.
+    /// Removes all transactions but the first `count` of `all()`. Books must forget them first.
     void truncate(std::size_t count);
 
     [[nodiscard]] const PaymentFacts* find(const TransactionId& id) const;

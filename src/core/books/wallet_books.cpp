@@ -60,12 +60,15 @@ void WalletBooks::note(Payment payment, bool is_new) {
         are_verdicts_stale_ = true;
 }
 
-void WalletBooks::forget(Payment payment) {
-    CHECK(unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 1,
-          "only unconfirmed payments are forgotten");
-    changed_.erase(payment);
-    own_payments_.erase(payment);
-    verdicts_.erase(payment);
+void WalletBooks::forget_unconfirmed() {
+    for (const auto& [reward, verdict] : std::exchange(lost_rewards_, {}))
+        unconfirmed_.insert(reward);
+    for (const Payment payment : std::exchange(unconfirmed_, {})) {
+        changed_.erase(payment);
+        own_payments_.erase(payment);
+    }
+    other_pending_owners_.clear();
+    verdicts_.clear();
     revived_.clear();
     are_verdicts_stale_ = true;
 }
@@ -89,6 +92,7 @@ void WalletBooks::update(bool is_behind) {
 /// Keys are only added, so no coin has to go.
 void WalletBooks::start_over() {
     other_owners_.clear();
+    other_pending_owners_.clear();
     received_.clear();
     lost_rewards_.clear();
     std::vector<FreeCoin> found;
@@ -116,8 +120,12 @@ bool WalletBooks::has_keys_of_known_owners() {
     bool has_one = false;
     for (std::size_t branch = 0; branch < key_counts_.size(); ++branch) {
         const std::vector<PublicKey>& all = keyring_.keys()[branch].keys;
-        for (std::size_t& i = key_counts_[branch]; i < all.size(); ++i)
-            has_one = has_one || other_owners_.contains(DigestHasher{}(public_key_hash(all[i])));
+        const std::size_t first = std::exchange(key_counts_[branch], all.size());
+        if (other_owners_.empty() && other_pending_owners_.empty()) continue;
+        for (std::size_t i = first; i < all.size() && !has_one; ++i) {
+            const std::size_t owner = DigestHasher{}(public_key_hash(all[i]));
+            has_one = other_owners_.contains(owner) || other_pending_owners_.contains(owner);
+        }
     }
     return has_one;
 }
@@ -154,9 +162,18 @@ void WalletBooks::file(Payment payment) {
 }
 
 void WalletBooks::note_owners(Payment payment) {
-    for (const auto* outputs : {&payment->spent, &payment->transaction.outputs})
-        for (const Output& output : *outputs)
-            if (!is_ours(output, keyring_)) other_owners_.insert(DigestHasher{}(output.owner));
+    for (const auto* outputs : {&payment->spent, &payment->transaction.outputs}) {
+        for (const Output& output : *outputs) {
+            if (is_ours(output, keyring_)) continue;
+            const std::size_t owner = DigestHasher{}(output.owner);
+            if (payment->sightings.empty()) {
+                other_pending_owners_.insert(owner);
+            } else {
+                other_pending_owners_.erase(owner);
+                other_owners_.insert(owner);
+            }
+        }
+    }
     if (concerns({}, payment->spent, keyring_)) own_payments_.insert(payment);
 }
 

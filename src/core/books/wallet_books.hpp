@@ -75,9 +75,9 @@ public:
     /// Notes that the graph has new facts of this payment. O(log n) for each of its coins.
     /// `is_new` says that they are its first.
     void note(Payment payment, bool is_new);
-    /// Drops an unconfirmed payment that is about to leave the graph. The next `update` frees its
-    /// coins.
-    void forget(Payment payment);
+    /// Drops all unconfirmed payments, which are about to leave the graph. The next `update` frees
+    /// their coins.
+    void forget_unconfirmed();
     /// Lets `take_changed` also return the payments that are confirmed from this height on.
     void mark_changed(Height first);
     /// Follows the chain and the keys. After a new block this also costs a pass over the
@@ -243,7 +243,10 @@ private:
     std::set<Payment> changed_;
 
     std::array<std::size_t, keys::key_branches.size()> key_counts_{};
-    std::set<std::size_t> other_owners_;  ///< the first bytes of owners that were not ours
+    // The first bytes of owners that were not ours: in payments that a block has had, and in
+    // others.
+    std::set<std::size_t> other_owners_;
+    std::set<std::size_t> other_pending_owners_;
     std::map<PublicKeyHash, Received> received_;
     std::set<Payment> own_payments_;
     std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there

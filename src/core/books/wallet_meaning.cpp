@@ -58,8 +58,11 @@ WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
         add(paid, output.amount);
         if (is_ours(output, keyring)) add(payment.received, output.amount);
     }
-    if (payment.kind == PaymentKind::ours && payment.sent > paid)
+    if (payment.kind == PaymentKind::ours) {
+        // If the amounts of some coins are unknown, they were at least enough.
+        payment.sent = std::max(payment.sent, paid);
         payment.fee = Amount{payment.sent.value - paid.value};
+    }
     for (const Output& other : payment.sent > Amount{} ? outputs : spent) {
         if (!is_ours(other, keyring) && payment.counterparts.size() < counterparts_max)
             payment.counterparts.push_back(other);

@@ -18,12 +18,13 @@ inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 /// Decides how much a light wallet keeps of a proved payment, so that others cannot decide its
 /// size: beyond `crumbs_max`, it grows only with its own payments and with the money that it gets.
 ///
-/// - A payment that spends a coin of the wallet, and the genesis transaction, stay whole.
+/// - A payment that spends a coin of the wallet, a reward with one output, and the genesis
+///   transaction stay whole.
 /// - Of a payment that is too long, it keeps an excerpt: the id, the first input, which names the
 ///   payer, and the wallet's outputs (PaymentFacts::output_indexes).
 /// - After `crumbs_max` it sets StoredState::ignores_crumbs for good. It then keeps a crumb only if
-///   that is the first crumb to its address, or an own payment spends it. Other crumbs stay on
-///   the chain, where the wallet of a node finds them.
+///   that is the first crumb to its address, or an own payment from a node's database spends it.
+///   Other crumbs stay on the chain, where the wallet of a node finds them.
 ///
 /// The wallet's keys must be marked as used first, because that may bring further keys. Outputs to
 /// keys that come later return when the servers are asked for those keys.
@@ -47,7 +48,7 @@ private:
 
     StoredState& stored_;
     const keys::Keyring& keyring_;
-    std::size_t crumbs_ = 0;                    ///< that it has seen
+    std::size_t crumbs_ = 0;                    ///< stored at the start, or met since
     std::set<PublicKeyHash> owners_of_crumbs_;  ///< that are kept
     std::optional<std::set<OutPoint>>
         spent_;  ///< by own payments, once a crumb is beyond the limit

@@ -33,8 +33,8 @@ void LightLedger::update(const Hearsay& hearsay, bool is_behind, Time now) {
 void LightLedger::remove_unconfirmed() {
     held_.clear();
     unverified_payees_.clear();
-    for (std::size_t at = confirmed_count_; at < graph_.all().size(); ++at)
-        books_->forget(&graph_.all()[at]);
+    unverified_.clear();
+    if (books_) books_->forget_unconfirmed();
     graph_.truncate(confirmed_count_);
     const auto id_of = [](const PaymentFacts* each) -> const TransactionId& { return each->id; };
     const auto is_known = [&](const TransactionId& id) { return graph_.find(id) != nullptr; };
@@ -71,10 +71,11 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     std::multimap<Place, Pending> in_order;
     for (const PaymentFacts* payment : unconfirmed_) {
         // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
-        if (!payment->sightings.empty() && !payment->transaction.is_coinbase() &&
-            !may_be_valid(payment->transaction))
-            continue;
-        add(*payment);
+        // Only those that were signed here, or that a node has checked, have the amounts of their
+        // coins.
+        const bool is_checked = payment->sightings.empty() || payment->transaction.is_coinbase() ||
+                                payment->spent.front().amount > Amount{};
+        if (is_checked || may_be_valid(payment->transaction)) add(*payment);
         const Pending pending{payment->id, &payment->transaction};
         for (const Sighting& seen : payment->sightings)
             if (stored_.chain.has({seen.height, seen.block}))
@@ -107,6 +108,7 @@ void LightLedger::add_pending(std::vector<Pending> pending, Time now) {
     };
     for (const auto& [id, payment] : pending) {
         if (std::ranges::none_of(payment->inputs, may_be_crumb) || !fits_held(*payment)) continue;
+        unverified_.insert(id);
         for (const Output& output : payment->outputs) unverified_payees_.insert(output.owner);
     }
 }

@@ -37,8 +37,12 @@ public:
     void update(const Hearsay& hearsay, bool is_behind, Time now);
 
     [[nodiscard]] WalletBooks& books() { return *books_; }
-    /// Returns the payees of pending payments that may spend crumbs which the wallet ignores, so
-    /// that it cannot check their signatures. Another device with its keys may have made them.
+    /// Whether a pending payment may spend crumbs that the wallet ignores, so that it cannot check
+    /// the signatures. Another device with its keys may have made it. The books lack it.
+    [[nodiscard]] bool is_unverified(const TransactionId& payment) const {
+        return unverified_.contains(payment);
+    }
+    /// Returns the payees of all such payments.
     [[nodiscard]] const std::set<PublicKeyHash>& unverified_payees() const {
         return unverified_payees_;
     }
@@ -101,6 +105,7 @@ private:
     std::size_t confirmed_count_ = 0;
     std::vector<const PaymentFacts*> unconfirmed_;  ///< of the stored ones, and those noted since
     std::set<TransactionId> held_;
+    std::set<TransactionId> unverified_;
     std::set<PublicKeyHash> unverified_payees_;
     std::optional<WalletBooks> books_;
 };

@@ -61,6 +61,10 @@ constexpr auto wordings = std::to_array<Wording>({
      phrase_id("{server} has left out a payment of block {detail}; do not rely on it alone")},
     {"refuses_payment", phrase_id("{server} refuses a payment ({detail}); the wallet offers it "
                                   "again after each block, until you give it up")},
+    {"unverified_payment",
+     phrase_id(
+         "{server} reports a payment of your coins that this wallet cannot check, so it does "
+         "not pay the same payee before that is confirmed; if it never is, remove the server")},
     {"waits_for_signers",
      phrase_id(
          "{server} says that payments wait for the signature of {detail}; tell its operator")},

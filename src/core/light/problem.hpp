@@ -35,6 +35,7 @@ enum class ProblemKind : std::uint8_t {
     weaker_chain,
     leaves_out,
     refuses_payment,
+    unverified_payment,
     waits_for_signers,
     disputed,
     // Of the wallet as a whole.

@@ -83,8 +83,8 @@ struct StoredState {
     std::optional<Finality> finality{};  ///< on a signed network
     ClubServers club{};                  ///< empty on a mined network
     bool ignores_crumbs = false;         ///< see PaymentTrimmer
-    /// Is set while a base is valid. Whoever removes anything from the payments or the chain resets
-    /// it.
+    /// Is set while a base is valid. Whoever removes anything from payments, chain or servers
+    /// resets it.
     std::optional<RecentChanges> recent{};
 };
 

@@ -204,7 +204,7 @@ void Synchronizer::note(const PaymentFacts& stored) {
 }
 
 /// Stores what the wallet needs of a proved payment, and marks the keys that it pays as used.
-/// Returns the stored payment; null if the wallet ignores it. The caller has the state saved.
+/// Returns the stored payment; null if the wallet ignores it. The caller must call `change`.
 const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
     const bool is_marked = mark_keys_of(whole);
     auto facts = trimmer_->trim(std::move(whole));

@@ -70,6 +70,7 @@ void Synchronizer::append_server(KnownServer known) {
 
 void Synchronizer::erase_server(std::size_t index) {
     sessions_.erase(sessions_.begin() + static_cast<std::ptrdiff_t>(index));
+    stored_.recent.reset();
     stored_.servers.erase(stored_.servers.begin() + static_cast<std::ptrdiff_t>(index));
     change();
 }

@@ -93,6 +93,11 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
         if (status && status->signing && status->signing->awaited)
             all.push_back(problem_of(ProblemKind::waits_for_signers, server.url,
                                      short_keys(*status->signing->awaited)));
+        const auto is_unverified = [&](const Transaction& payment) {
+            return ledger().is_unverified(transaction_id(payment));
+        };
+        if (status && stored_.ignores_crumbs && std::ranges::any_of(status->waiting, is_unverified))
+            all.push_back(problem_of(ProblemKind::unverified_payment, server.url));
         if (auto difference = difference_of(i, now)) all.push_back(*std::move(difference));
         if (const auto height =
                 sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(i))

@@ -188,10 +188,14 @@ Result<void> LightStore::store(const ChangeSet& changes) {
     if (auto opened = open_database(keyring); !opened) return opened;
     if (auto begun = database_->begin(true); !begun) return begun;
     for (const PaymentFacts& payment : changes.payments) {
-        if (payment.is_excerpt()) continue;  // only the light file can hold it
-        if (payments_.find(payment.id) == nullptr && concerns({}, payment.spent, keyring))
+        const PaymentFacts* const known = payments_.find(payment.id);
+        // The database holds no excerpts, but a node may have put the whole payment there.
+        if (payment.is_excerpt() && known == nullptr) continue;
+        if (known == nullptr && concerns({}, payment.spent, keyring))
             database_->put_found(payment.id);
-        database_->put(*payments_.overrule(without_blocks(payment)));
+        PaymentFacts decided = without_blocks(payment.is_excerpt() ? *known : payment);
+        copy_decision(payment, decided);
+        database_->put(*payments_.overrule(decided));
     }
     if (changes.made) database_->put(*payments_.overrule(*changes.made));
     database_->put(changes.records);

@@ -240,6 +240,7 @@ TEST(WalletCost, APaymentOfAnIgnoredCrumbByAnotherDeviceIsNotRepeated) {
     mia.world.node().mempool.push_back(elsewhere);
     mia.world.run_for(seconds(3));
     EXPECT_EQ(mia.world.wallet->pay(order, mia.world.now).error(), SendError::scanning);
+    EXPECT_TRUE(mia.world.problems().contains("unverified_payment " + ada));
 
     // The database of a node has it, and the owner has given it up. It can still be confirmed.
     mia.world.node().mempool.clear();
@@ -249,6 +250,30 @@ TEST(WalletCost, APaymentOfAnIgnoredCrumbByAnotherDeviceIsNotRepeated) {
     mia.world.node().mine_to(final_confirmations + 5);
     mia.confirm();
     EXPECT_EQ(mia.world.wallet->pay(order, mia.world.now).error(), SendError::cannot_exclude);
+}
+
+TEST(WalletCost, AnUndonePaymentOfAnIgnoredCrumbStillCountsAsMade) {
+    Member mia;
+    mia.flood();
+    const Output ignored{Amount{90'000}, mine_at(0)};
+    const OutPoint coin{transaction_id(mia.world.node().invent({ignored})), 0};
+    mia.confirm();
+    const SendOrder order = order_of(Amount{80'000});
+    const Transaction by_node = mia.spend({coin, ignored}, order.outputs[0]);
+    mia.world.wallet->apply({.payments = {facts_of(by_node, {ignored}, Height{3}, mia.world.now)}});
+    mia.world.settle();
+    mia.confirm();
+    const WalletBooks& books = mia.world.wallet->books();
+    EXPECT_EQ(books.item_of(books.graph().find(transaction_id(by_node)))->payment.sent,
+              ignored.amount);
+    mia.world.hosts.at(ada).lie = [](const Question& /*question*/, Reply& reply) {
+        if (auto* status = std::get_if<Status>(&reply)) status->waiting.clear();
+    };
+    mia.world.node().cut(mia.world.node().height() - 1);
+    mia.world.node().mine();
+    mia.confirm();
+    EXPECT_EQ(mia.world.wallet->at(mia.world.now).paid_to(order.outputs[0].owner).sum,
+              order.outputs[0].amount);
 }
 
 /// Gives the wallet so many ordinary payments.
