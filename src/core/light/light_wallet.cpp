@@ -57,7 +57,7 @@ void LightWallet::apply(ChangeSet changes) {
     }
     stored_.records.add(changes.records);
     if (stored_.recent) stored_.recent->records.add(changes.records);
-    source_.change();
+    source_.change_records();
     if (changes.issued) {
         keyring_.note_issued(changes.issued->index + 1, changes.issued->branch);
         if (changes.issued->branch == keys::KeyBranch::receiving) source_.follow_keys();

@@ -173,7 +173,7 @@ void Synchronizer::rescan() {
 }
 
 void Synchronizer::follow_keys(bool has_lacked) {
-    change();
+    change_records();
     mark_keys();
     learn_genesis();
     for (Session& session : sessions_) {
@@ -191,6 +191,11 @@ void Synchronizer::change() {
 void Synchronizer::change(const PaymentFacts& stored) {
     change();
     note(stored);
+}
+
+void Synchronizer::change_records() {
+    has_changed_ = has_changed_ || !stored_.is_cache;
+    is_ledger_old_ = true;
 }
 
 /// Passes a new or changed payment to all that follows the stored ones.

@@ -78,6 +78,9 @@ public:
     void change();
     /// Does that after an element of StoredState::payments was added or changed.
     void change(const PaymentFacts& stored);
+    /// Does that after records or keys have changed. With StoredState::is_cache the light file has
+    /// neither, so it need not be stored.
+    void change_records();
     /// Does that after keys were added or handed out, and lets servers be asked for them. If
     /// the wallet `has_lacked` keys, no server is synced until then.
     void follow_keys(bool has_lacked = false);

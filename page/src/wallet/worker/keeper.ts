@@ -31,7 +31,9 @@ export class Keeper {
   private readonly place: Pick<WalletRecord, "network" | "page">;
   /** The link that the page has opened. */
   private readonly link: Link;
-  private readonly tell: (standing: Standing) => void;
+  private readonly listener: (standing: Standing) => void;
+  /** What the page was told last, and when. */
+  private told = { text: "", at: 0 };
   private readonly tabs = new BroadcastChannel("bezant-wallet");
   /** The open requests, by URL. */
   private readonly open = new Map<string, { isWaiting: boolean; control: AbortController }>();
@@ -50,7 +52,7 @@ export class Keeper {
     this.module = module;
     this.place = { network, page: link.server };
     this.link = link;
-    this.tell = tell;
+    this.listener = tell;
     this.tabs.onmessage = () => void this.step(() => this.followRecord().catch((error: unknown) => this.noteStorage(error)));
   }
 
@@ -202,6 +204,14 @@ export class Keeper {
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
+  }
+
+  /** A wallet with many addresses asks several questions for each block. Most answers change nothing, and need no drawing. */
+  private tell(standing: Standing): void {
+    const text = JSON.stringify(standing);
+    if (text === this.told.text && Math.abs(Date.now() - this.told.at) < idleMilliseconds / 2) return;
+    this.told = { text, at: Date.now() };
+    this.listener(standing);
   }
 
   private noteSettled(isSettled: boolean): void {

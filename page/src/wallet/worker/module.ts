@@ -8,8 +8,10 @@ import type { ModuleAnswers, ModuleName } from "../protocol";
 
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 export const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => digits[byte]).join("");
-export const fromHex = (text: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from({ length: text.length / 2 }, (_, index) => parseInt(text.slice(2 * index, 2 * index + 2), 16));
+export function fromHex(text: string): Uint8Array<ArrayBuffer> {
+  const digitAt = (index: number): number => (text.charCodeAt(index) & 15) + 9 * (text.charCodeAt(index) >> 6);
+  return new Uint8Array(text.length / 2).map((_, index) => 16 * digitAt(2 * index) + digitAt(2 * index + 1));
+}
 export const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
 /** The files of a wallet (docs/formats.md, "Wallet in a browser"). */

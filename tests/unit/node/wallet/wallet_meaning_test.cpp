@@ -47,7 +47,9 @@ TEST(WalletMeaning, TakesAnUnknownAmountFromTheParentAndListsFewCounterparts) {
     EXPECT_EQ(meaning.sent, bezants(50));
     EXPECT_EQ(meaning.counterparts.size(), counterparts_max);
     child.inputs[0].previous.index = 1;
-    EXPECT_EQ(meaning_of(facts_of(child, {}, {}, {}), graph, keyring).sent, Amount{});
+    EXPECT_EQ(meaning_of(facts_of(child, {}, {}, {}), graph, keyring).sent,
+              bezants(counterparts_max + 1))
+        << "an unknown coin was at least enough";
 }
 
 }  // namespace
