@@ -27,10 +27,11 @@ std::string name_of(const Archive& archive, TransactionIndex payment) {
 }
 
 std::string_view name_of(TimerKind kind) {
-    constexpr std::array<std::string_view, 11> names{
-        "announce_payments", "request_timeout", "ping",           "refresh_template",
-        "fee_floor",         "tend_peers",      "send_addresses", "sign",
-        "fetch_signed",      "listen",          "tell_keys"};
+    constexpr std::array names{
+        "announce_payments", "request_timeout", "ping",        "refresh_template", "fee_floor",
+        "tend_peers",        "send_addresses",  "sign",        "fetch_signed",     "listen",
+        "tell_keys",         "end_round",       "flush_votes", "end_hold"};
+    static_assert(names.size() == static_cast<std::size_t>(TimerKind::end_hold) + 1);
     return names[static_cast<std::size_t>(kind)];
 }
 

@@ -128,4 +128,15 @@ std::optional<std::size_t> first_line_not_in_utf8(std::string_view text) {
     return std::nullopt;
 }
 
+bool is_one_line(std::string_view text) {
+    for (std::size_t at = 0, size = 0; at < text.size(); at += size) {
+        size = utf8_character_size(text, at);
+        const char32_t code = size == 0 ? 0 : utf8_code_point(text.substr(at, size));
+        if (code < 0x20 || (code >= 0x7f && code < 0xa0) || (code >= 0x2028 && code <= 0x202e) ||
+            (code >= 0x2066 && code <= 0x2069))
+            return false;
+    }
+    return true;
+}
+
 }  // namespace bezant

@@ -39,4 +39,8 @@ void convert_to_utf8(ByteView text, const std::function<void(ByteView)>& add);
 /// Returns the line, from 1, of the first byte that is not UTF-8; nothing if there is none.
 [[nodiscard]] std::optional<std::size_t> first_line_not_in_utf8(std::string_view text);
 
+/// Whether a text is valid UTF-8 without control characters, line breaks, or marks that turn the
+/// direction of the text around it.
+[[nodiscard]] bool is_one_line(std::string_view text);
+
 }  // namespace bezant

@@ -10,6 +10,7 @@
 #include "core/chain/parent_violations.hpp"
 #include "core/chain/tip_coins.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/ledger/reference.hpp"
 
 namespace bezant {
 
@@ -108,7 +109,7 @@ TransactionIndex Archive::store_transaction(const FullTransactionId& full_id,
     const TransactionFact& stored = facts_.transactions[index];
     for (const CoinIndex coin : stored.spends) facts_.coins.add_spending_transaction(coin, index);
     for (std::size_t i = 0; i < stored.creates.size(); ++i) {
-        facts_.coins.describe(stored.creates[i], stored.transaction.outputs[i], index,
+        facts_.coins.describe(stored.creates[i], output_stored_for(stored.transaction, i), index,
                               stored.transaction.is_coinbase());
     }
     return index;
@@ -127,8 +128,10 @@ void Archive::name_coins(TransactionFact& fact) {
     const bool is_new = is_surely_new(fact.spends);
     fact.creates = CoinList{transaction.outputs.size()};
     for (std::uint32_t i = 0; i < fact.creates.size(); ++i) {
-        const OutPoint outpoint{.transaction = fact.id, .index = i};
-        fact.creates[i] = is_new ? table.name(outpoint) : name_coin(outpoint);
+        const OutPoint outpoint = coin_created_by(transaction, fact.id, i);
+        // Another payment may have created the coin of an id.
+        fact.creates[i] =
+            is_new && !is_id_coin(outpoint) ? table.name(outpoint) : name_coin(outpoint);
         if (table.transaction(fact.creates[i]) != no_transaction) fact.came_first = false;
     }
 }

@@ -12,6 +12,7 @@
 #include "core/base/check.hpp"
 #include "core/chain/archive.hpp"
 #include "core/chain/forget_facts.hpp"
+#include "core/ledger/reference.hpp"
 
 namespace bezant {
 
@@ -145,10 +146,10 @@ BlockEffect Archive::effect_of(BlockIndex block) const {
         }
         const bool of_coinbase = transaction.is_coinbase() && block != genesis_index;
         for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
-            effect.created.push_back(
-                {.outpoint = {.transaction = fact.id, .index = i},
-                 .coin = {
-                     .output = transaction.outputs[i], .height = height, .coinbase = of_coinbase}});
+            effect.created.push_back({.outpoint = facts_.coins.outpoint(fact.creates[i]),
+                                      .coin = {.output = output_stored_for(transaction, i),
+                                               .height = height,
+                                               .coinbase = of_coinbase}});
         }
     }
     const Sums& money = sums(block);

@@ -35,6 +35,9 @@ public:
     [[nodiscard]] MerkleRoot payments_root() const override;
     [[nodiscard]] std::vector<std::optional<Amount>> sound_fees() const override;
     void find_coins(std::size_t position, std::vector<CoinLookup>& coins) const override;
+    [[nodiscard]] bool exists(std::size_t position, std::uint32_t output) const override {
+        return find(fact(position).creates[output]).state != CoinState::unknown;
+    }
     void connect(std::size_t position, std::span<const CoinLookup> coins) override;
 
 private:

@@ -18,6 +18,7 @@ Result<Amount, Rejection> PaymentValidator::check(TransactionIndex payment, Heig
         if (auto format = check_payment_format(fact.transaction, parameters_, supply_max_); !format)
             return unexpected{std::move(format).error()};
     }
+    if (auto unused = check_ids(fact, coins); !unused) return unexpected{std::move(unused).error()};
     auto fee = check_payment(fact.transaction, find_coins(fact, coins), height, fact.fee,
                              parameters_, signatures_);
     if (fee && !fact.fee) facts_.transactions.set_fee(payment, *fee);
@@ -29,7 +30,8 @@ std::optional<Amount> PaymentValidator::fee_if_confirmable(TransactionIndex paym
     const TransactionFact& fact = facts_.transactions[payment];
     if (!fact.fee || fact.confirmable_on == tip) return fact.fee;
     const CoinsAtTip at_tip = facts_.coins_at(tip);
-    if (at_tip.at(fact.creates.front()).state != CoinState::unknown) return std::nullopt;
+    if (at_tip.at(fact.creates.front()).state != CoinState::unknown || !check_ids(fact, at_tip))
+        return std::nullopt;
     const std::span<const CoinLookup> coins = find_coins(fact, at_tip);
     // Many payments spend coins of the pool. Nobody needs the words of their rejection.
     if (std::ranges::find(coins, CoinState::unknown, &CoinLookup::state) != coins.end() ||
@@ -76,6 +78,14 @@ std::optional<PaymentCheck> PaymentValidator::check_for(TransactionIndex payment
         check.spent.push_back(*output);
     }
     return check;
+}
+
+Result<void, Rejection> PaymentValidator::check_ids(const TransactionFact& fact,
+                                                    const IndexedCoins& coins) const {
+    if (!parameters_.currency) return {};
+    return check_ids_unused(fact.transaction, [&](std::uint32_t output) {
+        return coins.at(fact.creates[output]).state != CoinState::unknown;
+    });
 }
 
 /// Returns the states of the coins that the payment spends. They are valid until the next call.

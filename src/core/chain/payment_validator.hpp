@@ -48,6 +48,8 @@ public:
 
 private:
     [[nodiscard]] std::optional<PaymentCheck> check_for(TransactionIndex payment) const;
+    [[nodiscard]] Result<void, Rejection> check_ids(const TransactionFact& fact,
+                                                    const IndexedCoins& coins) const;
     [[nodiscard]] std::span<const CoinLookup> find_coins(const TransactionFact& fact,
                                                          const IndexedCoins& coins);
 

@@ -38,6 +38,17 @@ enum class ProofOfWork : std::uint8_t {
 /// The keys that sign blocks, in the order of their turns. Without rounds, the first one proposes.
 using Signers = std::vector<PublicKey>;
 
+/// A club's own money. A network that has one is signed, has no fees and two decimals, and knows
+/// references (core/ledger/reference.hpp).
+struct Currency {
+    std::string title;  ///< of the club, such as "Chess Club"
+    std::string unit;   ///< what people call 100,000,000 smallest units, such as "Pawn"
+
+    friend bool operator==(const Currency&, const Currency&) = default;
+};
+/// With a currency, each amount is a multiple of this.
+inline constexpr Amount hundredth{units_per_bezant / 100};
+
 /// All settings in which the rules of two networks may differ. They are a value and passed as an
 /// argument, so several networks can exist in one process.
 struct Parameters {
@@ -62,6 +73,7 @@ struct Parameters {
     std::uint32_t future_seconds_max = 0;
 
     Signers signers{};  ///< those of the first epoch; none if blocks are mined
+    std::optional<Currency> currency{};
 
     [[nodiscard]] bool is_signed() const { return !signers.empty(); }
     /// Whether the first signers take turns. A signed network needs no half life, so its greatest

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/text_encoding.hpp"
+
 namespace bezant {
 
 namespace {
@@ -13,6 +15,8 @@ constexpr std::string_view lower_case_and_digits = "abcdefghijklmnopqrstuvwxyz01
 
 /// Stands in the place of the schedule, so that older programs refuse a signed network.
 constexpr std::uint8_t signed_schedule = 128;
+/// The same for a signed network with a currency.
+constexpr std::uint8_t currency_schedule = 129;
 
 bool has_rules_of_signers(const Parameters& parameters) {
     if (!parameters.is_signed()) return true;
@@ -27,6 +31,23 @@ bool is_word(std::string_view text, std::size_t bytes_max, std::string_view also
     });
 }
 
+bool is_short_line(std::string_view text, std::size_t bytes_max) {
+    return !text.empty() && text.size() <= bytes_max && is_one_line(text);
+}
+
+bool has_valid_currency(const Parameters& parameters) {
+    const std::optional<Currency>& currency = parameters.currency;
+    return !currency ||
+           (parameters.is_signed() && is_short_line(currency->title, title_bytes_max) &&
+            is_short_line(currency->unit, unit_bytes_max));
+}
+
+bool allocates_hundredths(const Transaction& coinbase) {
+    return std::ranges::all_of(coinbase.outputs, [](const Output& each) {
+        return each.amount > Amount{} && each.amount.value % hundredth.value == 0;
+    });
+}
+
 bool is_genesis(const Parameters& parameters) {
     const Block& block = parameters.genesis;
     const auto first = target_from_compact(parameters.first_target());
@@ -35,7 +56,8 @@ bool is_genesis(const Parameters& parameters) {
            block.header.merkle_root == merkle_root(block) && first &&
            first <= target_from_compact(parameters.target_limit) &&
            parameters.genesis_hash == block_hash(block.header) &&
-           checked_maximum_supply(parameters).has_value();
+           checked_maximum_supply(parameters).has_value() &&
+           (!parameters.currency || allocates_hundredths(block.transactions.front()));
 }
 
 struct FieldCheck {
@@ -44,7 +66,7 @@ struct FieldCheck {
 };
 
 // The checks are in the order of the fields. Each looks at its own field and those before it.
-constexpr std::array<FieldCheck, 11> field_checks{{
+constexpr std::array<FieldCheck, 12> field_checks{{
     {"name", [](const Parameters& p) { return is_word(p.name, network_name_bytes_max, "-_"); }},
     {"address prefix",
      [](const Parameters& p) { return is_word(p.address_prefix, address_prefix_bytes_max); }},
@@ -64,6 +86,7 @@ constexpr std::array<FieldCheck, 11> field_checks{{
                 p.transaction_bytes_max <= p.block_bytes_max;
      }},
     {"signer", has_rules_of_signers},
+    {"currency", has_valid_currency},
     {genesis_field, is_genesis},
 }};
 
@@ -98,8 +121,8 @@ namespace {
 void encode_rules(Encoder& out, const Parameters& parameters) {
     out.text(parameters.name);
     out.text(parameters.address_prefix);
-    out.u8(parameters.is_signed() ? signed_schedule
-                                  : static_cast<std::uint8_t>(parameters.schedule));
+    const std::uint8_t of_signers = parameters.currency ? currency_schedule : signed_schedule;
+    out.u8(parameters.is_signed() ? of_signers : static_cast<std::uint8_t>(parameters.schedule));
     out.u32(parameters.target_limit.value);
     out.u32(parameters.block_interval_seconds);
     out.u32(parameters.half_life_seconds);
@@ -110,6 +133,9 @@ void encode_rules(Encoder& out, const Parameters& parameters) {
     out.u32(parameters.transaction_bytes_max);
     out.u32(parameters.future_seconds_max);
     if (parameters.is_signed()) encode(out, parameters.signers);
+    if (!parameters.currency) return;
+    out.text(parameters.currency->title);
+    out.text(parameters.currency->unit);
 }
 
 Bytes bytes_of_rules(const Parameters& parameters) {
@@ -165,7 +191,8 @@ Parameters decode_parameters(Decoder& in) {
     set(parameters.address_prefix, "address prefix",
         in.text(address_prefix_bytes_max, "address prefix"));
     const std::uint8_t schedule = in.u8("schedule");
-    if (schedule != signed_schedule) set(parameters.schedule, "schedule", TargetSchedule{schedule});
+    const bool is_signed = schedule == signed_schedule || schedule == currency_schedule;
+    if (!is_signed) set(parameters.schedule, "schedule", TargetSchedule{schedule});
     set(parameters.target_limit, "target limit", CompactTarget{in.u32("target limit")});
     set_u32(parameters.block_interval_seconds, "block interval");
     set_u32(parameters.half_life_seconds, "half life");
@@ -175,9 +202,13 @@ Parameters decode_parameters(Decoder& in) {
     set_u32(parameters.block_bytes_max, "block bytes");
     set_u32(parameters.transaction_bytes_max, "transaction bytes");
     set_u32(parameters.future_seconds_max, "future seconds");
-    if (schedule == signed_schedule) {
+    if (is_signed) {
         parameters.proof_of_work = ProofOfWork::none;
         set(parameters.signers, "signer", decode_signers(in));
+    }
+    if (schedule == currency_schedule) {
+        set(parameters.currency, "currency",
+            Currency{in.text(title_bytes_max, "title"), in.text(unit_bytes_max, "unit")});
     }
     Block genesis = decode_genesis(in);
     parameters.genesis_hash = block_hash(genesis.header);

@@ -12,6 +12,8 @@ namespace bezant {
 /// Bounds for parameters from outside.
 inline constexpr std::size_t network_name_bytes_max = 32;
 inline constexpr std::size_t address_prefix_bytes_max = 16;
+inline constexpr std::size_t title_bytes_max = 64;
+inline constexpr std::size_t unit_bytes_max = 16;
 inline constexpr std::uint32_t block_bytes_least = 1'000;
 inline constexpr std::uint32_t block_bytes_most = 64'000'000;
 

@@ -254,15 +254,9 @@ Result<Link> link_from_text(std::string_view text) {
 }
 
 Result<void> check_note(std::string_view note) {
-    for (std::size_t at = 0, size = 0; at < note.size(); at += size) {
-        size = utf8_character_size(note, at);
-        const char32_t code = size == 0 ? 0 : utf8_code_point(note.substr(at, size));
-        // The last two ranges turn the direction of the text around them.
-        if (code < 0x20 || (code >= 0x7f && code < 0xa0) || (code >= 0x2028 && code <= 0x202e) ||
-            (code >= 0x2066 && code <= 0x2069))
-            return unexpected{input_error(phrase("the note is not one line of text"),
-                                          phrase("leave out control characters"))};
-    }
+    if (!is_one_line(note))
+        return unexpected{input_error(phrase("the note is not one line of text"),
+                                      phrase("leave out control characters"))};
     if (note.size() <= note_bytes_max) return {};
     return unexpected{input_error(
         phrase("the note is too long"),

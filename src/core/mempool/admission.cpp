@@ -113,6 +113,7 @@ Refusal Mempool::refusal_for(const TransactionFact& fact, BlockIndex tip,
 
 std::optional<Refusal> Mempool::conflict_of(TransactionIndex payment,
                                             const TransactionFact& fact) const {
+    if (const auto repeated = holder_of_an_id(fact)) return *repeated;
     for (const CoinIndex coin : fact.spends) {
         const auto held = graph_.rival(payment, coin);
         if (!held) continue;
@@ -122,12 +123,23 @@ std::optional<Refusal> Mempool::conflict_of(TransactionIndex payment,
     return std::nullopt;
 }
 
+/// Finds a held payment that uses an id of this one, and is no copy of it with other signatures.
+std::optional<Conflict> Mempool::holder_of_an_id(const TransactionFact& fact) const {
+    if (!archive_.parameters().currency) return std::nullopt;
+    for (const CoinIndex coin : fact.creates) {
+        const auto held = graph_.creator(coin);
+        if (held && archive_.transactions()[*held].id != fact.id) return Conflict{*held, coin};
+    }
+    return std::nullopt;
+}
+
 std::optional<Refusal> Mempool::fee_refusal(const TransactionFact& fact, Amount fee) const {
     const Amount required = required_fee(fact.bytes, limits_.fee_per_kilobyte_min);
     if (fee < required) return FeeTooLow{fee, required};
     if (limits_.dust_limit > Amount{}) {
         for (const Output& output : fact.transaction.outputs)
-            if (output.amount < limits_.dust_limit) return Dust{output.amount, limits_.dust_limit};
+            if (output.amount > Amount{} && output.amount < limits_.dust_limit)
+                return Dust{output.amount, limits_.dust_limit};
     }
     if (floor_ && !floor_->pays_less_than({fee.value, fact.bytes})) return PoolFull{{}};
     return std::nullopt;

@@ -19,9 +19,11 @@ enum class TreeShape : std::uint8_t {
 
 /// Makes a block on `tip` that is complete except for its nonce. It has the pool's best payments,
 /// and a coinbase that pays subsidy and fees to `paid` and is signed by `miner`. Its time is `now`,
-/// or later if it would not be above the median of the last 11 blocks.
+/// or later if it would not be above the median of the last 11 blocks. `only` is as for
+/// Mempool::select.
 [[nodiscard]] Block make_block_template(const Archive& archive, const Mempool& pool, BlockIndex tip,
                                         const Signer& miner, const PublicKeyHash& paid, Time now,
-                                        TreeShape shape = TreeShape::any);
+                                        TreeShape shape = TreeShape::any,
+                                        const PaymentSet* only = nullptr);
 
 }  // namespace bezant

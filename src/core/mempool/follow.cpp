@@ -94,6 +94,11 @@ void Mempool::confirm(TransactionIndex payment, PoolChange& change) {
         change.confirmed.push_back(payment);
         return;
     }
+    while (const auto repeated = holder_of_an_id(fact)) {
+        for (const TransactionIndex gone : graph_.descendants(repeated->held))
+            change.dropped.push_back({gone, std::nullopt});
+        remove_with_descendants(repeated->held);
+    }
     for (const CoinIndex coin : fact.spends) {
         const auto held = spender(coin);
         if (!held) continue;
@@ -126,7 +131,11 @@ void Mempool::rebuild(const TipChange& tip, PoolChange& change) {
             if (confirmed != nullptr) confirmed->push_back(payment);
         } else {
             orphans_.remove(payment);
-            change.dropped.push_back({payment, winners.winner_over(payment)});
+            const auto* const invalid = std::get_if<Invalid>(&fee.error());
+            const bool is_repeat =
+                invalid != nullptr && invalid->rejection.reason == Reason::id_already_used;
+            change.dropped.push_back(
+                {payment, is_repeat ? std::nullopt : winners.winner_over(payment)});
         }
     };
     for (const auto payment : payments_of(archive_, std::views::reverse(tip.disconnected))) {

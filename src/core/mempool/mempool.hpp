@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -15,6 +16,8 @@
 #include "core/mempool/refusal.hpp"
 
 namespace bezant {
+
+using PaymentSet = boost::unordered_flat_set<TransactionIndex, IndexHasher>;
 
 struct MempoolLimits {
     std::uint64_t bytes_max = 100'000'000;  ///< sum of the payments' encoded lengths
@@ -52,7 +55,8 @@ struct PoolChange {
     /// ancestor conflicts with the chain.
     struct Dropped {
         TransactionIndex payment = no_transaction;
-        std::optional<TransactionIndex> winner;  ///< the confirmed payment that spent its coin
+        /// The confirmed payment that spent its coin. There is none if that has its id, too.
+        std::optional<TransactionIndex> winner;
     };
     std::vector<Dropped> dropped;
     std::vector<RefusedOrphan> refused_orphans{};
@@ -141,8 +145,8 @@ public:
     /// Selects payments for the next block, at most `bytes_max` bytes in all. Those with the
     /// highest fee for each byte come first, where a payment counts together with its unconfirmed
     /// ancestors. A payment with more than `ancestors_max` of them has to wait until enough of them
-    /// are selected.
-    [[nodiscard]] Selection select(std::size_t bytes_max) const;
+    /// are selected. With `only`, no others are; it must have the held ancestors of its payments.
+    [[nodiscard]] Selection select(std::size_t bytes_max, const PaymentSet* only = nullptr) const;
 
     /// Marks all held payments and orphans.
     void hold_facts(HeldFacts& held) const;
@@ -165,6 +169,7 @@ private:
                                       Rejection rejection) const;
     [[nodiscard]] std::optional<Refusal> conflict_of(TransactionIndex payment,
                                                      const TransactionFact& fact) const;
+    [[nodiscard]] std::optional<Conflict> holder_of_an_id(const TransactionFact& fact) const;
     [[nodiscard]] std::optional<Refusal> fee_refusal(const TransactionFact& fact, Amount fee) const;
     [[nodiscard]] bool chain_too_long(const TransactionFact& fact) const;
     [[nodiscard]] bool is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,

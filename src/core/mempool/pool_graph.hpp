@@ -97,9 +97,10 @@ public:
         if (known == payment && other_spenders_.empty()) return std::nullopt;
         return held(known, coin, other_spenders_);
     }
-    /// Returns true only if no other held payment spends a coin of this one. It reads no coin.
+    /// Returns true only if no other held payment spends a coin of this one, or has one of its ids.
+    /// It reads no coin.
     [[nodiscard]] bool surely_has_no_rival(const TransactionFact& fact) const {
-        return fact.came_first && other_spenders_.empty();
+        return fact.came_first && other_spenders_.empty() && other_creators_.empty();
     }
     /// The held payment that creates the coin.
     [[nodiscard]] std::optional<TransactionIndex> creator(CoinIndex coin) const {

@@ -18,7 +18,8 @@ struct AlreadyHeld {};
 struct AlreadyConfirmed {};
 
 /// The payment is valid, but spends a coin that a payment in the pool spends: an attempted double
-/// spend. The one seen first stays.
+/// spend. Or the two have the same payer and id, and `coin` is that of the id: an order was
+/// repeated. The one seen first stays.
 struct Conflict {
     TransactionIndex held = no_transaction;
     CoinIndex coin = no_coin;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
-#include <boost/unordered/unordered_flat_set.hpp>
 #include <queue>
 
 #include "core/mempool/mempool.hpp"
@@ -32,8 +31,9 @@ struct Package {
 /// them are selected.
 class Selector {
 public:
-    Selector(const PoolGraph& graph, std::size_t bytes_max, std::size_t package_max)
-        : graph_(graph), bytes_max_(bytes_max), package_max_(package_max) {
+    Selector(const PoolGraph& graph, std::size_t bytes_max, std::size_t package_max,
+             const PaymentSet* only)
+        : graph_(graph), bytes_max_(bytes_max), package_max_(package_max), only_(only) {
         for (const TransactionIndex payment : graph.in_order()) offer(payment);
     }
 
@@ -72,8 +72,10 @@ private:
         return rate;
     }
 
-    /// Adds the payment's package to the queue; returns false if it has too many payments.
+    /// Adds the payment's package to the queue; returns false if it is left out, or has too many
+    /// payments.
     bool offer(TransactionIndex payment) {
+        if (only_ != nullptr && !only_->contains(payment)) return false;
         const auto members = members_of(payment);
         if (members.size() > package_max_) return false;
         packages_.push({rate_of(members), graph_.find(payment)->sequence, payment});
@@ -107,16 +109,18 @@ private:
     const PoolGraph& graph_;
     std::size_t bytes_max_;
     std::size_t package_max_;  ///< maximum number of payments in a package
+    const PaymentSet* only_;
     std::size_t bytes_ = 0;
     std::priority_queue<Package> packages_;
-    boost::unordered_flat_set<TransactionIndex, IndexHasher> selected_;
+    PaymentSet selected_;
     Mempool::Selection selection_;
 };
 
 }  // namespace
 
-Mempool::Selection Mempool::select(std::size_t bytes_max) const {
-    return Selector{graph_, bytes_max, std::max<std::size_t>(limits_.ancestors_max, 1)}.select();
+Mempool::Selection Mempool::select(std::size_t bytes_max, const PaymentSet* only) const {
+    return Selector{graph_, bytes_max, std::max<std::size_t>(limits_.ancestors_max, 1), only}
+        .select();
 }
 
 }  // namespace bezant

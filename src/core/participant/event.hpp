@@ -34,6 +34,7 @@ enum class TimerKind : std::uint8_t {
     tell_keys,          ///< tell the peers which signers run, if that has changed
     end_round,          ///< wish to leave a round of signers
     flush_votes,        ///< send the votes that were withheld from peers
+    end_hold,           ///< look whether a payment that was held in a flood may pass
 };
 
 struct Timer {

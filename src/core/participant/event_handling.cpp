@@ -61,6 +61,7 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
         case TimerKind::tell_keys:
         case TimerKind::end_round:
         case TimerKind::flush_votes:
+        case TimerKind::end_hold:
             return;
     }
 }

@@ -88,6 +88,7 @@ struct ParticipantOptions {
 struct BlockPreferences {
     std::optional<PublicKeyHash> paid{};  ///< default: the receiver of the participant's own blocks
     TreeShape shape = TreeShape::any;
+    const PaymentSet* only = nullptr;  ///< see Mempool::select
 };
 
 /// One participant of the network: its keys, copy of the ledger, pool, peers and miner.

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/prefetch.hpp"
+#include "core/ledger/reference.hpp"
 
 namespace bezant {
 
@@ -121,7 +122,8 @@ void Wallet::for_each_output(const TransactionFact& transaction, const Function&
     if (!transaction.parties.may_include(as_payee_)) return;
     const auto& outputs = transaction.transaction.outputs;
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
-        if (outputs[i].owner == owner_) function(coin_of(transaction, i));
+        if (outputs[i].owner == owner_ && !is_reference(transaction.transaction, i))
+            function(coin_of(transaction, i));
     }
 }
 

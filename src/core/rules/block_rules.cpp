@@ -87,6 +87,12 @@ Result<Amount, Rejection> check_payments(BlockView& block, Height height, const 
     Amount fees;
     std::vector<CoinLookup> coins;
     for (std::size_t i = 1; i < sound.size(); ++i) {
+        if (rules.parameters.currency) {
+            auto unused = check_ids_unused(block.transaction(i), [&](std::uint32_t output) {
+                return block.exists(i, output);
+            });
+            if (!unused) return in_transaction(i, std::move(unused).error());
+        }
         coins.clear();
         block.find_coins(i, coins);
         auto fee = check_payment(block.transaction(i), coins, height, sound[i], rules.parameters,

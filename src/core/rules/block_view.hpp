@@ -38,6 +38,9 @@ public:
     /// Appends the state of each coin that a payment names, after the transactions that were
     /// connected.
     virtual void find_coins(std::size_t position, std::vector<CoinLookup>& coins) const = 0;
+    /// Returns whether the coin that an output of a payment creates exists already, after the
+    /// transactions that were connected.
+    [[nodiscard]] virtual bool exists(std::size_t position, std::uint32_t output) const = 0;
     /// Spends the coins of a valid transaction, as `find_coins` gave them, and creates its outputs.
     /// Position 0 is the coinbase, which spends none.
     virtual void connect(std::size_t position, std::span<const CoinLookup> coins) = 0;

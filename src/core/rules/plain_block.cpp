@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/ledger/codec.hpp"
+#include "core/ledger/reference.hpp"
 #include "core/rules/block_rules.hpp"
 #include "core/rules/sound_payment.hpp"
 
@@ -48,11 +49,13 @@ public:
     }
 
     void find_coins(std::size_t position, std::vector<CoinLookup>& coins) const override {
-        for (const Input& input : transaction(position).inputs) {
-            const auto touched = touched_.find(input.previous);
-            coins.push_back(touched == touched_.end() ? parent_.find(input.previous)
-                                                      : touched->second);
-        }
+        for (const Input& input : transaction(position).inputs)
+            coins.push_back(find(input.previous));
+    }
+
+    [[nodiscard]] bool exists(std::size_t position, std::uint32_t output) const override {
+        return find(coin_created_by(transaction(position), ids_[position], output)).state !=
+               CoinState::unknown;
     }
 
     void connect(std::size_t position, std::span<const CoinLookup> coins) override {
@@ -60,7 +63,8 @@ public:
         for (std::size_t i = 0; i < coins.size(); ++i)
             note({connected.inputs[i].previous, coins[i].coin}, CoinState::spent);
         for (std::uint32_t i = 0; i < connected.outputs.size(); ++i) {
-            note({{ids_[position], i}, {connected.outputs[i], height_, position == 0}},
+            note({coin_created_by(connected, ids_[position], i),
+                  {output_stored_for(connected, i), height_, position == 0}},
                  CoinState::unspent);
         }
     }
@@ -76,6 +80,11 @@ public:
 
 private:
     using Earlier = boost::unordered_flat_map<TransactionId, const Transaction*, DigestHasher>;
+
+    [[nodiscard]] CoinLookup find(const OutPoint& coin) const {
+        const auto touched = touched_.find(coin);
+        return touched == touched_.end() ? parent_.find(coin) : touched->second;
+    }
 
     /// Returns the outputs that the payment names, unless one of them is unknown.
     [[nodiscard]] std::optional<std::vector<Output>> spent_by(const Transaction& payment,

@@ -12,7 +12,7 @@ struct ReasonText {
     std::string_view name;
 };
 
-constexpr std::array<ReasonText, reason_count> reason_texts{{
+constexpr std::array<ReasonText, static_cast<std::size_t>(Reason::fee_paid) + 1> reason_texts{{
     {Reason::malformed_block, "malformed_block"},
     {Reason::oversized_block, "oversized_block"},
     {Reason::unknown_block_version, "unknown_block_version"},
@@ -45,6 +45,10 @@ constexpr std::array<ReasonText, reason_count> reason_texts{{
     {Reason::bad_signature, "bad_signature"},
     {Reason::outputs_exceed_inputs, "outputs_exceed_inputs"},
     {Reason::coinbase_overclaims, "coinbase_overclaims"},
+    {Reason::fractional_amount, "fractional_amount"},
+    {Reason::duplicate_id, "duplicate_id"},
+    {Reason::id_already_used, "id_already_used"},
+    {Reason::fee_paid, "fee_paid"},
 }};
 
 constexpr bool in_order_of_the_enum() {
@@ -60,7 +64,9 @@ constexpr const ReasonText& text_of(Reason reason) {
 }
 
 bool is_about_outputs(Reason reason) {
-    return reason == Reason::zero_output || reason == Reason::amount_overflow;
+    return reason == Reason::zero_output || reason == Reason::amount_overflow ||
+           reason == Reason::fractional_amount || reason == Reason::duplicate_id ||
+           reason == Reason::id_already_used;
 }
 
 }  // namespace

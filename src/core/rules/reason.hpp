@@ -49,8 +49,14 @@ enum class Reason : std::uint8_t {
     outputs_exceed_inputs,
     // A block's sums.
     coinbase_overclaims,  ///< the coinbase claims more than subsidy and fees
+    // Only on a network with a currency. docs/rules.md says when they are checked.
+    fractional_amount,  ///< an amount is no multiple of 0.01
+    duplicate_id,       ///< two references of a payment have one id
+    id_already_used,    ///< the chain has a reference with this payer and id
+    fee_paid,           ///< the inputs are worth more than the outputs
 };
 
+/// The number of the reasons that all networks have. They come first.
 inline constexpr std::size_t reason_count =
     static_cast<std::size_t>(Reason::coinbase_overclaims) + 1;
 

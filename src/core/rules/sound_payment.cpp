@@ -38,17 +38,20 @@ Result<Amount, Rejection> check_sums(const Transaction& payment, std::span<const
 /// Checks the rules on a well-formed payment and the outputs that it spends, except for its
 /// signatures. Returns the fee.
 Result<Amount, Rejection> check_but_signatures(const Transaction& payment,
-                                               std::span<const Output> spent) {
+                                               std::span<const Output> spent,
+                                               const Parameters& parameters) {
     if (auto owned = check_owners(payment, spent); !owned)
         return unexpected{std::move(owned).error()};
-    return check_sums(payment, spent);
+    auto fee = check_sums(payment, spent);
+    if (!parameters.currency || !fee || *fee == Amount{}) return fee;
+    return refuse(Reason::fee_paid, shown(*fee), "no fee");
 }
 
 /// Returns the fee of a payment that is sound if its signatures are valid.
 std::optional<Amount> fee_if_signed(const Transaction& payment, std::span<const Output> spent,
                                     const Parameters& parameters, Amount supply_max) {
     if (!check_payment_format(payment, parameters, supply_max)) return std::nullopt;
-    const auto fee = check_but_signatures(payment, spent);
+    const auto fee = check_but_signatures(payment, spent, parameters);
     return fee ? std::optional{*fee} : std::nullopt;
 }
 
@@ -57,7 +60,7 @@ std::optional<Amount> fee_if_signed(const Transaction& payment, std::span<const 
 Result<Amount, Rejection> check_spending(const Transaction& payment, std::span<const Output> spent,
                                          const Parameters& parameters,
                                          SignatureVerifier& signatures) {
-    auto fee = check_but_signatures(payment, spent);
+    auto fee = check_but_signatures(payment, spent, parameters);
     CHECK(fee || fee.error().reason != Reason::amount_overflow,
           "parts of the money there is add up to no more than all of it");
     if (!fee && fee.error().reason < Reason::bad_signature) return fee;

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 #include <vector>
 
 #include "core/ledger/codec.hpp"
+#include "core/ledger/reference.hpp"
 #include "core/rules/money.hpp"
 #include "core/rules/refusal.hpp"
 
@@ -30,10 +32,14 @@ Result<void, Rejection> check_size_and_version(const Transaction& transaction,
 }
 
 /// Checks the sum after each addition, since a sum that wraps around could meet a bound on the
-/// total (Bitcoin's CVE-2010-5139 created 184 billion bitcoins that way).
-Result<void, Rejection> check_amounts(const std::vector<Output>& outputs, Amount supply_max) {
-    for (std::size_t i = 0; i < outputs.size(); ++i) {
-        if (outputs[i].amount == Amount{})
+/// total (Bitcoin's CVE-2010-5139 created 184 billion bitcoins that way). Each paying output may be
+/// followed by `references_max` outputs of amount 0.
+Result<void, Rejection> check_amounts(const std::vector<Output>& outputs, Amount supply_max,
+                                      std::size_t references_max) {
+    for (std::size_t i = 0, allowed = 0; i < outputs.size(); ++i) {
+        if (outputs[i].amount > Amount{})
+            allowed = references_max;
+        else if (allowed-- == 0)
             return refuse_at(i, Reason::zero_output, shown(Amount{}), "more");
     }
     MoneySum sum{supply_max};
@@ -43,6 +49,21 @@ Result<void, Rejection> check_amounts(const std::vector<Output>& outputs, Amount
                              shown(outputs[i].amount) + " on top of " + shown(sum.total()),
                              "at most " + shown(supply_max) + " in all");
         }
+    }
+    return {};
+}
+
+/// Checks the outputs of a payment on a network with a currency.
+Result<void, Rejection> check_hundredths_and_ids(const std::vector<Output>& outputs) {
+    for (std::size_t i = 0; i < outputs.size(); ++i) {
+        if (outputs[i].amount.value % hundredth.value != 0)
+            return refuse_at(i, Reason::fractional_amount, shown(outputs[i].amount),
+                             "at most two decimals");
+    }
+    std::set<OrderId> ids;
+    for (std::size_t i = 0; i < outputs.size(); ++i) {
+        if (outputs[i].amount == Amount{} && !ids.insert(reference_in(outputs[i]).id).second)
+            return refuse_at(i, Reason::duplicate_id, "the id of an earlier output", "another");
     }
     return {};
 }
@@ -86,14 +107,18 @@ Result<void, Rejection> check_payment_format(const Transaction& payment,
     if (auto checked = check_size_and_version(payment, parameters); !checked) return checked;
     if (payment.inputs.empty()) return refuse(Reason::no_inputs, "0 inputs", "at least 1");
     if (payment.outputs.empty()) return refuse(Reason::no_outputs, "0 outputs", "at least 1");
-    if (auto checked = check_amounts(payment.outputs, supply_max); !checked) return checked;
-    return check_inputs(payment.inputs);
+    const std::size_t references_max = parameters.currency ? references_in_a_row_max : 0;
+    if (auto checked = check_amounts(payment.outputs, supply_max, references_max); !checked)
+        return checked;
+    if (auto checked = check_inputs(payment.inputs); !checked || !parameters.currency)
+        return checked;
+    return check_hundredths_and_ids(payment.outputs);
 }
 
 Result<void, Rejection> check_coinbase_format(const Transaction& coinbase,
                                               const Parameters& parameters, Amount supply_max) {
     if (auto checked = check_size_and_version(coinbase, parameters); !checked) return checked;
-    return check_amounts(coinbase.outputs, supply_max);
+    return check_amounts(coinbase.outputs, supply_max, 0);
 }
 
 }  // namespace bezant

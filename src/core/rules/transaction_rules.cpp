@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/hex.hpp"
+#include "core/ledger/reference.hpp"
 #include "core/rules/refusal.hpp"
 #include "core/rules/sound_payment.hpp"
 
@@ -56,6 +58,17 @@ Result<void, Rejection> check_spendable(const Transaction& payment,
 }
 
 }  // namespace
+
+Result<void, Rejection> check_ids_unused(const Transaction& payment,
+                                         const std::function<bool(std::uint32_t)>& exists) {
+    for (std::uint32_t i = 0; i < payment.outputs.size(); ++i) {
+        if (is_reference(payment, i) && exists(i))
+            return refuse_at(i, Reason::id_already_used,
+                             to_hex(reference_in(payment.outputs[i]).id.view()),
+                             "an id that this payer has not used");
+    }
+    return {};
+}
 
 Result<Amount, Rejection> check_payment(const Transaction& payment,
                                         std::span<const CoinLookup> coins, Height height,

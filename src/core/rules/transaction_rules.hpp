@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <span>
 
@@ -11,6 +12,12 @@
 #include "core/rules/signature_verifier.hpp"
 
 namespace bezant {
+
+/// Checks the rule id_already_used. On a network with a currency, call it before `check_payment`:
+/// an honest repeat of an order often spends the same coins, and must not look like a double spend.
+/// `exists` says whether the ledger has the coin that the payment's output of this index creates.
+[[nodiscard]] Result<void, Rejection> check_ids_unused(
+    const Transaction& payment, const std::function<bool(std::uint32_t)>& exists);
 
 /// Returns the fee of a payment in a block of this height, or the first rule from `locked` to
 /// `outputs_exceed_inputs` that it breaks. Each rule is checked for all inputs before the next

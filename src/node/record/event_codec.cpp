@@ -150,7 +150,7 @@ Event read_message(Decoder& in, Archive& archive) {
 
 Event read_timer(Decoder& in) {
     const std::uint8_t kind = in.u8("timer kind");
-    if (kind > static_cast<std::uint8_t>(TimerKind::flush_votes))
+    if (kind > static_cast<std::uint8_t>(TimerKind::end_hold))
         in.fail(DecodeReason::bad_value, "timer kind");
     return TimerFired{{.kind = static_cast<TimerKind>(kind), .peer = PeerId{in.u32("peer")}}};
 }

@@ -14,7 +14,8 @@ namespace {
 std::map<PublicKeyHash, std::uint64_t> ranks_by_owner(const Transaction& payment) {
     std::map<PublicKeyHash, std::uint64_t> ranks;
     for (const Output& output : payment.outputs)
-        ranks.try_emplace(output.owner, UINT64_MAX).first->second -= output.amount.value;
+        if (output.amount > Amount{})
+            ranks.try_emplace(output.owner, UINT64_MAX).first->second -= output.amount.value;
     for (const Input& input : payment.inputs) ranks[public_key_hash(input.public_key)] = 0;
     return ranks;
 }

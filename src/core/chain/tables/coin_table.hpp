@@ -19,8 +19,8 @@ namespace bezant {
 /// All known coins, each with the blocks that create it and those that spend it; on different
 /// branches there may be several. A coin is unspent after a tip if a creator is the tip or its
 /// ancestor, and no spender is. So one table answers for every tip, and a reorganisation changes
-/// nothing in it. On one branch a coin has at most one creator, since a payment spends coins, and a
-/// coinbase contains its height.
+/// nothing in it. On one branch a coin has at most one creator, since a payment spends coins, a
+/// coinbase contains its height, and the rules refuse a second coin of an id.
 ///
 /// Memory: about 70 bytes a coin, and 30 more if its transaction was forgotten. A coin that is no
 /// longer needed can be forgotten, too; its index is then given to another coin.

@@ -21,7 +21,8 @@ std::optional<TransactionIndex> spender_in(const Archive& archive, CoinIndex coi
 
 bool depends_on_chain(Reason reason) {
     return reason == Reason::locked || reason == Reason::unknown_coin ||
-           reason == Reason::coin_already_spent || reason == Reason::immature_coinbase;
+           reason == Reason::coin_already_spent || reason == Reason::immature_coinbase ||
+           reason == Reason::id_already_used;
 }
 
 }  // namespace
@@ -40,7 +41,10 @@ bool is_sender_to_blame(const Refusal& refusal) {
 bool was_verified(const Refusal& refusal) {
     if (is_harmless(refusal)) return false;
     const auto* invalid = std::get_if<Invalid>(&refusal);
-    return invalid == nullptr || invalid->rejection.reason >= Reason::bad_signature;
+    if (invalid == nullptr) return true;
+    const Reason reason = invalid->rejection.reason;
+    return reason == Reason::bad_signature || reason == Reason::outputs_exceed_inputs ||
+           reason == Reason::fee_paid;
 }
 
 std::uint32_t signatures_of(const Archive& archive, TransactionIndex payment) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/ledger/reference.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
@@ -58,7 +59,10 @@ void report_double_spend(Turn& turn, TransactionIndex held, TransactionIndex off
 /// Returns the payment, in the pool or on the chain, that spends the coin of a refused one.
 std::optional<TransactionIndex> rival_of(const ParticipantState& self, TransactionIndex payment,
                                          const Refusal& refusal) {
-    if (const auto* conflict = std::get_if<Conflict>(&refusal)) return conflict->held;
+    if (const auto* conflict = std::get_if<Conflict>(&refusal)) {
+        if (is_id_coin(self.archive.coins().outpoint(conflict->coin))) return std::nullopt;
+        return conflict->held;
+    }
     const auto* invalid = std::get_if<Invalid>(&refusal);
     if (invalid == nullptr || invalid->rejection.reason != Reason::coin_already_spent)
         return std::nullopt;

@@ -89,12 +89,14 @@ void SignedChain::on_timer(Turn& turn, const Timer& timer) {
         agenda_.is_review_due = true;
     }
     (void)presence_alarm_.rings(timer);
+    (void)hold_alarm_.rings(timer);
 }
 
 /// Does all that is due, whatever the event was. So nothing depends on the order of events. Votes
 /// are signed and stored first, and sent afterwards.
 void SignedChain::advance(Turn& turn) {
     while (true) {
+        watch_floods(turn);
         if (auto* const choice = std::get_if<RoundsChoice>(&choice_))
             advance_rounds(turn, choice->rounds);
         else
@@ -107,6 +109,7 @@ void SignedChain::advance(Turn& turn) {
         for (const Peer& peer : self_.peers.greeted())
             turn.send(peer, SigningMessage{status_for(peer, with_handovers)});
     }
+    watch_floods(turn);
     forget_gone_peers();
     fetch(turn);
     advance_start(turn);
@@ -119,7 +122,8 @@ void SignedChain::advance(Turn& turn) {
         time_fixed(turn);
     }
     waits_since_ = std::min(waits_since_.value_or(turn.now), turn.now);
-    if (!has_work() || start() == Start::listens) waits_since_.reset();
+    if ((!has_due_payment() && !has_open_business()) || start() == Start::listens)
+        waits_since_.reset();
 }
 
 /// Reads again what the key's files and the peers have said, after the tip or the files have
@@ -228,7 +232,8 @@ SignedChain::Verdict SignedChain::take_block(Turn& turn, const SignedBlock& give
 /// nothing if it would have neither.
 std::optional<ProposedBlock> SignedChain::make_block(Turn& turn) {
     const SignerChange* const change = ready_change();
-    Block block = next_block(self_, turn.now, {});
+    watch_floods(turn, true);
+    Block block = next_block(self_, turn.now, {.only = passing_payments()});
     if (change == nullptr && block.transactions.size() == 1) {
         gathers_until_ = turn.now + gathering_time_max;
         return std::nullopt;
@@ -238,6 +243,7 @@ std::optional<ProposedBlock> SignedChain::make_block(Turn& turn) {
     bind_block(block, decision, change != nullptr && change->has_rounds);
     const BlockIndex index = self_.archive.add_block(block).value();
     CHECK(self_.archive.validate_block(index) == nullptr, "a template is valid");
+    if (floods_) floods_->gate.pay_for(index, epochs_.current().signers.size(), turn.now);
     turn.effects.notice(BlockMined{index});
     return ProposedBlock{index, std::move(decision),
                          change != nullptr ? change->approvals : Approvals{}};
@@ -261,6 +267,7 @@ void SignedChain::connect(Turn& turn, BlockIndex block, const Certificate& certi
         chain.is_connected(block) ? chain.move_to(block) : chain.accept_body(block).value();
     epochs_.add(certificate);
     tip_certificate_ = certificate;
+    if (floods_) floods_->gate.note_block(block, turn.now);
     const bool is_handover = certificate.decision.is_handover();
     agenda_.has_new_epoch = agenda_.has_new_epoch || is_handover;
     const auto payments = static_cast<std::int64_t>(self_.archive.body(block).size()) - 1;
@@ -275,6 +282,7 @@ void SignedChain::connect(Turn& turn, BlockIndex block, const Certificate& certi
 void SignedChain::cut_at(Turn& turn, Height height) {
     const TipChange change = self_.chain.move_to(self_.chain.block_at(height));
     epochs_.cut_at(height);
+    if (floods_) floods_->gate.note_undone(change);
     tip_certificate_ = self_.archive.certificate(change.to);
     agenda_.has_new_epoch = true;
     begin_height(std::nullopt);
@@ -338,12 +346,12 @@ SignedChain::Course SignedChain::course() const {
     return is_halted ? Course::halted : Course::follows;
 }
 
-/// Whether a payment, a change of signers or a proposed block waits. Only then do alarms run, so an
-/// idle chain costs nothing.
-bool SignedChain::has_work() const {
+/// Whether a change of signers or a proposed block waits. Alarms run only then, or while a payment
+/// may be proposed, so an idle chain costs nothing.
+bool SignedChain::has_open_business() const {
     const HeightRounds* const present = rounds();
-    return self_.pool.size() > 0 || open_proposal() != nullptr ||
-           (present != nullptr && present->any_held() != nullptr) || ready_change() != nullptr;
+    return open_proposal() != nullptr || (present != nullptr && present->any_held() != nullptr) ||
+           ready_change() != nullptr;
 }
 
 }  // namespace bezant

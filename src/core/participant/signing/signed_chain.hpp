@@ -3,6 +3,7 @@
 
 #include "core/base/error.hpp"
 #include "core/participant/signing/alarm.hpp"
+#include "core/participant/signing/flood_gate.hpp"
 #include "core/participant/signing/hindrance.hpp"
 #include "core/participant/signing/pending_changes.hpp"
 #include "core/participant/signing/rounds/vote_relay.hpp"
@@ -213,7 +214,14 @@ private:
     [[nodiscard]] BlockName tip() const;
     [[nodiscard]] bool is_on_chain(const BlockName& block) const;
     [[nodiscard]] Course course() const;
-    [[nodiscard]] bool has_work() const;
+    [[nodiscard]] bool has_work() const { return has_passing_payment() || has_open_business(); }
+    [[nodiscard]] bool has_open_business() const;
+
+    // Floods (signed_chain_floods.cpp).
+    void watch_floods(Turn& turn, bool is_proposing = false);
+    [[nodiscard]] const PaymentSet* passing_payments() const;
+    [[nodiscard]] bool has_passing_payment() const;
+    [[nodiscard]] bool has_due_payment() const;
 
     // The key, and certificates that others show (signed_chain_certificates.cpp).
     [[nodiscard]] std::optional<std::size_t> position() const;
@@ -332,6 +340,16 @@ private:
     Time gathers_until_;  ///< no new block is made before
     std::optional<Time> waits_since_;
 
+    /// The gate of a network with a currency, and its last verdict.
+    struct Floods {
+        Floods(const Archive& archive, Time now) : gate(archive, now) {}
+
+        FloodGate gate;
+        FloodGate::Verdict verdict;
+        std::pair<BlockIndex, std::size_t> judged{no_block, 0};  ///< tip, and size of the mempool
+    };
+    std::optional<Floods> floods_;
+
     // The key.
     std::optional<VoteRecord> record_;
     SignerNotes notes_;
@@ -348,6 +366,7 @@ private:
     Alarm flush_alarm_{TimerKind::flush_votes};
     Alarm fetch_alarm_{TimerKind::fetch_signed};
     Alarm presence_alarm_{TimerKind::tell_keys};
+    Alarm hold_alarm_{TimerKind::end_hold};
     Agenda agenda_;
 };
 

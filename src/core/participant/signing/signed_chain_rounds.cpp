@@ -102,8 +102,9 @@ void SignedChain::propose(Turn& turn, HeightRounds& rounds) {
 void SignedChain::time_out(Turn& turn, HeightRounds& rounds) {
     const auto own = voter();
     const auto wish = own && has_work() ? rounds.wish_to_leave(*own) : std::nullopt;
-    if (!wish || (rounds.any_held() == nullptr && ready_change() == nullptr &&
-                  next_block(self_, turn.now, {}).transactions.size() == 1))
+    if (!wish ||
+        (rounds.any_held() == nullptr && ready_change() == nullptr &&
+         next_block(self_, turn.now, {.only = passing_payments()}).transactions.size() == 1))
         return;
     cast(turn, rounds, *wish);
     agenda_.is_flush_due = true;

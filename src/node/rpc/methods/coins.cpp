@@ -2,6 +2,7 @@
 #include <boost/json.hpp>
 
 #include "core/crypto/hash.hpp"
+#include "core/ledger/reference.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
@@ -32,6 +33,7 @@ Answer get_tx_out_set_info(const Call& call) {
     Amount sum;
     call.node.each_coin([&](const OutPoint& outpoint, const Coin& coin) {
         hash.update(store::coin_key(outpoint)).update(store::bytes_of(coin));
+        if (is_id_coin(outpoint)) return true;
         if (std::exchange(last, outpoint.transaction) != outpoint.transaction) ++transactions;
         ++coins;
         sum.value += coin.output.amount.value;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/base/hex.hpp"
+#include "core/ledger/reference.hpp"
 #include "node/store/index/index_reader.hpp"
 #include "node/store/index/indexed_block.hpp"
 
@@ -86,8 +87,10 @@ private:
                 coins_.erase(coin);
             }
             const TransactionId id = transaction_id(transaction);
-            for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i)
+            for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
+                if (is_reference(transaction, i)) continue;
                 coins_[{id, i}] = {transaction.outputs[i], height, coinbase && height > Height{}};
+            }
         }
         return spent;
     }

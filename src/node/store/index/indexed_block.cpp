@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/base/check.hpp"
+#include "core/ledger/reference.hpp"
 
 namespace bezant::store {
 
@@ -48,6 +49,7 @@ IndexedBlock indexed(const ChainStep& step) {
             block.touches.push_back({coin.owner, position, {}, coin.amount});
         }
         for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
+            if (is_reference(transaction, i)) continue;
             const Output& output = transaction.outputs[i];
             block.touches.push_back({output.owner, position, output.amount, {}});
             block.created.push_back(

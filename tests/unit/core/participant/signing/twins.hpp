@@ -79,6 +79,12 @@ public:
         for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
     }
 
+    /// The same for any signed network of the members.
+    Twins(std::uint64_t seed, Parameters network, const std::vector<std::size_t>& keys)
+        : random(seed), rules(std::move(network)) {
+        for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
+    }
+
     void give(Machine& machine, const Event& event) {
         if (!machine.participant) return;
         Carrier effects{*this, machine};

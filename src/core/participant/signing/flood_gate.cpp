@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/participant/signing/flood_gate.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+#include "core/base/wide.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// The budget grows by one in so long.
+constexpr Duration refill_time{seconds(86'400).microseconds /
+                               static_cast<std::int64_t>(FloodGate::budget_a_day)};
+
+}  // namespace
+
+std::uint64_t disk_weight_of(const Transaction& payment) {
+    constexpr std::uint64_t of_block = 2'000;
+    constexpr std::uint64_t of_paying_output = 600;
+    constexpr std::uint64_t of_reference = 200;
+    std::uint64_t weight = of_block;
+    for (const Output& output : payment.outputs)
+        weight += output.amount > Amount{} ? of_paying_output : of_reference;
+    return weight;
+}
+
+void FloodGate::note_block(BlockIndex block, Time now) {
+    const Height height = archive_.blocks()[block].height;
+    first_connected_ = std::min(first_connected_.value_or(height), height);
+    while (!connected_.empty() && connected_.back().first >= height) connected_.pop_back();
+    while (!connected_.empty() && now - connected_.front().second > age_max) connected_.pop_front();
+    connected_.emplace_back(height, now);
+    if (undone_.empty()) return;
+    for (const TransactionIndex payment : archive_.body(block))
+        undone_.erase(archive_.transactions()[payment].id);
+}
+
+void FloodGate::note_undone(const TipChange& change) {
+    for (const BlockIndex block : change.disconnected)
+        for (const TransactionIndex payment : archive_.body(block).subspan(1))
+            undone_.insert(archive_.transactions()[payment].id);
+}
+
+/// A block from before the start has only its own time. It is at least as old as this run.
+Duration FloodGate::age_of(Height height, BlockIndex tip, Time now) const {
+    Duration age = age_max;
+    if (!first_connected_ || height < *first_connected_) {
+        const BlockTree& blocks = archive_.blocks();
+        const Time made = from_unix_seconds(blocks[blocks.ancestor(tip, height)].header.time);
+        age = now - std::min(made, started_at_);
+    } else if (height >= connected_.front().first) {
+        age = now - std::ranges::lower_bound(connected_, height, {}, [](const auto& each) {
+                        return each.first;
+                    })->second;
+    }
+    return std::clamp(age, Duration{}, age_max);
+}
+
+std::optional<Time> FloodGate::due_at(TransactionIndex payment, BlockIndex tip, Time now) const {
+    const TransactionFact& fact = archive_.transactions()[payment];
+    if (undone_.contains(fact.id)) return now;
+    std::vector<std::pair<std::uint64_t, Duration>> coins;  // hundredths and age
+    for (const CoinIndex spent : fact.spends) {
+        const CoinLookup found = archive_.coins_at(tip).at(spent);
+        if (found.state == CoinState::unknown) continue;
+        coins.emplace_back(found.coin.output.amount.value / hundredth.value,
+                           age_of(found.coin.height, tip, now));
+    }
+    const Wide price = Wide{disk_weight_of(fact.transaction)} * ordinary_hundredth_seconds *
+                       1'000'000 / ordinary_weight;
+    const auto is_early = [&](std::int64_t later) {
+        Wide worth = 0;
+        for (const auto& [value, age] : coins) {
+            const Duration counted = std::min(age + milliseconds(later), age_max);
+            worth += Wide{value} * static_cast<std::uint64_t>(counted.microseconds);
+        }
+        return worth < price;
+    };
+    if (!is_early(0)) return now;
+    const auto waits = std::views::iota(std::int64_t{1}, age_max.microseconds / 1'000 + 1);
+    const auto first = std::ranges::partition_point(waits, is_early);
+    if (first == waits.end()) return std::nullopt;
+    return now + milliseconds(*first);
+}
+
+// A clock that was set back refills nothing, and one that was set ahead at most the whole budget.
+void FloodGate::refill(Time now) {
+    refilled_at_ = std::min(refilled_at_, now);
+    const std::int64_t added = (now - refilled_at_).microseconds / refill_time.microseconds;
+    refilled_at_ = refilled_at_ + refill_time * added;
+    budget_ = std::min(budget_max, budget_ + static_cast<std::uint64_t>(added));
+}
+
+FloodGate::Verdict FloodGate::judge(const Mempool& pool, BlockIndex tip, std::size_t signers,
+                                    Time now) {
+    constexpr Time never{INT64_MAX};
+    refill(now);
+    Verdict verdict;
+    std::uint64_t left = budget_;
+    std::vector<std::pair<Time, TransactionIndex>> held;
+    for (const TransactionIndex payment : pool.payments()) {
+        const auto parents = pool.entry(payment)->parents();
+        const auto passes = [&](TransactionIndex each) { return verdict.passing.contains(each); };
+        // A child that is due must not carry held parents with it.
+        if (!std::ranges::all_of(parents, passes)) {
+            held.emplace_back(never, payment);
+            continue;
+        }
+        const Time due = due_at(payment, tip, now).value_or(never);
+        const std::uint64_t cost =
+            due == now ? 0 : signers * disk_weight_of(archive_.transactions()[payment].transaction);
+        if (cost <= left) {
+            left -= cost;
+            verdict.passing.insert(payment);
+            verdict.has_due = verdict.has_due || (cost == 0 && parents.empty());
+            // It is a stop once it is due, and still waits.
+            if (cost > 0 && due != never) verdict.next = std::min(verdict.next.value_or(due), due);
+            continue;
+        }
+        held.emplace_back(due, payment);
+        const Time covered =
+            cost > budget_max ? never : now + refill_time * static_cast<std::int64_t>(cost - left);
+        if (const Time first = std::min(due, covered); first != never)
+            verdict.next = std::min(verdict.next.value_or(first), first);
+    }
+    if (held.size() <= held_max) return verdict;
+    std::ranges::stable_sort(held, {}, [](const auto& each) { return each.first; });
+    for (const auto& [due, payment] : std::span{held}.subspan(held_max))
+        verdict.surplus.push_back(payment);
+    return verdict;
+}
+
+void FloodGate::pay_for(BlockIndex proposed, std::size_t signers, Time now) {
+    refill(now);
+    const BlockIndex tip = archive_.blocks()[proposed].parent;
+    for (const TransactionIndex payment : archive_.body(proposed).subspan(1)) {
+        if (due_at(payment, tip, now) == now) continue;
+        const Transaction& paid = archive_.transactions()[payment].transaction;
+        budget_ -= std::min(budget_, signers * disk_weight_of(paid));
+    }
+}
+
+}  // namespace bezant
