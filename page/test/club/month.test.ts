@@ -72,7 +72,7 @@ void test("a club with signers lives a month", async (context) => {
     await mia.press("Pay 5.00 BZT");
     await mia.sees(/✓ 5\.00/);
     await mia.press("Done");
-    assert.deepEqual((await club.type("wallet requests")).match(/paid.*/g), ['paid, 5.00 received  "Dues for May: Mia"']);
+    assert.deepEqual((await club.type("wallet requests")).match(/paid.*/g), ['paid, 5.00 received  "Dues, May: Mia"']);
     writeFileSync(join(founder.folder, "refunds.csv"), `address;amount;note\n${await mia.request("", "=1+1")};2,50;Cake\n`);
     await club.type("wallet send --table refunds.csv");
     await mia.sees(/2\.50 received/);

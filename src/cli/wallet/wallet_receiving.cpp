@@ -9,8 +9,10 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
+#include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
+#include "core/books/dues.hpp"
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
@@ -28,6 +30,7 @@ struct ReceivingFlags {
     bool lists = false;
     std::string name;
     std::string table;
+    RunTerms run;
     std::string sheet;
 
     [[nodiscard]] RequestTerms terms() const {
@@ -116,32 +119,42 @@ Result<void> list_requests(const WalletLocation& location) {
     return (*wallet)->check_complete("so payments may be missing");
 }
 
-RequestTerms terms_for(const ListedRow& member, const ReceivingFlags& flags) {
-    return {member.link.amount.value(), fmt::format("{}: {}", flags.note, member.link.name)};
+Result<std::vector<Due>> read_dues(const ReceivingFlags& flags) {
+    if (flags.table.empty()) return {};
+    const auto rows = read_members(flags.table, amount_from_text(flags.amount));
+    if (!rows) return unexpected{rows.error()};
+    std::vector<Due> dues;
+    for (const ListedRow& row : *rows) {
+        dues.push_back({row.where, row.link.name, row.link.amount.value()});
+        if (const auto plain = light::check_note(terms_of(dues.back(), flags.note, flags.run).note);
+            !plain)
+            return row.refusal(plain.error().what, plain.error().advice);
+    }
+    return dues;
 }
 
-/// A member who has a request with this note keeps it. All rows are checked before the first
-/// request is made.
-Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<ListedRow>& rows,
+/// The whole list is checked before the first request is made.
+Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<Due>& dues,
                                 WalletBackend& wallet) {
     const auto all = wallet.requests();
     if (!all) return unexpected{all.error()};
     if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
         return complete;
-    std::map<std::string, json::value> known;
-    for (const json::value& each : items_of(*all)) known[text_in(each, "note")] = each;
-    for (const ListedRow& row : rows) {
-        const auto old = known.find(terms_for(row, flags).note);
-        if (old != known.end() && amount_in(old->second, "amount") != row.link.amount)
-            return row.refusal(row.link.name + " has a request with this note and another amount",
-                               "ask for the difference, with another note");
+    const auto facts = wallet.run_facts();
+    if (!facts) return unexpected{facts.error()};
+    std::vector<KnownRequest> known;
+    for (const json::value& each : items_of(*all)) {
+        known.push_back({text_in(each, "note"), amount_in(each, "amount").value_or(Amount{}),
+                         count_in(each, "time"), !items_of(member_of(each, "txids")).empty()});
     }
+    const auto plan = plan_dues(dues, known, flags.note, flags.run, *facts);
+    if (!plan) return unexpected{plan.error()};
+    fmt::print(stderr, "{}", plan->remarks);
     json::array requests;
-    for (const ListedRow& row : rows) {
-        const RequestTerms terms = terms_for(row, flags);
-        const auto old = known.find(terms.note);
-        const auto made =
-            old != known.end() ? Result<json::value>{old->second} : wallet.request(terms);
+    for (std::size_t row = 0; row < dues.size(); ++row) {
+        const std::optional<std::size_t> kept = plan->kept[row];
+        const auto made = kept ? Result<json::value>{all->at(*kept)}
+                               : wallet.request(terms_of(dues[row], flags.note, flags.run));
         if (!made) return unexpected{made.error()};
         requests.push_back(*made);
     }
@@ -153,13 +166,8 @@ Result<void> make_request(const ReceivingFlags& flags) {
         if (auto plain = light::check_note(text); !plain) return plain;
     if (auto usable = flags.sheet.empty() ? Result<void>{} : check_sheet(flags.sheet); !usable)
         return usable;
-    const auto members = flags.table.empty()
-                             ? std::vector<ListedRow>{}
-                             : read_members(flags.table, amount_from_text(flags.amount));
+    const auto members = read_dues(flags);
     if (!members) return unexpected{members.error()};
-    for (const ListedRow& row : *members)
-        if (const auto plain = light::check_note(terms_for(row, flags).note); !plain)
-            return row.refusal(plain.error().what, plain.error().advice);
     const auto wallet = open_backend(flags.location, WalletUse::write);
     if (!wallet) return unexpected{wallet.error()};
     if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
@@ -253,6 +261,9 @@ Command add_wallet_request(CLI::App& wallet) {
         ->option_text("FILE")
         ->needs("--note")
         ->excludes("--standing");
+    add_run_flag(*app, flags->run,
+                 "Name of this use of the list, such as June. A repeat keeps its requests, and a "
+                 "new name makes new ones");
     add_sheet_flag(*app, flags->sheet);
     add_wallet_location(*app, flags->location);
     app->footer(

@@ -19,7 +19,7 @@ struct SendOptions {
     std::string idempotency_key;
     std::string comment;
     std::string table;
-    bool may_repeat = false;
+    RunTerms run;
 };
 
 /// The flags of a payment of the wallet to itself.
@@ -66,7 +66,7 @@ void print_tidied(const SignedPayment& paid, bool is_json) {
 
 Result<void> send(const SendOptions& options) {
     const PaymentFlags& flags = options.payment;
-    if (!options.table.empty()) return pay_table(options.table, flags, options.may_repeat);
+    if (!options.table.empty()) return pay_table(options.table, flags, options.run);
     if (flags.address.empty())
         return unexpected{
             usage_error("address is required", "name an address or a link, or use --table")};
@@ -147,9 +147,13 @@ Command add_wallet_send(CLI::App& wallet) {
            "Pay each row of a CSV file once; its columns are address (or a link), amount and note")
         ->option_text("FILE")
         ->excludes("address", "--idempotency-key", "--comment", "--fee-included");
-    app->add_flag("--again", options->may_repeat,
-                  "Also pay rows whose address has got that amount or that note before")
-        ->needs("--table");
+    add_run_flag(*app, options->run,
+                 "Name of this use of the table, such as June. A repeat pays what is missing, and "
+                 "a new name pays all");
+    app->add_flag("--again", options->run.may_repeat,
+                  "Also pay rows that differ from a paid one only in amount or note")
+        ->needs("--table")
+        ->excludes("--run");
     app->footer(
         "A locked wallet is unlocked for this payment only.\n"
         "Example: bezant wallet send tbzt1example 1.5 --data one\n"

@@ -40,6 +40,7 @@ struct SendOrder {
     /// What a request for one payment asks for; 0 without one. All payments to its address count.
     Amount requested{};
     std::vector<std::string> notes{};  ///< none, or one for each output
+    std::string run{};                 ///< the name under which a table is paid, such as "June"
 };
 
 /// The result of an order to pay.

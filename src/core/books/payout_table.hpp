@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/books/run.hpp"
 #include "core/books/statement.hpp"
 
 namespace bezant {
@@ -30,21 +31,29 @@ struct ListedPayout {
 struct TablePlan {
     std::vector<std::size_t> rows;  ///< their positions in the table
     /// A text for each that tells it from all other rows of the table, also from equal ones. It
-    /// stays the same if rows are reordered or others are paid.
+    /// stays the same if rows are reordered or others are paid, and differs between runs.
     std::vector<std::string> identities;
     Amount sum;
-    std::string remarks;  ///< a line for each row that was paid before, or is in the table twice
+    std::string remarks;  ///< lines about rows that are skipped, or that look like earlier ones
 
     /// Returns the idempotency key for paying `count` of these rows, from the one at `first`.
     [[nodiscard]] std::string idempotency_key(std::size_t first, std::size_t count) const;
 };
 
 /// Matches each row with at most one earlier payout of the same address, amount and note, and each
-/// such payout with at most one row. Failed payments do not count. The statement must be complete.
-/// It fails if a matched payment is stuck, if the wallet has too little money, and if an unpaid row
-/// may be an edit: an unmatched payout gave its address the same amount, or had its note. With
-/// `may_repeat`, such a row is paid, unless it is for a single request.
+/// such payout with at most one row. With a name, only the payouts of that run count. Failed
+/// payments do not count. The statement must be complete.
+///
+/// It fails if a matched payment is stuck, if the wallet has too little money, and if it cannot
+/// tell whether a row was paid:
+/// - a matched payout is too old for a repeat (RunTerms::earliest);
+/// - the row is unpaid and for a single request, whose address has got anything;
+/// - with a name, the row is unpaid, and the run has a payout that the table lacks;
+/// - without one, the row is unpaid, and blocks were undone. Or an unmatched payout gave its
+/// address
+///   the same amount or had its note, unless the treasurer `may_repeat`.
 [[nodiscard]] Result<TablePlan> plan_table(std::span<const ListedPayout> table,
-                                           const WalletStatement& statement, bool may_repeat);
+                                           const WalletStatement& statement, const RunTerms& run,
+                                           const RunFacts& facts);
 
 }  // namespace bezant

@@ -10,8 +10,6 @@
 
 namespace bezant {
 
-namespace {
-
 std::string statement_time(std::int64_t time) {
     std::int64_t day = time / 86'400;
     for (int year = 1970;; ++year) {
@@ -26,6 +24,8 @@ std::string statement_time(std::int64_t time) {
         }
     }
 }
+
+namespace {
 
 std::string comment_on(const PaymentFacts& payment, const WalletRecords& records) {
     std::string comment = records.label({LabelKind::payment, payment.id.bytes});
@@ -46,7 +46,8 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         .status = item.status,
         .is_stuck = item.status == PaymentStatus::waiting && !books.ledger().holds(payment.id),
         .is_counted = books.counts(&payment),
-        .note = comment_on(payment, records)};
+        .note = comment_on(payment, records),
+        .run = is_outgoing ? records.label(run_subject_of(payment.id)) : ""};
     WalletStatement rows;
     const auto add_row = [&](Amount amount, bool leaves_wallet) -> StatementRow& {
         StatementRow& row = rows.emplace_back(common);

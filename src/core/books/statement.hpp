@@ -25,6 +25,7 @@ struct StatementRow {
     Amount amount{};
     std::optional<Amount> fee{};  ///< only in the first row of a counted payment of the wallet
     std::string note{};
+    std::string run{};  ///< see SendOrder::run
     /// The index of the output. A row without one has what the wallet put into a payment that it
     /// made together with others, or stands for a payment to itself. It has none of the rest.
     std::optional<std::uint32_t> output{};
@@ -38,6 +39,9 @@ struct StatementRow {
 /// The rows of all payments, oldest first. Those of one payment are adjacent, in the order of its
 /// outputs.
 using WalletStatement = std::vector<StatementRow>;
+
+/// Returns a time in seconds since 1970 as a row has it. Such texts compare as their times do.
+[[nodiscard]] std::string statement_time(std::int64_t time);
 
 /// Returns the rows of one payment of the history.
 [[nodiscard]] WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,

@@ -20,6 +20,7 @@ json::object statement_row_json(const StatementRow& row) {
                        {"fee", row.fee ? to_text(*row.fee) : ""},
                        {"note", row.note},
                        {"txid", to_hex_reversed(row.payment.view())}};
+    if (!row.run.empty()) cells["run"] = row.run;
     if (!row.output) return cells;
     cells["address"] = row.address;
     cells["output"] = std::to_string(*row.output);
@@ -57,6 +58,7 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
                         .amount = *amount,
                         .fee = amount_from_text(text_in(cells, "fee")),
                         .note = text_in(cells, "note"),
+                        .run = text_in(cells, "run"),
                         .output = output_from_text(text_in(cells, "output")),
                         .address = text_in(cells, "address"),
                         .name = text_in(cells, "name"),
@@ -84,14 +86,15 @@ std::optional<WalletStatement> statement_from_json(const json::value& rows) {
 
 std::string statement_csv(const WalletStatement& statement) {
     const std::vector<std::string> columns{"time", "status",  "amount", "fee",  "unpaid", "name",
-                                           "note", "address", "from",   "txid", "output"};
+                                           "note", "address", "from",   "txid", "output", "run"};
     std::string text = "\ufeff" + csv_line(columns);
     for (const StatementRow& each : statement) {
         const json::value row(statement_row_json(each));
         std::vector<std::string> cells = columns;
         for (std::string& cell : cells)
-            cell = cell == "name" || cell == "note" ? spreadsheet_text(text_in(row, cell))
-                                                    : text_in(row, cell);
+            cell = cell == "name" || cell == "note" || cell == "run"
+                       ? spreadsheet_text(text_in(row, cell))
+                       : text_in(row, cell);
         text += csv_line(cells);
     }
     return text;

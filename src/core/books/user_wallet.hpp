@@ -61,6 +61,8 @@ public:
                SourceFacts source)
         : books_(books), keyring_(keyring), records_(records), source_(std::move(source)) {}
 
+    [[nodiscard]] Time now() const { return source_.now; }
+
     // Paying (user_wallet_paying.cpp).
 
     using Payment = Result<Decided<Receipt>, SendError>;
@@ -116,6 +118,8 @@ public:
     [[nodiscard]] Result<keys::KeyPath, keys::KeyringError> next_address(AddressUse use) const;
     /// Returns whether no address is left for a request, and unlocking the wallet would add some.
     [[nodiscard]] bool needs_keys_to_request() const;
+    /// Returns how many more requests the gap limit allows while none is paid.
+    [[nodiscard]] std::uint32_t requests_left() const;
     /// Makes a request. A standing one is made only once with the same terms.
     [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
     /// Returns all standing requests and so many of the newest single ones, newest first. It is
@@ -130,6 +134,8 @@ private:
         const keys::CoinChoice& choice, const SendOrder& order) const;
     [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const;
     [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
+    [[nodiscard]] std::uint32_t gap_for(AddressUse use) const;
+    [[nodiscard]] std::uint32_t next_index(AddressUse use) const;
     [[nodiscard]] PublicKeyHash address_at(std::uint32_t index) const;
 
     WalletBooks& books_;

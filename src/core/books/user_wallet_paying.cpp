@@ -214,6 +214,7 @@ UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
         changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
     if (!order.payee.empty())
         changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
+    if (!order.run.empty()) changes.records.labels[run_subject_of(receipt.payment)] = order.run;
     // The outputs are those of the order, with the change somewhere among them.
     for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
         if (done->transaction.outputs.at(at) != order.outputs[row]) continue;

@@ -61,11 +61,16 @@ PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
     return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
 }
 
+/// The words of an older wallet are restored with the present default.
+std::uint32_t UserWallet::gap_for(AddressUse use) const {
+    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
+    return is_older ? keys::gap_limit_default : keyring_.gap_limit();
+}
+
 // If the records know nothing of the last address, another device or a forgotten past has handed
 // it out, and perhaps the next ones. A server can invent waiting payments, so only the very
 // addresses that they pay are skipped.
-Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
-    constexpr auto branch = keys::KeyBranch::receiving;
+std::uint32_t UserWallet::next_index(AddressUse use) const {
     const keys::BranchKeys& known = keyring_.keys().front();
     std::set<PublicKeyHash> paid;
     for (const PaymentFacts* payment : books_.waiting())
@@ -75,17 +80,28 @@ Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse us
         return first;
     };
     std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
-    // The words of an older wallet are restored with the present default.
-    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
-    const std::uint32_t gap = is_older ? keys::gap_limit_default : keyring_.gap_limit();
     const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
     if (use == AddressUse::one_payer && index > 0 &&
         !records_.requests.contains(address_at(index - 1)) &&
         records_.label({LabelKind::address, address_at(index - 1).bytes}).empty())
-        index = unpaid_from(std::max(index, std::min(index + skip, known.used + gap / 2)));
-    if (index >= restorable_keys(branch) + gap) return unexpected{keys::KeyringError::gap_limit};
-    if (index >= known.keys.size()) return unexpected{keys::KeyringError::no_key_left};
+        index = unpaid_from(std::max(index, std::min(index + skip, known.used + gap_for(use) / 2)));
+    return index;
+}
+
+Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
+    constexpr auto branch = keys::KeyBranch::receiving;
+    const std::uint32_t index = next_index(use);
+    if (index >= restorable_keys(branch) + gap_for(use))
+        return unexpected{keys::KeyringError::gap_limit};
+    if (index >= keyring_.keys().front().keys.size())
+        return unexpected{keys::KeyringError::no_key_left};
     return keys::KeyPath{branch, index};
+}
+
+std::uint32_t UserWallet::requests_left() const {
+    constexpr auto use = AddressUse::one_payer;
+    const std::uint32_t end = restorable_keys(keys::KeyBranch::receiving) + gap_for(use);
+    return end - std::min(end, next_index(use));
 }
 
 bool UserWallet::needs_keys_to_request() const {

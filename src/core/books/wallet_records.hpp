@@ -27,6 +27,11 @@ using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 /// Returns the subject of the note for one payee of a payment.
 [[nodiscard]] LabelSubject subject_of(const OutPoint& output);
 
+/// Returns the subject whose label is the run of a payment (SendOrder::run).
+[[nodiscard]] inline LabelSubject run_subject_of(const TransactionId& payment) {
+    return subject_of({payment, UINT32_MAX});
+}
+
 /// A request for money. It has an address of its own, whose label is its note.
 struct PaymentRequest {
     Amount amount;  ///< 0 if the payer chooses

@@ -86,6 +86,24 @@ class ByServer(ProgramTest):
         self.assertEqual(statement[-1]["time"].replace(" ", "T") + "Z", history[0]["date"])
         self.assert_refused(INPUT, "this address got 1.00 BZT", *SEND[:4], *self.restore(self.node))
 
+    def test_a_new_name_pays_and_asks_all_and_a_repeat_nothing(self):
+        self.write("address,amount,note", f"{STRANGER},5,Coaching")
+        for run, rows in (("May", 1), ("may", 0), ("June", 1), ("June", 0)):
+            self.assertEqual(json.loads(self.run_good(*SEND, "--run", run, "--json"))["rows"], rows)
+        self.await_block()
+        self.assertEqual([row["run"] for row in self.listed("statement") if "run" in row], ["May", "June"])
+        self.assert_refused(INPUT, "may have been paid already", *SEND[:4], "--run", "June", *self.restore(self.node))
+        self.write("address,amount,note", f"{STRANGER},6,Coaching")
+        self.assert_refused(INPUT, "which the table lacks", *SEND, "--run", "June")
+
+        dues = ("wallet", "request", "--table", "t.csv", "--note", "Dues", "--amount", 5, *ADA)
+        self.write("name", *(f"Member {number}" for number in range(450)))
+        self.assert_refused(INPUT, "needs 450 new addresses", *dues)
+        self.assertEqual(self.listed("requests"), [])
+        self.write("name", "Mia")
+        may, again, june = (self.run_good(*dues, "--run", run) for run in ("May", "May", "June"))
+        self.assertEqual((may == again, may == june), (True, False))
+
     def test_a_table_that_is_killed_again_and_again_pays_each_row_once(self):
         self.write("address,amount,note", *(f"{STRANGER},0.01,row {i % 700}" for i in range(2_100)))
         luck = random.Random(1)

@@ -8,6 +8,7 @@
 #include "cli/client/secret_input.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
+#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -93,6 +94,18 @@ public:
         if (!answer) return unexpected{answer.error()};
         if (auto rows = statement_from_json(*answer)) return *std::move(rows);
         return not_understood("getstatement");
+    }
+
+    Result<RunFacts> run_facts() override {
+        const auto state = ask("getwalletinfo");
+        if (!state) return unexpected{state.error()};
+        RunFacts facts{.now = system::time_of_day(),
+                       .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit"))};
+        if (member_of(*state, "time").is_null()) return facts;
+        facts.now = from_unix_seconds(count_in(*state, "time"));
+        facts.has_undone_blocks = member_of(*state, "undone_blocks") == json::value(true);
+        facts.requests_left = static_cast<std::uint32_t>(count_in(*state, "requests_left"));
+        return facts;
     }
 
     Result<bool> owns(const std::string& address) override {
@@ -215,13 +228,14 @@ public:
     }
 
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
-                                    const std::string& key) override {
+                                    const std::string& key, const std::string& run) override {
         json::array links;
         for (const Payout& each : payouts)
             links.emplace_back(to_text(light::Link{
                 .server = {}, .address = each.address, .amount = each.amount, .note = each.note}));
         Arguments arguments = arguments_of(fee);
         arguments.insert(arguments.end(), {"links=" + json_text(links), "idempotency_key=" + key});
+        if (!run.empty()) arguments.push_back(text_argument("run", run));
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
         const auto answer = pay("sendlinks", std::move(arguments));
         if (!answer) return unexpected{answer.error()};

@@ -85,6 +85,14 @@ public:
         return wallet_statement(wallet_.books(), wallet_.keyring(), wallet_.stored().records);
     }
 
+    Result<RunFacts> run_facts() override {
+        const std::optional<light::Finality>& finality = wallet_.stored().finality;
+        return RunFacts{.now = time_of_day(),
+                        .has_undone_blocks = finality && finality->epochs.is_forced_from({}),
+                        .requests_left = decider().requests_left(),
+                        .gap_limit = wallet_.keyring().gap_limit()};
+    }
+
     Result<bool> owns(const std::string& address) override {
         const auto owner = owner_named(address);
         if (!owner) return unexpected{owner.error()};
@@ -201,9 +209,10 @@ public:
     }
 
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
-                                    const std::string& key) override {
+                                    const std::string& key, const std::string& run) override {
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
-        SendOrder order{.outputs = {}, .fee = fee_order_of(fee), .idempotency_key = key};
+        SendOrder order{
+            .outputs = {}, .fee = fee_order_of(fee), .idempotency_key = key, .run = run};
         for (const Payout& each : payouts) {
             order.outputs.push_back({each.amount, owner_named(each.address).value()});
             order.notes.push_back(each.note);

@@ -61,6 +61,8 @@ public:
     [[nodiscard]] virtual Result<void> check_complete(std::string_view consequence) = 0;
     /// Returns the statement as of this call. It fails unless the wallet is up to date.
     [[nodiscard]] virtual Result<WalletStatement> statement() = 0;
+    /// Returns what a table or a list of dues depends on. A released node tells only its gap limit.
+    [[nodiscard]] virtual Result<RunFacts> run_facts() = 0;
     /// Whether the wallet has the key of an address. It fails for an invalid address.
     [[nodiscard]] virtual Result<bool> owns(const std::string& address) = 0;
     /// Returns an invitation to the wallet's network. It fails for a node that serves no wallets.
@@ -95,10 +97,12 @@ public:
     [[nodiscard]] virtual Result<void> send(const PaymentFlags& flags, const Payee& payee,
                                             const std::string& key,
                                             const PaymentReport& report) = 0;
-    /// Pays all payouts by one payment, unless this idempotency key has one. Returns its id.
+    /// Pays all payouts by one payment, unless this idempotency key has one. Returns its id. The
+    /// statement has the name of the `run`, unless that is empty.
     [[nodiscard]] virtual Result<TransactionId> send_many(std::span<const Payout> payouts,
                                                           const FeeFlags& fee,
-                                                          const std::string& key) = 0;
+                                                          const std::string& key,
+                                                          const std::string& run) = 0;
     /// Speeds up a pending payment by a child that pays the wallet itself (PaymentPlanner::bump).
     [[nodiscard]] virtual Result<void> bump(const TransactionId& id, const FeeFlags& fee,
                                             const PaymentReport& report) = 0;

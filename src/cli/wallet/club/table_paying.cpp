@@ -8,6 +8,7 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "core/base/hex.hpp"
+#include "core/text/table.hpp"
 
 namespace bezant::cli {
 
@@ -48,23 +49,26 @@ Payout payout_of(const ListedRow& row) {
 
 /// Compares the rows with the wallet's statement as it is now.
 Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& wallet,
-                            bool may_repeat) {
+                            const RunTerms& run) {
     const auto statement = wallet.statement();
     if (!statement) return unexpected{statement.error()};
+    const auto facts = wallet.run_facts();
+    if (!facts) return unexpected{facts.error()};
     std::vector<ListedPayout> table;
     table.reserve(rows.size());
     for (const ListedRow& row : rows)
         table.push_back({row.where, payout_of(row), row.link.kind == light::Link::Kind::once});
-    return plan_table(table, *statement, may_repeat);
+    return plan_table(table, *statement, run, *facts);
 }
 
 Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePlan& plan,
-                                 WalletBackend& wallet, const PaymentFlags& flags) {
+                                 WalletBackend& wallet, const PaymentFlags& flags,
+                                 const RunTerms& run) {
     json::array ids;
     for (std::size_t at = 0; at < payouts.size(); at += payees_max) {
         const std::size_t count = std::min(payees_max, payouts.size() - at);
         auto id = wallet.send_many(payouts.subspan(at, count), flags.fee,
-                                   plan.idempotency_key(at, count));
+                                   plan.idempotency_key(at, count), run.name);
         if (!id) {
             id.error().advice += fmt::format("{}this command can be repeated: it pays no row twice",
                                              id.error().advice.empty() ? "" : "; ");
@@ -78,7 +82,18 @@ Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePla
 
 }  // namespace
 
-Result<void> pay_table(const std::string& path, const PaymentFlags& flags, bool may_repeat) {
+CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help) {
+    const auto check = [](const std::string& name) -> std::string {
+        if (light::check_note(name) && !likeness_of(name).empty()) return {};
+        return "write a short name, such as June";
+    };
+    return app.add_option("--run", run.name, help)
+        ->option_text("NAME")
+        ->check(check)
+        ->needs("--table");
+}
+
+Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
     const auto all = read_payees(path);
     if (!all) return unexpected{all.error()};
     const auto opened = open_backend(flags.location, WalletUse::pay);
@@ -86,7 +101,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, bool 
     WalletBackend& wallet = **opened;
     const auto rows = foreign_rows(*all, wallet);
     if (!rows) return unexpected{rows.error()};
-    const auto plan = plan_rows(*rows, wallet, may_repeat);
+    const auto plan = plan_rows(*rows, wallet, run);
     if (!plan) return unexpected{plan.error()};
     std::vector<Payout> payouts;
     bool is_epoch_unknown = false;
@@ -102,18 +117,19 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, bool 
         if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
         if (auto unlocked = wallet.unlock(); !unlocked) return unlocked;
         // Another device may have paid while the user has read and typed.
-        const auto now = plan_rows(*rows, wallet, may_repeat);
+        const auto now = plan_rows(*rows, wallet, run);
         if (!now) return unexpected{now.error()};
         if (now->identities != plan->identities)
             return unexpected{environment_error("the wallet's payments have changed meanwhile",
                                                 "repeat this command")};
     }
-    const auto ids = pay_in_parts(payouts, *plan, wallet, flags);
+    const auto ids = pay_in_parts(payouts, *plan, wallet, flags, run);
     if (!ids) return unexpected{ids.error()};
     print_result(flags.location.is_json,
                  {{"txids", *ids},
                   {"amount", in_json(plan->sum)},
                   {"rows", payouts.size()},
+                  {"skipped", all->size() - payouts.size()},
                   {"unknown_epoch", is_epoch_unknown}},
                  "paid " + summary + '\n');
     return {};

@@ -2,12 +2,15 @@
 #pragma once
 
 #include "cli/wallet/payment_flags.hpp"
+#include "core/books/run.hpp"
 
 namespace bezant::cli {
 
-/// Pays the rows of a table that the wallet's statement lacks. Unless `may_repeat`, it refuses one
-/// that differs from an earlier payment only in note or amount.
+/// Adds --run, which needs the command's --table.
+CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help);
+
+/// Pays the rows of a table that `plan_table` finds unpaid.
 [[nodiscard]] Result<void> pay_table(const std::string& path, const PaymentFlags& flags,
-                                     bool may_repeat);
+                                     const RunTerms& run);
 
 }  // namespace bezant::cli

@@ -88,7 +88,7 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
     if (auto agreed = ask_to_go_on("Pay for them?"); !agreed) return agreed;
     const auto paid = issuer.wallet->send_many(
         issuer.book.payouts_for(unfunded, system::random_bytes<PublicKeyHash>()), fee,
-        issuer.book.next_idempotency_key());
+        issuer.book.next_idempotency_key(), {});
     if (!paid) return unexpected{paid.error()};
     return {};
 }

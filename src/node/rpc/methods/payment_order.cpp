@@ -179,7 +179,8 @@ Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outpu
                     .meaning = meaning,
                     .idempotency_key = text_named(arguments, "idempotency_key"),
                     .label = text_named(arguments, "comment"),
-                    .payee = text_named(arguments, "comment_to")};
+                    .payee = text_named(arguments, "comment_to"),
+                    .run = text_named(arguments, "run")};
     if (const auto requested = arguments.find("requested"))
         order.requested = arguments.amount(*requested);
     if (arguments.find("idempotency_key") && order.idempotency_key.empty())

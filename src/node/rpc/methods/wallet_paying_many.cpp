@@ -105,7 +105,10 @@ Result<SendOrder, RpcError> order_for_links(const Call& call) {
     if (outputs.empty())
         return fail(ErrorCode::invalid_parameter, "parameter 'links': the list is empty");
     auto order = order_of(call, std::move(outputs), keys::AmountMeaning::paid);
-    if (order) order->notes = std::move(notes);
+    if (!order) return order;
+    if (const auto plain = light::check_note(order->run); !plain)
+        return fail(ErrorCode::invalid_parameter, "parameter 'run': " + to_text(plain.error()));
+    order->notes = std::move(notes);
     return order;
 }
 
@@ -176,7 +179,8 @@ std::vector<Method> wallet_paying_many_methods() {
           max_fee_parameter,
           idempotency_parameter,
           passphrase_parameter,
-          verbose_parameter},
+          verbose_parameter,
+          {"run", ParameterType::text, "a name for the statement's column `run`", "null"}},
          "As sendmany returns it. It pays, and warns, where checklink has a warning.",
          errors_for_many(),
          R"('["#to=tbzt1example&amount=1.5&note=cake"]')",

@@ -54,6 +54,11 @@ Answer get_wallet_info(const Call& call) {
                         {"warnings", warnings_of(**wallet)}};
     if (const auto warning = (*wallet)->database_warning())
         object["warnings"].get_array().emplace_back(*warning);
+    const SignedChain* const chain = call.node.participant().signed_chain();
+    const UserWallet decider = (*wallet)->now();
+    object["time"] = unix_seconds(decider.now());
+    object["requests_left"] = decider.requests_left();
+    object["undone_blocks"] = chain != nullptr && chain->epochs().is_forced_from({});
     object["unlocked_until"] = locks_at ? unix_seconds(*locks_at) : 0;
     return object;
 }
@@ -103,7 +108,9 @@ std::vector<Method> wallet_secret_methods() {
          "`missing_coin`, the "
          "`fee_rate` that peers demand or 0, and `advice`), `warnings` (as in getbalances, and "
          "whether the database was "
-         "missing or old at the start), `unlocked_until` (seconds "
+         "missing or old at the start), `time` (of its clock, in seconds since 1970), "
+         "`requests_left` (that the gap limit allows), `undone_blocks` (whether its chain has a "
+         "forced handover), `unlocked_until` (seconds "
          "since 1970; 0: locked).",
          {no_wallet},
          "",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Statement, tables, vouchers and advice of core/books, with a light wallet as their source.
+#include "core/books/dues.hpp"
 #include "core/books/payment_advice.hpp"
 #include "core/books/voucher_book.hpp"
 #include "core/ledger/address.hpp"
@@ -28,8 +29,14 @@ struct Treasurer {
         return wallet_statement(own.books(), own.keyring(), own.stored().records);
     }
 
-    void pay(std::span<const Payout> payouts, const std::string& key) {
-        SendOrder order{.outputs = {}, .fee = {.units_per_byte = 2}, .idempotency_key = key};
+    [[nodiscard]] Result<TablePlan> plan(std::span<const ListedPayout> table, const RunTerms& run,
+                                         std::int64_t days_later = 0) const {
+        return plan_table(table, statement(), run, {world.now + seconds(86'400) * days_later});
+    }
+
+    void pay(std::span<const Payout> payouts, const std::string& key, const std::string& run = {}) {
+        SendOrder order{
+            .outputs = {}, .fee = {.units_per_byte = 2}, .idempotency_key = key, .run = run};
         for (const Payout& each : payouts) {
             order.outputs.push_back(
                 {each.amount, owner_of_address(each.address, prefix()).value()});
@@ -67,7 +74,7 @@ TEST(ClubBooks, ATableThatGrowsAndIsReorderedPaysEachRowOnce) {
                                  {treasurer.member(random.below(3)), bezants(1 + random.below(2)),
                                   random.chance(1, 2) ? "Beer" : ""}});
             random.shuffle(table);
-            const TablePlan plan = plan_table(table, treasurer.statement(), false).value();
+            const TablePlan plan = treasurer.plan(table, {}).value();
             std::vector<Payout> payouts;
             for (const std::size_t row : plan.rows) payouts.push_back(table[row].payout);
             if (!payouts.empty()) treasurer.pay(payouts, plan.idempotency_key(0, payouts.size()));
@@ -85,7 +92,7 @@ TEST(ClubBooks, AnEditedRowIsNotPaidUnaskedAndASingleRequestNever) {
     const Payout paid{treasurer.member(1), bezants(2), "Beer"};
     treasurer.pay({&paid, 1}, "first");
     const auto rows_to_pay = [&](const ListedPayout& row, bool may_repeat) {
-        const auto plan = plan_table({&row, 1}, treasurer.statement(), may_repeat);
+        const auto plan = treasurer.plan({&row, 1}, {.may_repeat = may_repeat});
         return plan ? std::optional{plan->rows.size()} : std::nullopt;
     };
     EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(2), " beer"}}, false), 0U);
@@ -97,6 +104,100 @@ TEST(ClubBooks, AnEditedRowIsNotPaidUnaskedAndASingleRequestNever) {
         EXPECT_EQ(rows_to_pay({"row", edit}, false), std::nullopt);
         EXPECT_EQ(rows_to_pay({"row", edit}, true), 1U);
     }
+}
+
+/// Pays some of the rows that a run lacks, as a command does that is then interrupted.
+void pay_a_part(Treasurer& treasurer, std::span<const ListedPayout> table, const std::string& run,
+                std::size_t rows_max) {
+    const TablePlan plan = treasurer.plan(table, {run}).value();
+    std::vector<Payout> payouts;
+    for (const std::size_t row : plan.rows)
+        if (payouts.size() < rows_max) payouts.push_back(table[row].payout);
+    if (!payouts.empty()) treasurer.pay(payouts, plan.idempotency_key(0, payouts.size()), run);
+}
+
+TEST(ClubBooks, EachRunPaysEachRowOnceHoweverItsRepeatsAreMixed) {
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(12) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        Treasurer treasurer{seed};
+        Random random{seed};
+        std::vector<ListedPayout> table;
+        for (int row = 0; row < 4; ++row)
+            table.push_back(
+                {"row",
+                 {treasurer.member(random.below(2)), bezants(1 + random.below(2)), "Coach"}});
+        const std::vector<std::string> names{"May", " may", "June", "JUNE"};
+        for (int command = 0; command < 8; ++command) {
+            random.shuffle(table);
+            pay_a_part(treasurer, table, random.pick(names), random.index_below(3));
+            if (random.chance(1, 2)) treasurer.confirm();
+            if (random.chance(1, 4)) treasurer.world.restart();
+            treasurer.world.settle();
+        }
+        for (const std::string& name : names) pay_a_part(treasurer, table, name, table.size());
+        std::multiset<std::pair<std::string, Amount>> expected;
+        std::multiset<std::pair<std::string, Amount>> paid;
+        for (const ListedPayout& row : table)
+            expected.insert(
+                {{row.payout.address, row.payout.amount}, {row.payout.address, row.payout.amount}});
+        for (const StatementRow& row : treasurer.statement())
+            if (row.is_outgoing) paid.emplace(row.address, row.amount);
+        EXPECT_EQ(paid, expected);
+        expect_consistent_statement(treasurer);
+    }
+}
+
+TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
+    Treasurer treasurer;
+    std::vector<ListedPayout> table{{"1", {treasurer.member(1), bezants(5), "Coaching"}},
+                                    {"2", {treasurer.member(2), bezants(7), "Cleaning"}}};
+    pay_a_part(treasurer, table, "May", 2);
+    const auto rows_to_pay = [&](const RunTerms& run, std::int64_t days_later) {
+        const auto plan = treasurer.plan(table, run, days_later);
+        return plan ? std::optional{plan->rows.size()} : std::nullopt;
+    };
+    EXPECT_EQ(rows_to_pay({}, 1), 0U);
+    EXPECT_EQ(rows_to_pay({}, 31), std::nullopt);
+    EXPECT_EQ(rows_to_pay({"May"}, 31), 0U);
+    EXPECT_EQ(rows_to_pay({"May"}, 365), std::nullopt);
+    EXPECT_EQ(rows_to_pay({"June"}, 31), 2U);
+    table[1].payout.amount = bezants(8);
+    EXPECT_EQ(rows_to_pay({.may_repeat = true}, 31), std::nullopt);
+    EXPECT_EQ(rows_to_pay({"May"}, 1), std::nullopt) << "a correction must not pay the row again";
+    table[0].is_single_request = true;
+    EXPECT_EQ(rows_to_pay({"June"}, 31), std::nullopt);
+
+    table = {{"1", {treasurer.member(3), bezants(3), "Refund"}}};
+    const RunFacts forced{.now = treasurer.world.now, .has_undone_blocks = true};
+    EXPECT_FALSE(plan_table(table, treasurer.statement(), {}, forced));
+    EXPECT_TRUE(plan_table(table, treasurer.statement(), {"June"}, forced));
+}
+
+TEST(ClubBooks, DuesKeepTheirRequestsOnlyWithinARun) {
+    const std::vector<Due> dues{{"1", "Mia", bezants(5)}, {"2", "Ben", bezants(5)}};
+    const std::vector<KnownRequest> known{{"Dues: Mia", bezants(5), 0, true},
+                                          {"Dues, May: Mia", bezants(5), 0, true}};
+    using Kept = std::vector<std::optional<std::size_t>>;
+    const auto kept = [&](const std::string& run, std::int64_t days, std::uint32_t left = 100) {
+        const RunFacts facts{.now = Time{} + seconds(86'400) * days, .requests_left = left};
+        const auto plan = plan_dues(dues, known, "Dues", {run}, facts);
+        return plan ? plan->kept : Kept{};
+    };
+    EXPECT_EQ(kept("", 1), (Kept{0U, std::nullopt}));
+    EXPECT_EQ(kept("", 31), Kept{});
+    EXPECT_EQ(kept("may", 31), (Kept{1U, std::nullopt}));
+    EXPECT_EQ(kept("May", 365), Kept{});
+    EXPECT_EQ(kept("June", 31, spare_requests + 2), Kept(2));
+    EXPECT_EQ(kept("June", 31, spare_requests + 1), Kept{});
+}
+
+TEST(ClubBooks, AWalletMakesAsManyRequestsAsItSays) {
+    Treasurer treasurer;
+    LightWallet& own = *treasurer.world.wallet;
+    std::uint32_t left = own.at(treasurer.world.now).requests_left();
+    EXPECT_GT(left, 0U);
+    for (; left > 0; --left) ASSERT_TRUE(own.request({}, treasurer.world.now));
+    EXPECT_FALSE(own.request({}, treasurer.world.now));
 }
 
 TEST(ClubBooks, VouchersFollowFromTheStatementAndKeepTheirNumbers) {

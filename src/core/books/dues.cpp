@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/books/dues.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "core/books/statement.hpp"
+#include "core/text/table.hpp"
+
+namespace bezant {
+
+namespace {
+
+Result<void> check_kept(const Due& due, const KnownRequest& request, const RunTerms& run,
+                        Time now) {
+    const auto refusal = [&](std::string what, std::string advice) {
+        return unexpected{Error{due.where, std::move(what), std::move(advice)}};
+    };
+    const std::string naming = run.name.empty()
+                                   ? "for new dues, name their run, such as --run June"
+                                   : "for a new year, add the year to the name of the run";
+    if (request.has_money && request.time < unix_seconds(run.earliest(now))) {
+        return refusal(fmt::format("{} has paid a request with this note, of {}", due.member,
+                                   statement_time(request.time)),
+                       naming + "; 'bezant wallet requests' has the old links");
+    }
+    if (request.amount == due.amount) return {};
+    return refusal(due.member + " has a request with this note and another amount",
+                   "ask for the difference, with another note; " + naming);
+}
+
+/// A wallet may skip half of its gap before its next request, so the advice doubles the limit.
+Error error_of_long_list(std::uint32_t needed, const RunFacts& facts) {
+    const std::uint32_t left = facts.requests_left - std::min(facts.requests_left, spare_requests);
+    const std::uint32_t enough = (2 * (facts.gap_limit + needed - left) + 99) / 100 * 100;
+    return input_error(
+        fmt::format("the list needs {} new addresses, and the gap limit leaves {}", needed, left),
+        enough > keys::gap_limit_max
+            ? "shorten the list, or wait until earlier requests are paid"
+            : fmt::format("allow more with 'bezant wallet gap-limit WALLET {}', and write that "
+                          "number down with the words",
+                          enough));
+}
+
+}  // namespace
+
+RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run) {
+    return {due.amount,
+            fmt::format("{}{}{}: {}", note, run.name.empty() ? "" : ", ", run.name, due.member)};
+}
+
+Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,
+                           const std::string& note, const RunTerms& run, const RunFacts& facts) {
+    // Released commands have no name, and compare notes exactly.
+    const auto key_of = [&](const std::string& text) {
+        return run.name.empty() ? text : likeness_of(text);
+    };
+    std::map<std::string, std::size_t> positions;
+    for (std::size_t i = 0; i < known.size(); ++i) positions[key_of(known[i].note)] = i;
+    DuesPlan plan;
+    std::uint32_t needed = 0;
+    for (const Due& due : dues) {
+        const auto found = positions.find(key_of(terms_of(due, note, run).note));
+        if (found == positions.end()) {
+            plan.kept.emplace_back();
+            ++needed;
+            continue;
+        }
+        const KnownRequest& request = known[found->second];
+        if (auto checked = check_kept(due, request, run, facts.now); !checked)
+            return unexpected{checked.error()};
+        plan.kept.emplace_back(found->second);
+        plan.remarks += fmt::format("{}: {} keeps the request of {}{}\n", due.where, due.member,
+                                    statement_time(request.time),
+                                    request.has_money ? ", which has got money" : "");
+    }
+    if (needed > 0 && needed + spare_requests > facts.requests_left)
+        return unexpected{error_of_long_list(needed, facts)};
+    return plan;
+}
+
+}  // namespace bezant

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/books/run.hpp"
+#include "core/books/user_wallet.hpp"
+
+namespace bezant {
+
+// Which members of a list still need a request. The note of a request is the only record of that.
+
+/// A row of a list of members who are to pay.
+struct Due {
+    std::string where;  ///< file and line, for messages
+    std::string member;
+    Amount amount;
+};
+
+/// A request that the wallet has.
+struct KnownRequest {
+    std::string note;
+    Amount amount;
+    std::int64_t time = 0;  ///< when it was made, in seconds since 1970
+    bool has_money = false;
+};
+
+/// Returns the terms of a member's request, whose note is such as "Dues, June: Mia".
+[[nodiscard]] RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run);
+
+struct DuesPlan {
+    /// For each row the position of the known request that it keeps; nothing if it needs a new one.
+    std::vector<std::optional<std::size_t>> kept;
+    std::string remarks;  ///< a line for each row that keeps its request
+};
+
+/// A list leaves so many addresses, so that the wallet can still ask for money or take a voucher
+/// back.
+inline constexpr std::uint32_t spare_requests = 20;
+
+/// Lets a member keep a known request with her note; of several, the last. It fails if that has
+/// another amount, or has got money and is too old for a repeat (RunTerms::earliest). It also fails
+/// if the wallet could not make all new requests.
+[[nodiscard]] Result<DuesPlan> plan_dues(std::span<const Due> dues,
+                                         std::span<const KnownRequest> known,
+                                         const std::string& note, const RunTerms& run,
+                                         const RunFacts& facts);
+
+}  // namespace bezant
