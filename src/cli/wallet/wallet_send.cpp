@@ -151,9 +151,8 @@ Command add_wallet_send(CLI::App& wallet) {
                  "Name of this use of the table, such as June. A repeat pays what is missing, and "
                  "a new name pays all");
     app->add_flag("--again", options->run.may_repeat,
-                  "Also pay rows that differ from a paid one only in amount or note")
-        ->needs("--table")
-        ->excludes("--run");
+                  "Also pay rows that were refused because they resemble a paid one")
+        ->needs("--table");
     app->footer(
         "A locked wallet is unlocked for this payment only.\n"
         "Example: bezant wallet send tbzt1example 1.5 --data one\n"

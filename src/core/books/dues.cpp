@@ -53,16 +53,24 @@ RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& r
 
 Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,
                            const std::string& note, const RunTerms& run, const RunFacts& facts) {
-    // Released commands have no name, and compare notes exactly.
-    const auto key_of = [&](const std::string& text) {
-        return run.name.empty() ? text : likeness_of(text);
+    std::multimap<std::string, std::size_t> positions;
+    for (std::size_t i = known.size(); i > 0; --i)
+        positions.emplace(likeness_of(known[i - 1].note), i - 1);
+    // Only the name of a run may be spelt in another way: Müller is not Möller.
+    const auto find = [&](const Due& due) {
+        const std::string wanted = terms_of(due, note, run).note;
+        const auto [first, end] = positions.equal_range(likeness_of(wanted));
+        const auto found = std::find_if(first, end, [&](const auto& each) {
+            const std::string& text = known[each.second].note;
+            return run.name.empty() ? text == wanted
+                                    : text.ends_with(fmt::format(": {}", due.member));
+        });
+        return found == end ? positions.end() : found;
     };
-    std::map<std::string, std::size_t> positions;
-    for (std::size_t i = 0; i < known.size(); ++i) positions[key_of(known[i].note)] = i;
     DuesPlan plan;
     std::uint32_t needed = 0;
     for (const Due& due : dues) {
-        const auto found = positions.find(key_of(terms_of(due, note, run).note));
+        const auto found = find(due);
         if (found == positions.end()) {
             plan.kept.emplace_back();
             ++needed;

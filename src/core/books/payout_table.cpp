@@ -88,29 +88,43 @@ Error error_of_old_match(const std::string& where, const StatementRow& paid, con
             .advice = fmt::format("{}; otherwise remove the rows that were paid", naming_advice)};
 }
 
-/// Checks the unpaid rows of a run with a name, and notes those that resemble recent payouts.
+/// Refuses an unpaid row whose amount its address got lately outside any known run: by a command
+/// without a name, on another device, or before the wallet was restored.
+Result<void> check_nameless_payouts(std::span<const ListedPayout> table, const TablePlan& plan,
+                                    const EarlierPayouts& all, Time now) {
+    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(now)));
+    std::map<std::pair<std::string, Amount>, const StatementRow*> nameless;
+    for (const auto& [key, each] : all)
+        if (each->run.empty() && each->time >= recent)
+            nameless.insert({{each->address, each->amount}, each});
+    for (const std::size_t position : plan.rows) {
+        const auto& [where, payout, is_single] = table[position];
+        const auto like = nameless.find({payout.address, payout.amount});
+        if (like == nameless.end()) continue;
+        return unexpected{Error{
+            .where = where,
+            .what = fmt::format("this address got {}, outside any run that this wallet knows",
+                                text_of_payout(*like->second)),
+            .advice = "remove the rows that were paid or, if all are new payments, add --again"}};
+    }
+    return {};
+}
+
+/// Checks the unpaid rows of a run with a name. `unmatched` are the other payouts of the run.
 Result<void> check_named(std::span<const ListedPayout> table, const WalletStatement& statement,
-                         const EarlierPayouts& unmatched, const RunFacts& facts, TablePlan& plan) {
+                         const EarlierPayouts& unmatched, bool may_repeat, const RunFacts& facts,
+                         const TablePlan& plan) {
     if (!unmatched.empty()) {
         const StatementRow& paid = *unmatched.begin()->second;
-        return unexpected{
-            input_error(fmt::format("this run has paid {} {}, which the table lacks", paid.address,
-                                    text_of_payout(paid)),
-                        "put that row back as it was paid; a correction needs a row of its own")};
+        return unexpected{input_error(
+            fmt::format("this run has paid {} {}, which the table lacks", paid.address,
+                        text_of_payout(paid)),
+            "if it is the same table, put that row back as it was paid, and give a correction a "
+            "row of its own; another table or year needs another name")};
     }
     const EarlierPayouts all = earlier_payouts(statement, {});
-    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
-    for (const std::size_t position : plan.rows) {
-        const auto like = newest_like(table[position].payout, all);
-        if (like != all.end() && like->second->time >= recent)
-            plan.remarks += fmt::format("{}: the same was paid on {}, and is paid again\n",
-                                        table[position].where, like->second->time);
-    }
-    if (facts.has_undone_blocks)
-        plan.remarks +=
-            "a forced handover has undone blocks: a wallet from a backup does not know what it "
-            "paid in them\n";
-    return check_novelty(table, plan, all, true);
+    if (auto novel = check_novelty(table, plan, all, true); !novel || may_repeat) return novel;
+    return check_nameless_payouts(table, plan, all, facts.now);
 }
 
 Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPayouts& unmatched,
@@ -119,7 +133,8 @@ Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPay
     return unexpected{input_error(
         "a forced handover has undone blocks, so the wallet cannot know whether this table was "
         "paid in them; such a payment comes back when a payee opens her wallet",
-        fmt::format("{}; otherwise first ask the payees to open their wallets", naming_advice))};
+        "if it may have been, first ask the payees to open their wallets; then name the run, such "
+        "as --run June")};
 }
 
 }  // namespace
@@ -165,8 +180,12 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
     if (plan.rows.empty()) return plan;
     const auto checked = run.name.empty()
                              ? check_unnamed(table, earlier, run.may_repeat, facts, plan)
-                             : check_named(table, statement, earlier, facts, plan);
+                             : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
+    if (facts.has_undone_blocks)
+        plan.remarks +=
+            "after a forced handover, a wallet from a backup does not know what it paid in the "
+            "undone blocks\n";
     if (plan.sum <= balance_of(statement)) return plan;
     return unexpected{input_error(fmt::format("the table asks for {} BZT, and the wallet has {}",
                                               to_text(plan.sum), to_text(balance_of(statement))))};

@@ -34,7 +34,7 @@ struct TablePlan {
     /// stays the same if rows are reordered or others are paid, and differs between runs.
     std::vector<std::string> identities;
     Amount sum;
-    std::string remarks;  ///< lines about rows that are skipped, or that look like earlier ones
+    std::string remarks;  ///< lines about rows that are skipped or in the table twice
 
     /// Returns the idempotency key for paying `count` of these rows, from the one at `first`.
     [[nodiscard]] std::string idempotency_key(std::size_t first, std::size_t count) const;
@@ -48,7 +48,8 @@ struct TablePlan {
 /// tell whether a row was paid:
 /// - a matched payout is too old for a repeat (RunTerms::earliest);
 /// - the row is unpaid and for a single request, whose address has got anything;
-/// - with a name, the row is unpaid, and the run has a payout that the table lacks;
+/// - with a name, the row is unpaid, and the run has a payout that the table lacks. Or its address
+///   got the same amount lately outside any run, unless the treasurer `may_repeat`;
 /// - without one, the row is unpaid, and blocks were undone. Or an unmatched payout gave its
 /// address
 ///   the same amount or had its note, unless the treasurer `may_repeat`.

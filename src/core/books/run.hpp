@@ -29,8 +29,8 @@ struct RunFacts {
 
 /// What the treasurer has said about a run.
 struct RunTerms {
-    std::string name{};  ///< empty for none; names that differ in case or spaces are the same
-    /// Without a name: rows that may be edits of paid ones are paid, too.
+    std::string name{};  ///< empty for none; names of the same `likeness_of` are one
+    /// Rows that only resemble paid ones are paid, too.
     bool may_repeat = false;
 
     /// Returns the time before which nothing can be part of a repeat of this run.

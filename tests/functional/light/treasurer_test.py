@@ -92,7 +92,7 @@ class ByServer(ProgramTest):
             self.assertEqual(json.loads(self.run_good(*SEND, "--run", run, "--json"))["rows"], rows)
         self.await_block()
         self.assertEqual([row["run"] for row in self.listed("statement") if "run" in row], ["May", "June"])
-        self.assert_refused(INPUT, "may have been paid already", *SEND[:4], "--run", "June", *self.restore(self.node))
+        self.assert_refused(INPUT, "outside any run", *SEND[:4], "--run", "June", *self.restore(self.node))
         self.write("address,amount,note", f"{STRANGER},6,Coaching")
         self.assert_refused(INPUT, "which the table lacks", *SEND, "--run", "June")
 

@@ -101,7 +101,13 @@ public:
         if (!state) return unexpected{state.error()};
         RunFacts facts{.now = system::time_of_day(),
                        .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit"))};
-        if (member_of(*state, "time").is_null()) return facts;
+        if (member_of(*state, "time").is_null()) {
+            if (!std::exchange(has_warned_of_age_, true))
+                print_warning(
+                    "the node is older than this program: it pays no table with --run, and does "
+                    "not say whether blocks were undone; update it");
+            return facts;
+        }
         facts.now = from_unix_seconds(count_in(*state, "time"));
         facts.has_undone_blocks = member_of(*state, "undone_blocks") == json::value(true);
         facts.requests_left = static_cast<std::uint32_t>(count_in(*state, "requests_left"));
@@ -307,6 +313,7 @@ private:
     rpc::HttpClient node_;
     WalletLocation location_;
     std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
+    bool has_warned_of_age_ = false;
     std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
 };
 

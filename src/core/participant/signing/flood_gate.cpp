@@ -27,6 +27,7 @@ std::uint64_t disk_weight_of(const Transaction& payment) {
 }
 
 void FloodGate::note_block(BlockIndex block, Time now) {
+    refill(now);
     const Height height = archive_.blocks()[block].height;
     first_connected_ = std::min(first_connected_.value_or(height), height);
     while (!connected_.empty() && connected_.back().first >= height) connected_.pop_back();
@@ -60,7 +61,6 @@ Duration FloodGate::age_of(Height height, BlockIndex tip, Time now) const {
 
 std::optional<Time> FloodGate::due_at(TransactionIndex payment, BlockIndex tip, Time now) const {
     const TransactionFact& fact = archive_.transactions()[payment];
-    if (undone_.contains(fact.id)) return now;
     std::vector<std::pair<std::uint64_t, Duration>> coins;  // hundredths and age
     for (const CoinIndex spent : fact.spends) {
         const CoinLookup found = archive_.coins_at(tip).at(spent);
@@ -85,9 +85,13 @@ std::optional<Time> FloodGate::due_at(TransactionIndex payment, BlockIndex tip, 
     return now + milliseconds(*first);
 }
 
-// A clock that was set back refills nothing, and one that was set ahead at most the whole budget.
+// A clock that was set back makes no coin younger. One that was set ahead fills at most the budget.
 void FloodGate::refill(Time now) {
-    refilled_at_ = std::min(refilled_at_, now);
+    if (const Duration back = refilled_at_ - now; back > Duration{}) {
+        started_at_ = started_at_ - back;
+        for (auto& [height, time] : connected_) time = time - back;
+        refilled_at_ = now;
+    }
     const std::int64_t added = (now - refilled_at_).microseconds / refill_time.microseconds;
     refilled_at_ = refilled_at_ + refill_time * added;
     budget_ = std::min(budget_max, budget_ + static_cast<std::uint64_t>(added));
@@ -99,47 +103,40 @@ FloodGate::Verdict FloodGate::judge(const Mempool& pool, BlockIndex tip, std::si
     refill(now);
     Verdict verdict;
     std::uint64_t left = budget_;
-    std::vector<std::pair<Time, TransactionIndex>> held;
+    const auto look_again_at = [&](Time time) {
+        if (time > now && time != never) verdict.next = std::min(verdict.next.value_or(time), time);
+    };
     for (const TransactionIndex payment : pool.payments()) {
         const auto parents = pool.entry(payment)->parents();
         const auto passes = [&](TransactionIndex each) { return verdict.passing.contains(each); };
         // A child that is due must not carry held parents with it.
-        if (!std::ranges::all_of(parents, passes)) {
-            held.emplace_back(never, payment);
-            continue;
-        }
+        if (!std::ranges::all_of(parents, passes)) continue;
         const Time due = due_at(payment, tip, now).value_or(never);
-        const std::uint64_t cost =
-            due == now ? 0 : signers * disk_weight_of(archive_.transactions()[payment].transaction);
+        verdict.has_due = verdict.has_due || (due == now && parents.empty());
+        look_again_at(due);
+        const std::uint64_t cost = due == now ? 0 : cost_of(payment, signers);
         if (cost <= left) {
             left -= cost;
             verdict.passing.insert(payment);
-            verdict.has_due = verdict.has_due || (cost == 0 && parents.empty());
-            // It is a stop once it is due, and still waits.
-            if (cost > 0 && due != never) verdict.next = std::min(verdict.next.value_or(due), due);
-            continue;
+        } else if (cost <= budget_max) {
+            look_again_at(now + refill_time * static_cast<std::int64_t>(cost - left));
         }
-        held.emplace_back(due, payment);
-        const Time covered =
-            cost > budget_max ? never : now + refill_time * static_cast<std::int64_t>(cost - left);
-        if (const Time first = std::min(due, covered); first != never)
-            verdict.next = std::min(verdict.next.value_or(first), first);
     }
-    if (held.size() <= held_max) return verdict;
-    std::ranges::stable_sort(held, {}, [](const auto& each) { return each.first; });
-    for (const auto& [due, payment] : std::span{held}.subspan(held_max))
-        verdict.surplus.push_back(payment);
     return verdict;
 }
 
 void FloodGate::pay_for(BlockIndex proposed, std::size_t signers, Time now) {
     refill(now);
     const BlockIndex tip = archive_.blocks()[proposed].parent;
-    for (const TransactionIndex payment : archive_.body(proposed).subspan(1)) {
-        if (due_at(payment, tip, now) == now) continue;
-        const Transaction& paid = archive_.transactions()[payment].transaction;
-        budget_ -= std::min(budget_, signers * disk_weight_of(paid));
-    }
+    for (const TransactionIndex payment : archive_.body(proposed).subspan(1))
+        if (due_at(payment, tip, now) != now)
+            budget_ -= std::min(budget_, cost_of(payment, signers));
+}
+
+/// Returns what a payment that is not due takes from the budget.
+std::uint64_t FloodGate::cost_of(TransactionIndex payment, std::size_t signers) const {
+    const TransactionFact& fact = archive_.transactions()[payment];
+    return undone_.contains(fact.id) ? 0 : signers * disk_weight_of(fact.transaction);
 }
 
 }  // namespace bezant

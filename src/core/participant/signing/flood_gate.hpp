@@ -36,7 +36,6 @@ public:
     /// The budget of all signers together, in weight. Each has an equal share.
     static constexpr std::uint64_t budget_a_day = 4'000'000;
     static constexpr std::uint64_t budget_max = 1'000'000;
-    static constexpr std::size_t held_max = 1'000;
 
     /// What may become of the payments of a mempool now.
     struct Verdict {
@@ -44,8 +43,6 @@ public:
         /// A payment that passes needs no budget, so each signer that has it should propose it.
         bool has_due = false;
         std::optional<Time> next{};  ///< when a further payment may pass, if nothing else happens
-        /// The payments beyond `held_max` that are due last. The caller removes them.
-        std::vector<TransactionIndex> surplus{};
     };
 
     /// The archive must outlive it. The budget is full at the start.
@@ -54,7 +51,7 @@ public:
 
     /// Notes a new tip. Its coins age from now on, because nothing checks a signed block's time.
     void note_block(BlockIndex block, Time now);
-    /// Notes that blocks were undone. Their payments were final once, so they are due at once.
+    /// Notes that blocks were undone. Their payments were final once, so they need no budget.
     void note_undone(const TipChange& change);
 
     /// Judges all payments, oldest first, for one of so many signers. Linear in the mempool.
@@ -68,6 +65,7 @@ private:
     [[nodiscard]] std::optional<Time> due_at(TransactionIndex payment, BlockIndex tip,
                                              Time now) const;
     [[nodiscard]] Duration age_of(Height height, BlockIndex tip, Time now) const;
+    [[nodiscard]] std::uint64_t cost_of(TransactionIndex payment, std::size_t signers) const;
     void refill(Time now);
 
     const Archive& archive_;

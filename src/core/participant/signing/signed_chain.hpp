@@ -346,7 +346,7 @@ private:
 
         FloodGate gate;
         FloodGate::Verdict verdict;
-        std::pair<BlockIndex, std::size_t> judged{no_block, 0};  ///< tip, and size of the mempool
+        std::pair<BlockIndex, std::size_t> seen{no_block, 0};  ///< tip, and size of the mempool
     };
     std::optional<Floods> floods_;
 

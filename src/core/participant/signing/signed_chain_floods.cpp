@@ -1,30 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which payments a signer may propose on a network without fees.
 #include "core/participant/participant_state.hpp"
-#include "core/participant/payments/payment_intake.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 
 namespace bezant {
 
-/// Judges the mempool again if the verdict may have changed, and evicts what is held beyond the
-/// limit. While a payment is due, a block comes anyway, so further ones wait for `make_block`: a
-/// busy network pays for one pass over its mempool for each block, and not for each payment.
+/// Judges the mempool again if the verdict may have changed. While a payment is due, a block comes
+/// anyway, so further ones wait for `make_block`: a busy network pays for one pass over its mempool
+/// for each block, and not for each payment.
 void SignedChain::watch_floods(Turn& turn, bool is_proposing) {
     if (!self_.archive.parameters().currency) return;
     if (!floods_) floods_.emplace(self_.archive, turn.now);
     Floods& floods = *floods_;
-    const auto state = [&] { return std::pair{self_.chain.tip(), self_.pool.size()}; };
-    const auto [tip, size] = state();
-    const bool has_only_grown = tip == floods.judged.first && size >= floods.judged.second;
+    const BlockIndex tip = self_.chain.tip();
+    const std::size_t size = self_.pool.size();
+    const auto [tip_before, size_before] = std::exchange(floods.seen, {tip, size});
     const bool is_time = floods.verdict.next && !hold_alarm_.is_set();
-    if (!is_proposing && has_only_grown &&
-        (floods.verdict.has_due || (size == floods.judged.second && !is_time))) {
-        floods.judged = state();
+    if (!is_proposing && tip == tip_before && size >= size_before &&
+        (floods.verdict.has_due || (size == size_before && !is_time)))
         return;
-    }
     floods.verdict = floods.gate.judge(self_.pool, tip, epochs_.current().signers.size(), turn.now);
-    for (const TransactionIndex payment : floods.verdict.surplus) expire(turn, payment);
-    floods.judged = state();
     hold_alarm_.cancel();
     if (floods.verdict.next) hold_alarm_.set(turn, *floods.verdict.next - turn.now);
 }

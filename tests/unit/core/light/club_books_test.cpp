@@ -167,6 +167,12 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
     table[0].is_single_request = true;
     EXPECT_EQ(rows_to_pay({"June"}, 31), std::nullopt);
 
+    table = {{"1", {treasurer.member(4), bezants(4), "Prize"}}};
+    pay_a_part(treasurer, table, "", 1);
+    EXPECT_EQ(rows_to_pay({"June"}, 1), std::nullopt) << "the same table, now with a name";
+    EXPECT_EQ(rows_to_pay({"June", true}, 1), 1U);
+    EXPECT_EQ(rows_to_pay({"June"}, 31), 1U);
+
     table = {{"1", {treasurer.member(3), bezants(3), "Refund"}}};
     const RunFacts forced{.now = treasurer.world.now, .has_undone_blocks = true};
     EXPECT_FALSE(plan_table(table, treasurer.statement(), {}, forced));
@@ -174,7 +180,7 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
 }
 
 TEST(ClubBooks, DuesKeepTheirRequestsOnlyWithinARun) {
-    const std::vector<Due> dues{{"1", "Mia", bezants(5)}, {"2", "Ben", bezants(5)}};
+    const std::vector<Due> dues{{"1", "Mia", bezants(5)}, {"2", "MIA", bezants(5)}};
     const std::vector<KnownRequest> known{{"Dues: Mia", bezants(5), 0, true},
                                           {"Dues, May: Mia", bezants(5), 0, true}};
     using Kept = std::vector<std::optional<std::size_t>>;

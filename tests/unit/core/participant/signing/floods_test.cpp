@@ -125,7 +125,7 @@ TEST(Floods, ADayAddsAtMostTwentyMegabytesAndKeepsNoGuestOut) {
     }
 }
 
-TEST(Floods, ADueChildCarriesNoHeldParentAndUndonePaymentsAreDue) {
+TEST(Floods, ADueChildCarriesNoHeldParentAndUndonePaymentsPass) {
     Flood club{1};
     while (club.pool.size() == 0 ||
            !club.gate.judge(club.pool, club.chain.tip(), 1, club.now).passing.empty()) {
@@ -143,6 +143,16 @@ TEST(Floods, ADueChildCarriesNoHeldParentAndUndonePaymentsAreDue) {
     club.pool.follow(undone);
     EXPECT_GE(club.gate.judge(club.pool, genesis_index, 1, club.now).passing.size(),
               club.pool.size() - held);
+}
+
+TEST(Floods, AClockThatIsSetBackKeepsNoGuestOut) {
+    Flood club{1};
+    club.of_guest = coin_of(club.offer({&club.of_guest, 1}, 1), 0, guest);
+    club.step(club.now);
+    club.now = club.now - seconds(86'400);
+    club.offer({&club.of_guest, 1}, 1);
+    EXPECT_FALSE(club.gate.judge(club.pool, club.chain.tip(), 1, club.now).has_due);
+    EXPECT_TRUE(club.gate.judge(club.pool, club.chain.tip(), 1, club.now + seconds(60)).has_due);
 }
 
 class FloodedClub : public testing::TestWithParam<std::vector<std::size_t>> {};
