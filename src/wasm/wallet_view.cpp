@@ -75,6 +75,14 @@ std::string note_of(const light::LightWallet& light, const PaymentFacts& payment
     return note;
 }
 
+/// Whether a till must not show a payment as a sale: it has only crumbs, and the code asks for
+/// more.
+bool is_prank(const Call& call, const PaymentRequest& request, const PaymentFacts& payment) {
+    const bool asks_for_crumb = request.amount > Amount{} && keys::is_crumb(request.amount);
+    return request.is_standing && !asks_for_crumb &&
+           gives_only_crumbs(payment, call.light().keyring());
+}
+
 /// Returns count and sum of a request's confirmed payments since the day began.
 json::value day_of(const Call& call, const RequestReport& report) {
     const WalletBooks& books = call.light().books();
@@ -87,7 +95,7 @@ json::value day_of(const Call& call, const RequestReport& report) {
         const PaymentFacts& payment = *income.payment;
         if (std::ranges::none_of(payment.sightings, is_of_today) ||
             books.next_height().value - income.height.value < confirmations_min ||
-            report.request.is_later_than(payment) ||
+            report.request.is_later_than(payment) || is_prank(call, report.request, payment) ||
             (payment.sightings.size() > 1 && !is_of_today(*books.on_chain(&payment))))
             continue;
         ++count;
@@ -145,8 +153,10 @@ std::pair<json::array, bool> requests_json(const Call& call, const History& hist
     std::ranges::sort(listed);
     json::array requests;
     for (RequestReport& each : call.decider().requests(count)) {
-        std::erase_if(each.payments,
-                      [&](const auto& id) { return !std::ranges::binary_search(listed, id); });
+        std::erase_if(each.payments, [&](const TransactionId& id) {
+            return !std::ranges::binary_search(listed, id) ||
+                   is_prank(call, each.request, *call.light().books().graph().find(id));
+        });
         requests.push_back(request_of(call, each));
     }
     const bool has_more = requests.size() < call.light().stored().records.requests.size();

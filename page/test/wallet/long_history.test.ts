@@ -34,7 +34,10 @@ void test("a bar with a long history saves only its news, in two tabs, and crumb
   const phone = await browser.newContext(phoneSize);
   const [bar, second] = [await ChromiumPhone.inTab(phone, "long"), await ChromiumPhone.inTab(phone, "long-second")];
   await bar.join(founder.invitation);
-  const code = /to=(\w+)/.exec(await bar.request("", "Beer"))?.[1] ?? "";
+  await bar.press("Receive");
+  await bar.type("Note", "Beer");
+  for (const name of ["A standing code", "Show the code"]) await bar.press(name);
+  const code = /to=(\w+)/.exec(await eventually(() => bar.scan()))?.[1] ?? "";
   const payCode = (count: number, amount: number): Promise<void> => founder.payEach(Array<string>(count).fill(code), amount);
   await second.open(founder.invitation);
   await bar.press("Close");
@@ -63,6 +66,9 @@ void test("a bar with a long history saves only its news, in two tabs, and crumb
   await bar.seesBalance(less("52.0004", "2", fee));
   await bar.sees(/BZT.*Settings(\s+Beer\s+\+0\.00001\s.*?){3}\s+Kegs.*in pieces below 0\.001 BZT are not listed/s, "crumbs");
   assert.equal((await bar.text()).match(/\+0\.00001\b/g)?.length, 3);
+  for (const name of ["Receive", "Your requests", "Beer"]) await bar.press(name);
+  assert.doesNotMatch((await bar.sees(/(.*)52\.00 BZT in 511 payments/s))[0], /✓ 0\.00001/);
+  await bar.open(founder.invitation);
 
   // The node lists its wallet in several steps.
   const rows = (await founder.call("getstatement")) as { address?: string }[];

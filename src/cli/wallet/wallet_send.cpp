@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 
+#include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -64,6 +65,17 @@ void print_tidied(const SignedPayment& paid, bool is_json) {
                              paid.coins, paid.coins == 1 ? "" : "s", id));
 }
 
+/// Says what a payment of `all` has left.
+void warn_of_rest(WalletBackend& wallet) {
+    const auto balances = wallet.balances();
+    const auto rest = balances ? amount_in(member_of(*balances, "mine"), "trusted") : std::nullopt;
+    if (rest.value_or(Amount{}) == Amount{}) return;
+    print_warning(fmt::format(
+        "the wallet still has {} BZT; coins that are worth less than their fee stay, and for small "
+        "ones that did not fit, repeat the command",
+        to_text(*rest)));
+}
+
 Result<void> send(const SendOptions& options) {
     const PaymentFlags& flags = options.payment;
     if (!options.table.empty()) return pay_table(options.table, flags, options.run);
@@ -76,9 +88,14 @@ Result<void> send(const SendOptions& options) {
     const auto wallet = open_to_pay(flags.location, WalletUse::pay, *payee);
     if (!wallet) return unexpected{wallet.error()};
     const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
-    return (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& paid) {
-        print_paid(paid, *payee, is_epoch_unknown, flags.location.is_json);
-    });
+    bool is_repeated = false;
+    auto sent =
+        (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& paid) {
+            is_repeated = paid.is_repeated;
+            print_paid(paid, *payee, is_epoch_unknown, flags.location.is_json);
+        });
+    if (sent && !is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
+    return sent;
 }
 
 Result<void> bump_waiting(const TidyingOptions& options) {

@@ -29,6 +29,8 @@ constexpr auto wordings = std::to_array<Wording>({
      phrase_id("this wallet has too little money for the amount and its fee")},
     {SendError::insufficient_funds, {}, payable_advice},
     {SendError::too_many_coins, FrontEnd::phone, phrase_id("it can pay at most {amount} BZT now")},
+    {SendError::too_many_coins, FrontEnd::terminal,
+     "'bezant wallet merge' does that; at most {amount} BZT can be paid now"},
     {SendError::too_many_coins, {}, payable_advice},
     {SendError::chain_too_long, FrontEnd::phone, {}},
     {SendError::chain_too_long, {}, payable_advice},

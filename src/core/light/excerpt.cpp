@@ -56,7 +56,7 @@ void PaymentTrimmer::trim_stored() {
         for (const Output& output : payment.transaction.outputs) {
             if (!is_own_crumb(output)) continue;
             ++crumbs_;
-            owners_of_crumbs_.insert(output.owner);
+            ++crumbs_by_owner_[output.owner];
         }
     }
     std::ranges::stable_sort(whole, {}, &PaymentFacts::seen_height);
@@ -109,7 +109,7 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
 /// Counts a crumb, and returns whether it is kept.
 bool PaymentTrimmer::admits(const OutPoint& coin, const PublicKeyHash& owner) {
     if (++crumbs_ > crumbs_max) stored_.ignores_crumbs = true;
-    if (owners_of_crumbs_.insert(owner).second || !stored_.ignores_crumbs) return true;
+    if (++crumbs_by_owner_[owner] <= crumbs_of_address_min || !stored_.ignores_crumbs) return true;
     if (!spent_) {
         spent_.emplace();
         for (const auto& [id, payment] : stored_.payments) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 
@@ -10,6 +11,8 @@ namespace bezant::light {
 
 /// A light wallet keeps so many crumbs of others (keys::is_crumb) before it ignores further ones.
 inline constexpr std::size_t crumbs_max = 20'000;
+/// Even then it keeps the first few of each address, so that a request still sees its payments.
+inline constexpr std::size_t crumbs_of_address_min = 10;
 /// A payment of others is kept whole if it has at most so many bytes, or gives the wallet at least
 /// `units_per_kept_byte` for each byte. The wallet can offer only whole payments again.
 inline constexpr std::size_t whole_bytes_max = 1'000;
@@ -23,7 +26,7 @@ inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 /// - Of a payment that is too long, it keeps an excerpt: the id, the first input, which names the
 ///   payer, and the wallet's outputs (PaymentFacts::output_indexes).
 /// - After `crumbs_max` it sets StoredState::ignores_crumbs for good. It then keeps a crumb only if
-///   that is the first crumb to its address, or an own payment from a node's database spends it.
+///   that is among the first of its address, or an own payment from a node's database spends it.
 ///   Other crumbs stay on the chain, where the wallet of a node finds them.
 ///
 /// The wallet's keys must be marked as used first, because that may bring further keys. Outputs to
@@ -48,8 +51,8 @@ private:
 
     StoredState& stored_;
     const keys::Keyring& keyring_;
-    std::size_t crumbs_ = 0;                    ///< stored at the start, or met since
-    std::set<PublicKeyHash> owners_of_crumbs_;  ///< that are kept
+    std::size_t crumbs_ = 0;                                ///< stored at the start, or met since
+    std::map<PublicKeyHash, std::size_t> crumbs_by_owner_;  ///< the same
     std::optional<std::set<OutPoint>>
         spent_;  ///< by own payments, once a crumb is beyond the limit
     bool has_trimmed_stored_ = false;

@@ -91,7 +91,7 @@ void expect_bounded(const Member& member) {
         }
         EXPECT_LE(encoded_size(payment.transaction), allowed);
     }
-    EXPECT_LE(crumbs, crumbs_max + small_gap);
+    EXPECT_LE(crumbs, crumbs_max + small_gap * crumbs_of_address_min);
 }
 
 TEST(WalletCost, WhateverOthersSendTheWalletKeepsItsMoneyAndLittleElse) {
@@ -222,10 +222,11 @@ TEST(WalletCost, AfterAFloodFurtherCrumbsCostNothing) {
     EXPECT_FALSE(mia.world.wallet->request({.amount = crumb}, mia.world.now));
     const PublicKeyHash owner = mia.world.wallet->request({}, mia.world.now).value().owner;
     mia.world.node().invent({{crumb, owner}});
+    mia.world.node().invent({{crumb, owner}});
     mia.confirm();
-    EXPECT_EQ(mia.world.wallet->at(mia.world.now).requests().at(0).received, crumb);
+    EXPECT_EQ(mia.world.wallet->at(mia.world.now).requests().at(0).received.value, 2 * crumb.value);
     const LightWallet& own = *mia.world.wallet;
-    EXPECT_EQ(wallet_statement(own.books(), own.keyring(), {}).size(), 12U);
+    EXPECT_EQ(wallet_statement(own.books(), own.keyring(), {}).size(), 13U);
 }
 
 TEST(WalletCost, APaymentOfAnIgnoredCrumbByAnotherDeviceIsNotRepeated) {
