@@ -67,8 +67,8 @@ void print_tidied(const SignedPayment& paid, bool is_json) {
 
 /// Says what a payment of `all` has left.
 void warn_of_rest(WalletBackend& wallet) {
-    const auto balances = wallet.balances();
-    const auto rest = balances ? amount_in(member_of(*balances, "mine"), "trusted") : std::nullopt;
+    const auto money = wallet.balances();
+    const auto rest = money ? amount_in(member_of(*money, "mine"), "trusted") : std::nullopt;
     if (rest.value_or(Amount{}) == Amount{}) return;
     print_warning(fmt::format(
         "the wallet still has {} BZT; coins that are worth less than their fee stay, and for small "
