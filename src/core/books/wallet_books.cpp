@@ -94,6 +94,7 @@ void WalletBooks::start_over() {
     other_owners_.clear();
     other_pending_owners_.clear();
     received_.clear();
+    incomes_.reset();
     lost_rewards_.clear();
     std::vector<FreeCoin> found;
     found.reserve(graph_.all().size());
@@ -105,7 +106,7 @@ void WalletBooks::start_over() {
         const Sighting* const block = on_chain(payment);
         if (block == nullptr) unconfirmed_.insert(payment);
         if (block == nullptr || block->height != height || block->position != position) continue;
-        add_incomes(payment, *block);
+        count(payment, true);
         const std::vector<Output>& outputs = payment->transaction.outputs;
         for (std::uint32_t i = 0; i < outputs.size(); ++i)
             if (enter_coin(payment->coin_at(i), outputs[i], *block))
@@ -150,9 +151,9 @@ void WalletBooks::file(Payment payment) {
     const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
     const Sighting* const block = on_chain(payment);
     if (block == nullptr) unconfirmed_.insert(payment);
-    const bool has_stayed = was_confirmed && block != nullptr && payment->sightings.size() == 1;
-    if (was_confirmed && !has_stayed) remove_incomes(payment);
-    if (block != nullptr && !has_stayed) add_incomes(payment, *block);
+    if ((block != nullptr) != was_confirmed) count(payment, !was_confirmed);
+    if (incomes_ && was_confirmed) incomes_->remove(*payment);
+    if (incomes_ && block != nullptr) incomes_->add(*payment, *block, keyring_);
     note_owners(payment);
     for (std::size_t i = 0; i < payment->spent.size(); ++i)
         if (is_ours(payment->spent[i], keyring_))
@@ -177,41 +178,19 @@ void WalletBooks::note_owners(Payment payment) {
     if (concerns({}, payment->spent, keyring_)) own_payments_.insert(payment);
 }
 
-/// Adds a payment's outputs to what their owners received.
-void WalletBooks::add_incomes(Payment payment, const Sighting& block) {
-    const auto place = [](const auto& each) { return std::pair{each.height, each.position}; };
-    for (const auto& [amount, owner] : payment->transaction.outputs) {
-        const auto path = keyring_.path_of(owner);
-        if (!path) continue;
-        auto& [sum, incomes] = received_[owner];
-        if (sum == 0 && amount > Amount{}) paid_keys_.insert({path->branch, path->index});
-        sum += amount.value;
-        auto next = std::ranges::upper_bound(incomes, place(block), {}, place);
-        if (next == incomes.begin() || std::prev(next)->payment != payment)
-            next = incomes.insert(next, {payment, block.height, block.position, {}, amount}) + 1;
-        Income& income = *std::prev(next);
-        add(income.sum, amount);
-        income.smallest = std::min(income.smallest, amount);
-    }
-}
-
-/// Takes that back. It searches from the newest income, because the chain changes at its end.
-void WalletBooks::remove_incomes(Payment payment) {
-    std::set<PublicKeyHash> owners;
+/// Adds a payment's outputs to what their owners received, or subtracts them.
+void WalletBooks::count(Payment payment, bool is_confirmed) {
     for (const Output& output : payment->transaction.outputs) {
-        const auto found = received_.find(output.owner);
-        if (found == received_.end() || !owners.insert(output.owner).second) continue;
-        auto& [sum, incomes] = found->second;
-        const auto income = std::find_if(incomes.rbegin(), incomes.rend(), [&](const Income& each) {
-            return each.payment == payment;
-        });
-        if (income == incomes.rend()) continue;  // the key is newer than the last update
-        sum -= income->sum.value;
-        incomes.erase(std::next(income).base());
-        if (sum > 0) continue;
-        const keys::KeyPath path = keyring_.path_of(output.owner).value();
-        paid_keys_.erase({path.branch, path.index});
-        restorable_ = {};
+        const Wide amount = output.amount.value;
+        const auto path = keyring_.path_of(output.owner);
+        if (!path) continue;
+        const Wide sum = received_[output.owner] += is_confirmed ? amount : -amount;
+        if (sum > 0) {
+            paid_keys_.insert({path->branch, path->index});
+        } else {
+            paid_keys_.erase({path->branch, path->index});
+            restorable_ = {};
+        }
     }
 }
 

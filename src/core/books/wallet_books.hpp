@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/phrase.hpp"
+#include "core/books/income_index.hpp"
 #include "core/books/ledger_view.hpp"
 #include "core/books/wallet_meaning.hpp"
 #include "core/keys/coins_by_amount.hpp"
@@ -50,15 +51,6 @@ struct UnspentCoin {
     friend bool operator==(const UnspentCoin&, const UnspentCoin&) = default;
 };
 
-/// What one confirmed payment gives one address of the wallet.
-struct Income {
-    const PaymentFacts* payment = nullptr;
-    Height height;
-    std::uint32_t position = 0;  ///< in the block
-    Amount sum;
-    Amount smallest;  ///< of its outputs to that address
-};
-
 /// What follows from a wallet's facts, its keys, a chain and a pool: the status
 /// of each payment, the coins, the balance and the history. All members are caches of that
 /// function, so nothing depends on the order in which things happened. The tests have its plain
@@ -97,7 +89,7 @@ public:
     [[nodiscard]] Amount received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                      bool with_immature) const;
     /// Returns the confirmed payments to an address, in the order of the chain. The result is valid
-    /// until the books change.
+    /// until the books change. Only the first call reads the history.
     [[nodiscard]] std::span<const Income> incomes_of(const PublicKeyHash& owner) const;
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
     /// Nobody else can add to them.
@@ -192,18 +184,11 @@ private:
         bool is_trusted = true;     ///< it and its waiting ancestors spend our coins only
     };
 
-    /// What an address has received in confirmed payments.
-    struct Received {
-        Wide sum = 0;
-        boost::container::small_vector<Income, 1> incomes;  ///< in the order of the chain
-    };
-
     // The chain (wallet_books.cpp).
     void start_over();
     void move_to(BlockIndex tip);
     void file(Payment payment);
-    void add_incomes(Payment payment, const Sighting& block);
-    void remove_incomes(Payment payment);
+    void count(Payment payment, bool is_confirmed);
     void note_owners(Payment payment);
     void update_coin(const OutPoint& outpoint);
     [[nodiscard]] bool enter_coin(const OutPoint& coin, const Output& output,
@@ -247,7 +232,9 @@ private:
     // others.
     std::set<std::size_t> other_owners_;
     std::set<std::size_t> other_pending_owners_;
-    std::map<PublicKeyHash, Received> received_;
+    std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments
+    /// It is made for the first question, so a miner with many rewards and no request has none.
+    mutable std::optional<IncomeIndex> incomes_;
     std::set<Payment> own_payments_;
     std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
     mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least

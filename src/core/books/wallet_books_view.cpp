@@ -32,7 +32,7 @@ Amount WalletBooks::spendable(std::uint32_t confirmations) const {
 Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                 bool with_immature) const {
     const auto found = received_.find(owner);
-    Wide sum = found == received_.end() ? 0 : found->second.sum;
+    Wide sum = found == received_.end() ? 0 : found->second;
     std::map<OutPoint, Output> too_young;
     visit_recent(confirmations, [&](const OutPoint& coin, const Output& output) {
         if (output.owner == owner) too_young.emplace(coin, output);
@@ -47,9 +47,13 @@ Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confir
 }
 
 std::span<const Income> WalletBooks::incomes_of(const PublicKeyHash& owner) const {
-    const auto found = received_.find(owner);
-    if (found == received_.end()) return {};
-    return {found->second.incomes.data(), found->second.incomes.size()};
+    if (!incomes_) {
+        incomes_.emplace();
+        for (const auto& seen : graph_.seen({}, next_height()))
+            if (is_in_history(seen))
+                incomes_->add(*seen.payment, *on_chain(seen.payment), keyring_);
+    }
+    return incomes_->of(owner);
 }
 
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <span>
+#include <vector>
+
+#include "core/books/payment_facts.hpp"
+#include "core/keys/keyring.hpp"
+
+namespace bezant {
+
+/// What one confirmed payment gives one address of a wallet.
+struct Income {
+    const PaymentFacts* payment = nullptr;
+    Height height;
+    std::uint32_t position = 0;  ///< in the block
+    Amount sum;
+    Amount smallest;  ///< of its outputs to that address
+};
+
+/// The confirmed payments to each address of a wallet, in the order of the chain. Changes are cheap
+/// at the chain's end.
+class IncomeIndex {
+public:
+    /// Adds what a payment in this block gives these keys. It must not be in the index.
+    void add(const PaymentFacts& payment, const Sighting& block, const keys::Keyring& keyring);
+    /// Removes a payment, if it is there.
+    void remove(const PaymentFacts& payment);
+    [[nodiscard]] std::span<const Income> of(const PublicKeyHash& owner) const;
+
+private:
+    std::map<PublicKeyHash, std::vector<Income>> by_owner_;
+};
+
+}  // namespace bezant
