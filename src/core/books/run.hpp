@@ -13,9 +13,9 @@ namespace bezant {
 // (docs/paying-once.md, "Tables").
 
 /// Without a name, what was done longer ago may belong to another month.
-inline constexpr Duration unnamed_repeat_max = seconds(20 * 86'400);
+inline constexpr Duration unnamed_repeat_max = seconds(std::int64_t{20} * 86'400);
 /// A name that was used longer ago may belong to another year.
-inline constexpr Duration named_repeat_max = seconds(300 * 86'400);
+inline constexpr Duration named_repeat_max = seconds(std::int64_t{300} * 86'400);
 
 /// What a run must know of the wallet besides its statement and its requests.
 struct RunFacts {

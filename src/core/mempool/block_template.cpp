@@ -49,8 +49,8 @@ std::uint32_t header_time(Time now, const ParentContext& parent, const Parameter
 }  // namespace
 
 Block make_block_template(const Archive& archive, const Mempool& pool, BlockIndex tip,
-                          const Signer& miner, const PublicKeyHash& paid, Time now, TreeShape shape,
-                          const PaymentSet* only) {
+                          const Signer& miner, const PublicKeyHash& paid, Time now,
+                          const TemplateLimits& limits) {
     const Parameters& parameters = archive.parameters();
     const ParentContext parent = archive.context_of(tip);
     const Height height = next(parent.height);
@@ -60,8 +60,8 @@ Block make_block_template(const Archive& archive, const Mempool& pool, BlockInde
     };
     Transaction coinbase = coinbase_with(Amount{1});
     const std::size_t overhead = header_bytes + count_bytes_max + encoded_size(coinbase);
-    auto selection = pool.select(parameters.block_bytes_max - overhead, only);
-    if (shape == TreeShape::full) make_tree_full(selection, archive.transactions());
+    auto selection = pool.select(parameters.block_bytes_max - overhead, limits.only);
+    if (limits.shape == TreeShape::full) make_tree_full(selection, archive.transactions());
     coinbase = coinbase_with(selection.fees);
 
     Block block;

@@ -17,13 +17,17 @@ enum class TreeShape : std::uint8_t {
     full,
 };
 
+/// Which payments of the pool a block template may have.
+struct TemplateLimits {
+    TreeShape shape = TreeShape::any;
+    const PaymentSet* only = nullptr;  ///< as for Mempool::select
+};
+
 /// Makes a block on `tip` that is complete except for its nonce. It has the pool's best payments,
 /// and a coinbase that pays subsidy and fees to `paid` and is signed by `miner`. Its time is `now`,
-/// or later if it would not be above the median of the last 11 blocks. `only` is as for
-/// Mempool::select.
+/// or later if it would not be above the median of the last 11 blocks.
 [[nodiscard]] Block make_block_template(const Archive& archive, const Mempool& pool, BlockIndex tip,
                                         const Signer& miner, const PublicKeyHash& paid, Time now,
-                                        TreeShape shape = TreeShape::any,
-                                        const PaymentSet* only = nullptr);
+                                        const TemplateLimits& limits = {});
 
 }  // namespace bezant

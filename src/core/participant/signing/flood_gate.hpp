@@ -30,9 +30,9 @@ public:
     /// A payment with change and two references is due after a minute with 10.00, after ten
     /// with 1.00.
     static constexpr std::uint64_t ordinary_weight = 3'600;
-    static constexpr std::uint64_t ordinary_hundredth_seconds = 1'000 * 60;
+    static constexpr std::uint64_t ordinary_hundredth_seconds = std::uint64_t{1'000} * 60;
     /// Older coins count no more, or else a year of waiting would buy a year's flood in a day.
-    static constexpr Duration age_max = seconds(6 * 3'600);
+    static constexpr Duration age_max = seconds(std::int64_t{6} * 3'600);
     /// The budget of all signers together, in weight. Each has an equal share.
     static constexpr std::uint64_t budget_a_day = 4'000'000;
     static constexpr std::uint64_t budget_max = 1'000'000;

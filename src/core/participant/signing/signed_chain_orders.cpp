@@ -120,7 +120,7 @@ void SignedChain::force(Turn& turn, const Signers& signers) {
     const Signer& key = self_.wallet.key();
     const Mempool empty{self_.archive, {}};
     SignedBlock forced{make_block_template(self_.archive, empty, self_.chain.tip(), key,
-                                           self_.wallet.owner(), turn.now, TreeShape::any),
+                                           self_.wallet.owner(), turn.now),
                        {next_decision()}};
     Decision& decision = forced.certificate.decision;
     decision.next = signers;

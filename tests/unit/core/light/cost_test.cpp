@@ -291,7 +291,8 @@ TEST(WalletCost, ANewPaymentNeitherRebuildsTheBooksNorSavesTheHistory) {
     Member bar;
     fill_history(bar, payments_without_base_max + 20);
     const auto oldest = [&] { return &bar.world.wallet->books().graph().all().front(); };
-    // A rebuilt graph would lose this mark.
+    // A rebuilt graph would lose this mark, which no interface of the books can set.
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast)
     const_cast<PaymentFacts*>(oldest())->offered_at = Time{1};
     bar.world.written_bytes = 0;
     const TransactionId id = transaction_id(bar.world.node().invent({{bezants(2), mine_at(1)}}));

@@ -138,7 +138,7 @@ private:
     }
 
     // Books that were updated in place equal new ones, which are told what the mempools hold.
-    void compare_with_new_books() {
+    void compare_with_new_books() const {
         const LightWallet& own = *world_.wallet;
         const WalletBooks& books = own.books();
         Hearsay hearsay;

@@ -4,8 +4,8 @@
 
 #include "core/mempool/block_template.hpp"
 #include "tests/seeds.hpp"
-#include "tests/support/currency.hpp"
 #include "tests/support/pool_world.hpp"
+#include "tests/unit/core/mempool/currency.hpp"
 
 namespace bezant {
 namespace {

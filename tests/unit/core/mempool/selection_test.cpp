@@ -217,7 +217,7 @@ TEST(BlockTemplate, WithAFullTreeHasAPowerOfTwoOfTransactions) {
     for (std::uint32_t payments = 0; payments < 9; ++payments) {
         const Block block =
             make_block_template(world.archive, world.pool, genesis_index, world.miner.key,
-                                world.miner.owner, Time{}, TreeShape::full);
+                                world.miner.owner, Time{}, {.shape = TreeShape::full});
         EXPECT_EQ(block.transactions.size(), std::bit_floor(payments + 1));
         EXPECT_EQ(block.transactions.front().outputs.front().amount,
                   Amount{bezants(10).value + 700 * (block.transactions.size() - 1)});

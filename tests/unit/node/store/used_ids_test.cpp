@@ -7,8 +7,8 @@
 #include "node/store/index/ledger_index.hpp"
 #include "node/store/ledger_storage.hpp"
 #include "tests/seeds.hpp"
-#include "tests/support/currency.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/unit/core/mempool/currency.hpp"
 
 namespace bezant::store {
 namespace {
@@ -127,8 +127,8 @@ private:
         grown_.push_back(std::move(child));
     }
 
-    const test::Person ada_{"ada"};
-    const test::Person ben_{"ben"};
+    test::Person ada_{"ada"};
+    test::Person ben_{"ben"};
     Random random_;
     Parameters rules_;
     test::TemporaryFolder folder_;

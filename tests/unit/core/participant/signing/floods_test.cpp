@@ -2,7 +2,7 @@
 // Free payments are bounded, and a flood keeps no guest out.
 #include "core/mempool/block_template.hpp"
 #include "tests/seeds.hpp"
-#include "tests/support/currency.hpp"
+#include "tests/unit/core/mempool/currency.hpp"
 #include "tests/unit/core/participant/signing/twins.hpp"
 
 namespace bezant::test {
@@ -39,11 +39,12 @@ struct Flood {
             sum += each.coin.amount.value / hundredth.value;
         }
         parts = std::min(parts, sum);
-        for (std::uint64_t i = 0; i < parts; ++i)
+        for (std::uint64_t i = 0; i < parts; ++i) {
             payment.outputs.insert(payment.outputs.end(),
                                    {{hundredths(sum / parts + (i == 0 ? sum % parts : 0)),
                                      spends.front().owner->owner},
                                     reference(++ids)});
+        }
         EXPECT_TRUE(pool.add(archive.add_transaction(payment), chain.tip()));
         return payment;
     }
@@ -74,7 +75,7 @@ struct Flood {
             return;
         }
         const Block block = make_block_template(archive, pool, chain.tip(), club_member(0).key, {},
-                                                Time{}, TreeShape::any, &verdict.passing);
+                                                Time{}, {.only = &verdict.passing});
         const BlockIndex index = archive.add_block(block).value();
         gate.pay_for(index, 1, now);
         ASSERT_TRUE(chain.accept_header(index, now));
