@@ -122,8 +122,8 @@ public:
     [[nodiscard]] std::uint32_t requests_left() const;
     /// Makes a request. A standing one is made only once with the same terms.
     [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
-    /// Returns all standing requests and so many of the newest single ones, newest first. It is
-    /// linear in the requests, and in the payments to those that it returns.
+    /// Returns all standing requests and the newest `single_max` single ones, newest first. The
+    /// cost is linear in all requests, and in the payments to the returned requests.
     [[nodiscard]] std::vector<RequestReport> requests(std::size_t single_max = SIZE_MAX) const;
 
 private:

@@ -17,7 +17,7 @@ namespace {
 /// the fee.
 constexpr std::size_t small_count_max = 252;
 
-/// Or else whoever sends a wallet crumbs would decide how long its payments are.
+/// Limits the crumbs that a payment draws, so that a sender of crumbs cannot make payments large.
 constexpr std::size_t drawn_crumbs_max = 20;
 
 void add(Amount& sum, Amount amount) { sum = at_most_largest(Wide{sum.value} + amount.value); }

@@ -83,8 +83,8 @@ struct StoredState {
     std::optional<Finality> finality{};  ///< on a signed network
     ClubServers club{};                  ///< empty on a mined network
     bool ignores_crumbs = false;         ///< see PaymentTrimmer
-    /// Is set while a base is valid. Whoever removes anything from payments, chain or servers
-    /// resets it.
+    /// The changes since the saved base; empty if no base is valid. Code that removes anything from
+    /// `payments`, `chain` or `servers` must reset this member.
     std::optional<RecentChanges> recent{};
 };
 

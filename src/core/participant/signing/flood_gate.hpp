@@ -14,8 +14,8 @@
 namespace bezant {
 
 /// Returns about how many bytes a payment adds to a node's disk if it has a block of its own. Each
-/// paying output includes the input that will spend it, so that many small coins are no burden to
-/// whoever gets them.
+/// paying output includes the input that will spend it, so the payer, not the payee, bears the
+/// weight of many small coins.
 [[nodiscard]] std::uint64_t disk_weight_of(const Transaction& payment);
 
 /// Bounds what free payments add to the disks, on a network with a currency (docs/design/signed.md,
