@@ -151,7 +151,7 @@ void NodeLog::wallet_warned(std::string_view text) const {
 }
 
 void NodeLog::wallet_noticed(const WalletNotice& notice) {
-    if (const auto warning = warning_of(notice, archive_.parameters().address_prefix))
+    if (const auto warning = warning_of(notice, archive_.parameters()))
         log_.of(LogCategory::wallet).warn("{}", *warning);
 }
 
@@ -225,7 +225,21 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
               name_of_payment(notice.held));
 }
 
+/// Warns every ten minutes while a flood lasts.
+void NodeLog::note_flood(std::size_t held_payments) {
+    seconds_to_flood_warning_ = std::max(seconds_to_flood_warning_ - 1, 0);
+    if (held_payments == 0 || seconds_to_flood_warning_ > 0) return;
+    seconds_to_flood_warning_ = 600;
+    log_.of(LogCategory::node)
+        .warn(
+            "FLOOD: free payments have used up this signer's budget, so it holds {} of them; "
+            "each passes when its coins are old enough, and the newest blocks show who pays "
+            "so often",
+            held_payments);
+}
+
 void NodeLog::note_status(const NodeStatus& status) {
+    note_flood(status.held_payments);
     // What has changed back by the next look is not worth a line.
     if (std::exchange(seen_signers_, status.signers) == status.signers &&
         status.hindrance != Hindrance::listening &&

@@ -51,6 +51,7 @@ public:
     void banned(const PeerReport& peer, Misconduct why) const;
 
 private:
+    void note_flood(std::size_t held_payments);
     void write(const TipMoved& notice) const;
     void write(const BlockMined& notice) const;
     void write(const BlockRefused& notice) const;
@@ -78,6 +79,7 @@ private:
     std::string seen_signers_;
     std::string logged_signers_;
     NodeState seen_state_{};
+    int seconds_to_flood_warning_ = 0;
     int same_states_ = 0;             ///< how often in a row it was seen
     std::set<std::string> refusing_;  ///< peers whose last connection ended at once
 };

@@ -45,6 +45,7 @@ struct NodeStatus {
     Hindrance hindrance = Hindrance::none;
     bool is_disputed = false;  ///< a peer follows a forced handover that was not accepted here
     std::string signers{};     ///< for the log: the epoch, who is reachable, and what is pending
+    std::size_t held_payments = 0;  ///< see FloodGate
 
     /// Whether blocks are not signed, but those that the node has are not in doubt.
     [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }

@@ -173,6 +173,7 @@ NodeStatus signed_status_of(const Participant& participant, Time now) {
         status.state != NodeState::up_to_date &&
         (status.stop != SigningStop::none || status.hindrance != Hindrance::listening);
     status.advice = advice_on(status.hindrance, chain);
+    status.held_payments = chain.held_payments();
     const auto& record = chain.record();
     // Whatever it is run for, `resume` ends a doubt, too.
     if (record && record->doubt != VoteRecord::Doubt::none &&

@@ -42,6 +42,11 @@ struct Call {
 };
 using Answer = Result<json::value>;
 
+/// Returns the unit of a network with a currency, and else an empty text.
+[[nodiscard]] inline std::string own_unit_of(const Parameters& network) {
+    return network.currency.value_or(Currency{}).unit;
+}
+
 // Making a wallet, and using its password (wallet_keys.cpp).
 
 [[nodiscard]] Answer read_link(const Call& call);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the wallet on a phone is made, restored, stored and unlocked.
 #include "core/crypto/mnemonic.hpp"
+#include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/json_members.hpp"
 
@@ -113,7 +114,8 @@ Answer read_link(const Call& call) {
 Answer read_network(const Call& call) {
     const auto network = network_of(call);
     if (!network) return unexpected{network.error()};
-    return json::value{{"name", network->parameters.name},
+    return json::value{{"name", title_of(network->parameters)},
+                       {"unit", own_unit_of(network->parameters)},
                        {"network", light::fingerprint_of(network->parameters.genesis_hash)}};
 }
 

@@ -2,8 +2,10 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
+#include "core/books/order_ids.hpp"
 #include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/light/link_epoch.hpp"
 #include "core/light/picture.hpp"
 #include "core/light/redemption.hpp"
@@ -34,10 +36,10 @@ Result<Amount> typed_amount(const std::string& typed) {
                     phrase("write it as 2.50 or 2,50"))};
 }
 
-Result<PublicKeyHash> typed_owner(const Call& call, const std::string& address) {
-    const auto owner = owner_of_address(address, call.parameters().address_prefix);
-    if (owner) return *owner;
-    const AddressReason reason = owner.error().reason;
+Result<Address> typed_address(const Call& call, const std::string& text) {
+    const auto address = address_on(call.parameters(), text);
+    if (address) return *address;
+    const AddressReason reason = address.error().reason;
     if (reason == AddressReason::other_network)
         return unexpected{input_error(phrase("the address belongs to another network"),
                                       phrase("this wallet cannot pay it"))};
@@ -50,19 +52,20 @@ Result<PublicKeyHash> typed_owner(const Call& call, const std::string& address) 
 
 /// The page draws the key for each order, and keeps it across reloads.
 Result<SendOrder> order_of(const Call& call) {
-    const auto owner = typed_owner(call, call.text("address"));
-    if (!owner) return unexpected{owner.error()};
+    const auto address = typed_address(call, call.text("address"));
+    if (!address) return unexpected{address.error()};
     const auto amount = typed_amount(call.text("amount"));
     if (!amount) return unexpected{amount.error()};
     const std::string note = trimmed(call.text("note"));
     if (const auto plain = light::check_note(note); !plain) return unexpected{plain.error()};
     const bool is_once = call.text("kind") == "once" && !is_true_in(call.request, "mayRepeat");
     const std::string key = call.text("key");
-    return SendOrder{.outputs = {{*amount, *owner}},
+    return SendOrder{.outputs = {{*amount, address->owner}},
                      .fee = {},
                      .idempotency_key = key.empty() ? key : std::string{random_key_prefix} + key,
                      .label = note,
-                     .requested = is_once ? *amount : Amount{}};
+                     .requested = is_once ? *amount : Amount{},
+                     .purposes = {{address->topic}}};
 }
 
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
@@ -93,16 +96,18 @@ bool needs_password(const Call& call, Amount sum) {
 /// Whether the wallet knows another payee under the name that a link claims.
 bool is_name_taken(const Call& call, const PublicKeyHash& payee) {
     const std::string claimed = likeness_of(call.text("claimedName"));
+    const keys::Keyring& keyring = call.light().keyring();
     return std::ranges::any_of(call.light().stored().records.labels, [&](const auto& each) {
         const auto& [kind, owner] = each.first;
         return kind == LabelKind::address && owner != payee.bytes &&
-               likeness_of(each.second) == claimed && !call.light().keyring().path_of({owner});
+               likeness_of(each.second) == claimed &&
+               !keyring.path_of(address_of_record({owner}, keyring).owner);
     });
 }
 
 /// Returns an `Acquaintance`. A name stays with the address that was first paid under it.
 json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
-    const bool was_paid = call.decider().paid_to(payee).newest.has_value();
+    const bool was_paid = call.decider().has_paid(payee);
     const std::string name =
         was_paid ? call.light().stored().records.label({LabelKind::address, payee.bytes}) : "";
     return {{"wasPaid", was_paid},
@@ -111,21 +116,23 @@ json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
 }
 
 /// All vouchers go to one address, so that a second try makes the same payment.
-Result<PublicKeyHash> address_for_vouchers(const Call& call) {
+Result<Address> address_for_vouchers(const Call& call) {
+    if (call.parameters().currency)
+        return call.decider().address_for(topic_of(TopicKind::redemption, {}));
     light::LightWallet& own = call.light();
     const WalletRecords& records = own.stored().records;
     for (const auto& [subject, text] : records.labels) {
         if (const PublicKeyHash owner{subject.second}; text == voucher_label &&
                                                        own.keyring().path_of(owner) &&
                                                        !records.requests.contains(owner))
-            return owner;
+            return Address{owner};
     }
     const auto path = call.decider().next_address(UserWallet::AddressUse::one_payer);
     if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const PublicKeyHash owner = public_key_hash(own.keyring().public_key(*path));
     own.apply(ChangeSet{.records = {.labels = {{{LabelKind::address, owner.bytes}, voucher_label}}},
                         .issued = *path});
-    return owner;
+    return Address{owner};
 }
 
 void keep_name(const Call& call, const Output& paid) {
@@ -154,9 +161,9 @@ Answer payable(const Call& call) {
 }
 
 Answer picture(const Call& call) {
-    const auto owner = typed_owner(call, call.text("address"));
-    if (!owner) return unexpected{owner.error()};
-    return json::value(light::picture_of(*owner));
+    const auto address = typed_address(call, call.text("address"));
+    if (!address) return unexpected{address.error()};
+    return json::value(light::picture_of(address->owner));
 }
 
 // The payment is not kept: until it is confirmed, the voucher itself can make it again.
@@ -164,9 +171,9 @@ Answer redeem(const Call& call) {
     const BlockHash& genesis = call.parameters().genesis_hash;
     const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
     if (!link.voucher || !link.amount || link.network != light::fingerprint_of(genesis))
-        return unexpected{input_error(
-            phrase("this is no whole voucher of {network}", {{"network", call.parameters().name}}),
-            phrase("scan it again"))};
+        return unexpected{input_error(phrase("this is no whole voucher of {network}",
+                                             {{"network", title_of(call.parameters())}}),
+                                      phrase("scan it again"))};
     const light::LightWallet& own = call.light();
     for (const PaymentFacts* spender : own.books().graph().spenders(link.voucher->coin))
         if (own.books().counts(spender))
@@ -205,7 +212,8 @@ Answer read_redeemed(const Call& call) {
 
 Answer receive(const Call& call) {
     RequestTerms terms{.note = trimmed(call.text("note")),
-                       .is_standing = is_true_in(call.request, "isStanding")};
+                       .is_standing = is_true_in(call.request, "isStanding"),
+                       .key = std::string{random_key_prefix} + call.text("key")};
     if (!trimmed(call.text("amount")).empty()) {
         const auto amount = typed_amount(call.text("amount"));
         if (!amount) return unexpected{amount.error()};
@@ -228,14 +236,14 @@ Answer read_payee(const Call& call) {
     if (!link->network.empty() &&
         link->network != light::fingerprint_of(call.parameters().genesis_hash)) {
         return unexpected{input_error(phrase("the link is for another network than {network}",
-                                             {{"network", call.parameters().name}}),
+                                             {{"network", title_of(call.parameters())}}),
                                       phrase("this wallet cannot pay it"))};
     }
     if (link->address.empty())
         return unexpected{input_error(phrase("this names nobody to pay"),
                                       phrase("ask the payee for an address"))};
-    if (const auto owner = typed_owner(call, link->address); !owner)
-        return unexpected{owner.error()};
+    if (const auto address = typed_address(call, link->address); !address)
+        return unexpected{address.error()};
     return json::value{
         {"address", link->address}, {"amount", link->amount ? to_text(*link->amount) : ""},
         {"note", link->note},       {"claimedName", link->name},
@@ -256,7 +264,7 @@ Answer quote(const Call& call) {
     order->fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
     const auto plan = call.decider().quote(*order);
     if (!plan) return unexpected{error_of(plan.error(), call, *order)};
-    const auto same = call.decider().paid_to(order->outputs.front().owner, plan->paid).newest;
+    const auto same = call.decider().paid_to(order->payee_at(0), plan->paid).newest;
     Amount total = plan->paid;
     add(total, plan->fee);
     return json::value{{"amount", to_text(plan->paid)},

@@ -2,7 +2,9 @@
 // What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
 #include <algorithm>
 
+#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"
@@ -16,12 +18,14 @@ std::string text_unless_zero(Amount amount) { return amount == Amount{} ? "" : t
 /// Returns the first payee of an outgoing payment, or else the wallet's first address that it pays.
 std::string paid_address(const light::LightWallet& light, const PaymentFacts& payment,
                          bool is_outgoing) {
-    const std::vector<Output>& outputs = payment.transaction.outputs;
-    const auto paid = std::ranges::find_if(outputs, [&](const Output& output) {
-        return is_ours(output, light.keyring()) != is_outgoing;
-    });
-    if (paid == outputs.end()) return {};
-    return address_of(paid->owner, light.stored().parameters.address_prefix);
+    const Transaction& transaction = payment.transaction;
+    for (std::size_t i = 0; i < transaction.outputs.size(); ++i) {
+        if (!is_reference(transaction, i) &&
+            is_ours(transaction.outputs[i], light.keyring()) != is_outgoing)
+            return address_of(address_paid_by(transaction, i),
+                              light.stored().parameters.address_prefix);
+    }
+    return {};
 }
 
 /// The change of own payments counts: it comes from confirmed coins, and can be spent.
@@ -69,9 +73,12 @@ json::array problems_json(const light::LightWallet& light, Time now) {
 std::string note_of(const light::LightWallet& light, const PaymentFacts& payment) {
     const WalletRecords& records = light.stored().records;
     std::string note = records.label({LabelKind::payment, payment.id.bytes});
-    for (const Output& output : payment.transaction.outputs)
-        if (note.empty() && is_ours(output, light.keyring()))
-            note = records.label_in(payment, output.owner);
+    for (std::size_t i = 0; i < payment.transaction.outputs.size() && note.empty(); ++i) {
+        if (const auto address = light.books().income_at(&payment, i))
+            note = is_kind(address->topic, TopicKind::redemption)
+                       ? voucher_label
+                       : records.label_in(payment, address->key());
+    }
     return note;
 }
 
@@ -91,7 +98,7 @@ json::value day_of(const Call& call, const RequestReport& report) {
     const auto is_of_today = [&](const Sighting& block) { return block.time >= start; };
     std::size_t count = 0;
     Amount sum;
-    for (const Income& income : books.incomes_of(report.owner)) {
+    for (const Income& income : books.incomes_of(report.address())) {
         const PaymentFacts& payment = *income.payment;
         if (std::ranges::none_of(payment.sightings, is_of_today) ||
             books.next_height().value - income.height.value < confirmations_min ||
@@ -230,7 +237,8 @@ Answer view(const Call& call) {
     for (const PaymentFacts* payment : listed.payments) history.push_back(entry_of(call, *payment));
     auto [requests, has_older_requests] = requests_json(call, listed, entries);
     const auto proof = light.source().proof();
-    return json::value{{"name", call.parameters().name},
+    return json::value{{"name", title_of(call.parameters())},
+                       {"unit", own_unit_of(call.parameters())},
                        {"state", to_text(light.source().state(call.now))},
                        {"problems", problems_json(light, call.now)},
                        {"progress",

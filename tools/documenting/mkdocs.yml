@@ -33,6 +33,7 @@ nav:
   - Run a network:
       - Start a coin in five minutes: start-network.md
       - club.md
+      - currency.md
       - phone.md
       - light.md
       - wallet.md

@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { HistoryTable } from "../chain/history_table";
 import { counted } from "../texts";
 import { amountText, changeText } from "../moment";
+import { useUnit } from "../unit";
 import { useAnswer } from "./answer";
 import { unitsOf, type History } from "./node";
 import { linkToBlock, linkToPayment } from "./selection";
@@ -20,6 +21,7 @@ interface Props {
 
 /** Balance and history, which only a node with an index can tell. */
 export function AddressDetails({ state, address }: Props): ReactNode {
+  const { unit, isOwnUnit } = useUnit();
   const tip = state.chain.bestblockhash;
   const name = encodeURIComponent(address);
   const [longest, setLongest] = useState(step);
@@ -30,10 +32,10 @@ export function AddressDetails({ state, address }: Props): ReactNode {
   return (
     <>
       <section className="card">
-        <h2>{amountText(unitsOf(owner.balance))} BZT</h2>
+        <h2>{amountText(unitsOf(owner.balance))} {unit}</h2>
         <p>belong to this address, after {counted(owner.txcount, "transaction")}.</p>
         <code className="long">{address}</code>
-        <p className="soft">Its owner may have more: a wallet sends change to new addresses.</p>
+        {!isOwnUnit && <p className="soft">Its owner may have more: a wallet sends change to new addresses.</p>}
       </section>
       <section className="card chain-details" aria-label="History of the address">
         <h3>History, newest first</h3>

@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { shortened } from "../chain/owners";
 import { counted } from "../texts";
 import { amountText } from "../moment";
+import { useUnit } from "../unit";
 import { useAnswer } from "./answer";
 import { Keys } from "./keys";
 import { isReward, paymentOf, unitsOf, type WholeBlock } from "./node";
@@ -43,6 +44,7 @@ function standingOf({ confirmations, height, signed_by }: WholeBlock): string {
 }
 
 function Facts({ block }: { block: WholeBlock }): ReactNode {
+  const { isOwnUnit } = useUnit();
   const { hash, previousblockhash, nextblockhash, time, miner, issued, fees, size, height } = block;
   return (
     <dl className="values">
@@ -72,7 +74,7 @@ function Facts({ block }: { block: WholeBlock }): ReactNode {
           </dd>
         </>
       )}
-      {issued !== undefined && fees !== undefined && height > 0 && (
+      {issued !== undefined && fees !== undefined && height > 0 && !isOwnUnit && (
         <>
           <dt>reward</dt>
           <dd>{amountText(unitsOf(issued))} BZT of new money</dd>

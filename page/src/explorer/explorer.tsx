@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } fro
 import { Boundary } from "../boundary";
 import { Logo, ThemeSwitch } from "../header";
 import type { NodeStart } from "../protocol";
+import { OwnUnit } from "../unit";
 import "../chain/chain.css";
 import "../page.css";
 import { AddressDetails } from "./address_details";
@@ -33,7 +34,7 @@ export function Explorer({ start }: { start: NodeStart }): ReactNode {
         <h1>
           <Logo /> Bezant
         </h1>
-        <p className="scenario">network {start.network}</p>
+        <p className="scenario">network {state?.chain.title ?? start.network}</p>
         <Standing {...watched} />
         <div className="tools">
           <ThemeSwitch />
@@ -42,22 +43,24 @@ export function Explorer({ start }: { start: NodeStart }): ReactNode {
       <main className="stage">
         <div className="view">
           {state ? (
-            <div className="explorer node">
-              <div className="node-side chain-side">
-                <Boundary name="The search">
-                  <SearchField state={state} />
-                </Boundary>
-                <Chosen start={start} state={state} selection={selection} />
+            <OwnUnit.Provider value={state.chain.unit ?? ""}>
+              <div className="explorer node">
+                <div className="node-side chain-side">
+                  <Boundary name="The search">
+                    <SearchField state={state} />
+                  </Boundary>
+                  <Chosen start={start} state={state} selection={selection} />
+                </div>
+                <div className="node-ledger">
+                  <Boundary name="The newest blocks">
+                    <NewestBlocks state={state} selection={selection} showMore={watch.showMore} />
+                  </Boundary>
+                  <Boundary name="The waiting payments">
+                    <WaitingPayments pool={state.pool} selection={selection} />
+                  </Boundary>
+                </div>
               </div>
-              <div className="node-ledger">
-                <Boundary name="The newest blocks">
-                  <NewestBlocks state={state} selection={selection} showMore={watch.showMore} />
-                </Boundary>
-                <Boundary name="The waiting payments">
-                  <WaitingPayments pool={state.pool} selection={selection} />
-                </Boundary>
-              </div>
-            </div>
+            </OwnUnit.Provider>
           ) : (
             <p className="soft">{watched.isSilent ? "The node does not answer." : "The node is asked …"}</p>
           )}

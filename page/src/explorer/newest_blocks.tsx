@@ -70,4 +70,4 @@ export function NewestBlocks({ state, selection, showMore }: Props): ReactNode {
 }
 
 const titleOf = ({ size, fees }: BlockWithIds): string =>
-  `${bytesText(size)}, fees ${amountText(unitsOf(fees ?? 0))} BZT`;
+  fees ? `${bytesText(size)}, fees ${amountText(unitsOf(fees))} BZT` : bytesText(size);

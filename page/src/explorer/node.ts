@@ -48,6 +48,10 @@ export interface ChainInfo {
   reachable?: string[];
   /** How many more signers may fail; negative if payments would wait. */
   may_fail?: number;
+  /** These are only on a network with a unit of its own. */
+  title?: string;
+  unit?: string;
+  reserve?: string;
   advice: string;
 }
 
@@ -86,7 +90,8 @@ export interface Transaction {
   txid: string;
   size: number;
   vin: { coinbase?: string; prevout?: { value: number; address: string } }[];
-  vout: { value: number; address: string }[];
+  /** A reference has no address. */
+  vout: { value: number; address?: string }[];
   fee?: number;
   blockhash?: string;
   confirmations?: number;
@@ -121,7 +126,7 @@ export function paymentOf(transaction: Transaction): Payment {
   return {
     id: txid,
     inputs: vin.flatMap(({ prevout }) => (prevout ? [coinOf(prevout)] : [])),
-    outputs: vout.map(coinOf),
+    outputs: vout.flatMap(({ value, address }) => (address ? [coinOf({ value, address })] : [])),
     fee: unitsOf(fee ?? 0),
     bytes: size,
   };

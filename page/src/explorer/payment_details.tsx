@@ -4,6 +4,7 @@ import { shortened, totalOf } from "../chain/owners";
 import { counted } from "../texts";
 import { amountText } from "../moment";
 import type { Coin } from "../protocol";
+import { useUnit } from "../unit";
 import { useAnswer } from "./answer";
 import { isReward, paymentOf, type NodeError, type Transaction, type WholeBlock } from "./node";
 import { linkToAddress, linkToBlock } from "./selection";
@@ -48,6 +49,7 @@ function FromNode({ state, id }: Props): ReactNode {
 }
 
 function Details({ found, problem }: { found: Found | null; problem: NodeError | null }): ReactNode {
+  const { unit, isOwnUnit } = useUnit();
   if (problem) return <Refused what="This payment was not found" problem={problem} />;
   if (!found) return <p className="card soft">The node looks for the payment …</p>;
   const { transaction, block } = found;
@@ -55,7 +57,7 @@ function Details({ found, problem }: { found: Found | null; problem: NodeError |
   return (
     <>
       <section className="card">
-        <h2>{titleOf(found)}</h2>
+        <h2>{titleOf(found, unit)}</h2>
         <p>{standingOf(found)}</p>
       </section>
       <section className="card chain-details" aria-label="Details of the payment">
@@ -76,7 +78,7 @@ function Details({ found, problem }: { found: Found | null; problem: NodeError |
               <dd>{dateText(block.time)}</dd>
             </>
           )}
-          {transaction.fee !== undefined && (
+          {transaction.fee !== undefined && !isOwnUnit && (
             <>
               <dt>fee</dt>
               <dd>{amountText(payment.fee)} BZT, for the miner</dd>
@@ -100,9 +102,9 @@ function Height({ hash }: { hash: string }): ReactNode {
   return answer ? answer.height.toLocaleString("en") : <code>{shortened(hash)}</code>;
 }
 
-function titleOf({ transaction }: Found): string {
+function titleOf({ transaction }: Found, unit: string): string {
   const { id, outputs } = paymentOf(transaction);
-  return isReward(transaction) ? `New coins of ${amountText(totalOf(outputs))} BZT` : `Payment ${shortened(id)}`;
+  return isReward(transaction) ? `New coins of ${amountText(totalOf(outputs))} ${unit}` : `Payment ${shortened(id)}`;
 }
 
 function standingOf({ block }: Found): string {
@@ -112,6 +114,7 @@ function standingOf({ block }: Found): string {
 }
 
 function Coins({ title, coins }: { title: string; coins: Coin[] }): ReactNode {
+  const { unit } = useUnit();
   return (
     <section>
       <h3>{title}</h3>
@@ -121,7 +124,7 @@ function Coins({ title, coins }: { title: string; coins: Coin[] }): ReactNode {
             <a href={linkToAddress(String(owner))} title={String(owner)}>
               {shortened(String(owner))}
             </a>
-            <span>{amountText(amount)} BZT</span>
+            <span>{amountText(amount)} {unit}</span>
           </li>
         ))}
       </ul>

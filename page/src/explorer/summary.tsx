@@ -3,6 +3,8 @@ import type { ReactNode } from "react";
 import { counted } from "../texts";
 import { amountText } from "../moment";
 import type { NodeStart } from "../protocol";
+import { useUnit } from "../unit";
+import { useAnswer } from "./answer";
 import { Keys } from "./keys";
 import { lacksPeers, unitsOf, type Activity, type ChainInfo } from "./node";
 import { agoText } from "./texts";
@@ -15,6 +17,7 @@ const rounded = (value: number): string => value.toLocaleString("en", { maximumS
 
 /** What the node does, in a sentence and in figures. */
 export function Summary({ start, state }: { start: NodeStart; state: NodeState }): ReactNode {
+  const { unit } = useUnit();
   const { chain, activity } = state;
   return (
     <>
@@ -31,13 +34,28 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
           <dd>{chain.signers ? <Keys keys={chain.signers} /> : miningText(activity)}</dd>
           {chain.signers && <Safety chain={chain} />}
           <dt>all money</dt>
-          <dd>{amountText(unitsOf(chain.supply))} BZT</dd>
+          <dd>{amountText(unitsOf(chain.supply))} {unit}</dd>
+          {chain.reserve && <Circulation chain={chain} reserve={chain.reserve} />}
           <dt>work</dt>
           <dd>{chain.signers ? "none" : `${counted(Math.round(chain.difficulty * hashesOfDifficultyOne), "hash", "hashes")} for a block`}</dd>
           <dt>program</dt>
           <dd>Bezant {start.version}</dd>
         </dl>
       </section>
+    </>
+  );
+}
+
+/** All money outside the reserve, whose balance only a node with an index can tell. */
+function Circulation({ chain, reserve }: { chain: ChainInfo; reserve: string }): ReactNode {
+  const { answer } = useAnswer<{ balance: number }>(`address/${reserve}`, chain.bestblockhash);
+  if (!answer) return null;
+  return (
+    <>
+      <dt>members have</dt>
+      <dd>
+        {amountText(unitsOf(chain.supply) - unitsOf(answer.balance))} {chain.unit}
+      </dd>
     </>
   );
 }

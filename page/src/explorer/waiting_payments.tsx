@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { shortened } from "../chain/owners";
 import { counted } from "../texts";
 import { amountText } from "../moment";
+import { useUnit } from "../unit";
 import { linkToPayment, type Selection } from "./selection";
 import { bytesText } from "./texts";
 import type { Pool } from "./watch";
@@ -13,6 +14,7 @@ const step = 20;
 export function WaitingPayments({ pool, selection }: { pool: Pool; selection: Selection }): ReactNode {
   const [longest, setLongest] = useState(step);
   const { count, bytes, payments } = pool;
+  const hasFees = !useUnit().isOwnUnit;
   return (
     <section className="card waiting-payments">
       <h2>
@@ -29,8 +31,8 @@ export function WaitingPayments({ pool, selection }: { pool: Pool; selection: Se
             <tr>
               <th>payment</th>
               <th>size</th>
-              <th>fee, BZT</th>
-              <th>BZT a kB</th>
+              {hasFees && <th>fee, BZT</th>}
+              {hasFees && <th>BZT a kB</th>}
             </tr>
           </thead>
           <tbody>
@@ -46,8 +48,8 @@ export function WaitingPayments({ pool, selection }: { pool: Pool; selection: Se
                   </a>
                 </td>
                 <td>{bytesText(size)}</td>
-                <td>{amountText(fee)}</td>
-                <td>{amountText(Math.round((fee * 10) / size) * 100)}</td>
+                {hasFees && <td>{amountText(fee)}</td>}
+                {hasFees && <td>{amountText(Math.round((fee * 10) / size) * 100)}</td>}
               </tr>
             ))}
           </tbody>

@@ -2,10 +2,12 @@
 // The field for an amount. It asks what "1,000" means.
 import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, t } from "../language/language";
+import { useUnit } from "../unit";
 import { Field, refusal, type Typed } from "./parts";
 import { ask } from "./wallet";
 
 export function AmountField({ label, text, change }: { label: string; text: string; change: (text: string) => void }): ReactNode {
+  const { unit } = useUnit();
   const [readings, setReadings] = useState<string[]>([]);
   useEffect(() => void ask("amount", { text }).then(setReadings, () => setReadings([])), [text]);
   return (
@@ -17,7 +19,7 @@ export function AmountField({ label, text, change }: { label: string; text: stri
           {readings.map((reading) => (
             <label key={reading} className="choice">
               <input type="radio" name="reading" value={reading} />
-              {localAmount(reading.replace(/\.00$/, ""))} BZT
+              {localAmount(reading.replace(/\.00$/, ""))} {unit}
             </label>
           ))}
         </fieldset>

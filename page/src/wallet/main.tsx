@@ -6,6 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "re
 import { t } from "../language/language";
 import { LanguageMenu } from "../language/menu";
 import { openRoot } from "../root";
+import { OwnUnit } from "../unit";
 import { home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
 import type { Opened, Standing, Words } from "./protocol";
@@ -118,7 +119,13 @@ function Start(): ReactNode {
   }, []);
   if (standing?.kind === "stopped") return <Stopped text={failureText(standing.failure)} />;
   if (typeof opened === "string") return <Stopped text={opened} hasLink={location.hash !== ""} />;
-  if (opened && standing) return <Wallet opened={opened} standing={standing} />;
+  if (opened && standing) {
+    return (
+      <OwnUnit.Provider value={standing.kind === "open" ? standing.view.unit : opened.unit}>
+        <Wallet opened={opened} standing={standing} />
+      </OwnUnit.Provider>
+    );
+  }
   return (
     <Page title="Bezant" corner={null}>
       <p className="soft">{t("The wallet loads …")}</p>

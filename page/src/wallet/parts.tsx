@@ -6,6 +6,7 @@ import { localAmount, locale, t } from "../language/language";
 import { rich } from "../language/rich";
 import { translated } from "../language/say";
 import type { Failure } from "../protocol";
+import { useUnit } from "../unit";
 import { go, home } from "./navigation";
 import { useIsStalled } from "./wallet";
 
@@ -170,12 +171,14 @@ export function Copyable({ label, action, text }: { label: string; action: strin
 
 /** Says who must be trusted for this page. */
 export function Trust(): ReactNode {
+  const { isOwnUnit } = useUnit();
   return (
     <p className="soft small">
       {rich("This page comes from {server}. The owner of that server sees your addresses, and could change the page to take your money.", {
         server: <Code text={location.host} />,
       })}{" "}
-      {!isSecureContext && t("The connection has no TLS, so others on this network could, too.")} {t("Keep only pocket money here.")}
+      {!isSecureContext && t("The connection has no TLS, so others on this network could, too.")} {t("Keep only pocket money here.")}{" "}
+      {isOwnUnit && t("Your wallet has one lasting address: anybody whom you pay can see your balance and all your purchases.")}
     </p>
   );
 }

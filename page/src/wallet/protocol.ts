@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the page, its worker and the module (src/wasm/wallet.hpp) send each other. Amounts are text in BZT, such as "2.50".
+// What the page, its worker and the module (src/wasm/wallet.hpp) send each other. Amounts are text in the network's unit, such as "2.50".
 import type { Phrase } from "../language/phrase";
 import type { Failure } from "../protocol";
 
@@ -38,6 +38,8 @@ export interface Entry {
 export interface View {
   /** Of the network. */
   name: string;
+  /** Of a club's own money; empty for BZT. */
+  unit: string;
   state: "up_to_date" | "unsure" | "catching_up" | "scanning";
   /** The English text may have a technical reason that the phrase leaves out. */
   problems: { kind: string; text: string; phrase: Phrase }[];
@@ -137,9 +139,10 @@ export interface Opened extends Payee {
   furtherServers: string[];
   /** The further server that has told the network because the link's own is off; or empty. */
   standIn: string;
-  /** The fingerprint of the network, and its name. */
+  /** The fingerprint of the network, its name, and its unit as in a view. */
   network: string;
   name: string;
+  unit: string;
 }
 
 type Nothing = Record<string, never>;
@@ -221,7 +224,7 @@ type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
   link: Link;
-  network: Pick<Opened, "network" | "name">;
+  network: Pick<Opened, "network" | "name" | "unit">;
   turn: Turn;
   failed: null;
   seed: string;

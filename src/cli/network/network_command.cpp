@@ -7,6 +7,7 @@
 #include <cmath>
 #include <memory>
 
+#include <cctype>
 #include <map>
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
@@ -17,7 +18,9 @@
 #include "core/base/hex.hpp"
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/ledger/mining_work.hpp"
+#include "core/ledger/parameters_codec.hpp"
 #include "core/ledger/target.hpp"
 #include "core/rules/bounded.hpp"
 #include "study/report/wrapped_text.hpp"
@@ -40,6 +43,7 @@ struct FoundingFlags {
     std::vector<std::string> signers;
     std::vector<std::string> peers;
     std::string password_file;
+    std::optional<std::string> unit;
 };
 
 /// The wallets of first owners, by the names of their files.
@@ -84,19 +88,20 @@ void explain_blocks(const Parameters& rules) {
 
 void explain_money(const Parameters& rules) {
     constexpr std::size_t shown_max = 20;
-    print_fact(
-        "subsidy",
-        rules.is_signed()
-            ? "none; the signer who proposes a block gets its fees"
-            : fmt::format("{} BZT a block, halved every {} blocks; can be spent after {} blocks",
-                          to_text(rules.initial_subsidy), rules.halving_interval,
-                          rules.coinbase_maturity));
-    print_fact("all money", to_text(maximum_supply(rules)) + " BZT");
+    if (!rules.currency)
+        print_fact("subsidy",
+                   rules.is_signed()
+                       ? "none; the signer who proposes a block gets its fees"
+                       : fmt::format(
+                             "{} BZT a block, halved every {} blocks; can be spent after {} blocks",
+                             to_text(rules.initial_subsidy), rules.halving_interval,
+                             rules.coinbase_maturity));
+    print_fact("all money", money_text(maximum_supply(rules), rules.currency));
     const std::vector<Output>& owners = rules.genesis.transactions.front().outputs;
     for (std::size_t i = 0; i < std::min(owners.size(), shown_max); ++i) {
-        print_fact("first owner",
-                   fmt::format("{} has {} BZT", address_of(owners[i].owner, rules.address_prefix),
-                               to_text(owners[i].amount)));
+        print_fact(rules.currency && i == 0 ? "reserve" : "first owner",
+                   fmt::format("{} has {}", address_of(owners[i].owner, rules.address_prefix),
+                               money_text(owners[i].amount, rules.currency)));
     }
     if (owners.size() > shown_max)
         print_fact("", fmt::format("and {} more", owners.size() - shown_max));
@@ -105,17 +110,21 @@ void explain_money(const Parameters& rules) {
 Result<void> explain_network(const std::string& name) {
     const auto network = network_named(name);
     if (!network) return unexpected{network.error()};
+    const std::optional<Currency>& currency = network->parameters.currency;
     print_fact("network", network->parameters.name);
+    if (currency) print_fact("club", currency->title);
+    if (currency) print_fact("unit", currency->unit + ", with two decimals and no fees");
     print_fact("genesis", to_hex_reversed(network->parameters.genesis_hash.view()));
     explain_blocks(network->parameters);
     if (network->file && !weakness_of(*network->file).empty())
         fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of(*network->file)));
     explain_money(network->parameters);
     const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
-    print_fact("minimum fee",
-               rate == 0 ? "none"
-                         : fmt::format("{} BZT a byte; no output below {} BZT",
-                                       to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
+    if (!currency)
+        print_fact("minimum fee",
+                   rate == 0 ? "none"
+                             : fmt::format("{} BZT a byte; no output below {} BZT",
+                                           to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
     print_fact(
         "ports",
         fmt::format("{} for peers, {} for calls{}", network->peer_port(), network->call_port(),
@@ -150,8 +159,7 @@ Result<void> write_wallets(const FoundingFlags& flags, const NewWallets& wallets
     std::vector written{flags.path};
     for (const auto& [path, wallet] : wallets) {
         if (flags.password_file.empty()) fmt::print(stderr, "For the wallet {}:\n", path);
-        if (auto done = wallet.write_and_show_words(
-                path, {rules.name, rules.genesis_hash, rules.address_prefix}, flags.password_file);
+        if (auto done = wallet.write_and_show_words(path, network_of(rules), flags.password_file);
             !done) {
             std::error_code ignored;
             for (const std::string& each : written) std::filesystem::remove(each, ignored);
@@ -163,10 +171,34 @@ Result<void> write_wallets(const FoundingFlags& flags, const NewWallets& wallets
     return {};
 }
 
+/// Returns a name for folders that resembles a title, such as chess-club; it may be empty.
+std::string slug_of(std::string_view title) {
+    std::string slug;
+    for (const char letter : title) {
+        const auto code = static_cast<unsigned char>(letter);
+        if (code < 128 && std::isalnum(code) != 0) {
+            slug += static_cast<char>(std::tolower(code));
+        } else if (code < 128 && !slug.empty() && slug.back() != '-') {
+            slug += '-';
+        }
+    }
+    slug.resize(std::min(slug.size(), network_name_bytes_max));
+    if (slug.ends_with('-')) slug.pop_back();
+    return slug;
+}
+
+/// With a unit, --name is the club's title, which people read, and may be any text.
+void set_currency(NetworkFile& file, const std::string& unit) {
+    file.currency = {file.name, unit};
+    file.name = slug_of(file.name);
+    if (file.name.empty() || built_in_parameters(file.name)) file.name = "club";
+}
+
 Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
     constexpr double hashes_max = 9e18;
     NetworkFile file = flags.file;
     if (file.name.empty()) file.name = std::filesystem::path{flags.path}.stem().string();
+    if (flags.unit) set_currency(file, *flags.unit);
     file.start = static_cast<std::uint64_t>(unix_seconds(system::time_of_day()));
     const double hashes = std::round(flags.hash_rate * static_cast<double>(file.block_seconds));
     if (hashes > hashes_max)
@@ -249,6 +281,10 @@ Result<void> found_network(const FoundingFlags& flags) {
                flags.peers.empty() ? " --connect HOST" : "");
     if (rules->is_signed())
         fmt::print("Each signer runs such a node, with --sign and the file of her key.\n");
+    if (rules->currency)
+        fmt::print(
+            "Tell the members: each has one lasting address, so a payee can see a payer's balance\n"
+            "and all her purchases.\n");
     if (rules->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }
@@ -257,8 +293,14 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
     app.add_option("FILE", flags.path, "File to write, such as club.toml")
         ->required()
         ->check(allow_name_of("file"));
-    app.add_option("--name", flags.file.name, "Name of the network (default: that of the file)")
+    app.add_option("--name", flags.file.name,
+                   "Name of the network; with --unit, any text, such as \"Chess Club\" (default: "
+                   "that of the file)")
         ->option_text("NAME");
+    app.add_option("--unit", flags.unit,
+                   "Give a club its own money, with this name, two decimals and no fees. The first "
+                   "--owner is its reserve")
+        ->option_text("TEXT");
     app.add_option(
            "--hash-rate", flags.hash_rate,
            "Hashes per second that you expect of all miners together; it sets the first "
@@ -311,6 +353,7 @@ Command add_network(CLI::App& program) {
         *create, flags->signers,
         "Blocks are signed, and not mined: by the key in this file, which is made if it is "
         "missing, or by this public key; may be repeated");
+    create->get_option("--unit")->needs(signer)->excludes("--least-fee-rate");
     for (std::string key : keys_for_mining()) {
         std::ranges::replace(key, '_', '-');
         signer->excludes(key == "hashes-per-block" ? "--hash-rate" : "--" + key);

@@ -13,6 +13,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "core/text/toml_reader.hpp"
 #include "core/text/toml_value.hpp"
@@ -63,6 +64,7 @@ public:
         if (file_.signers.empty() && table.contains("rounds"))
             return error_at(*table.get("rounds"), "only a network with signers has rounds",
                             "remove the line");
+        if (auto whole = check_currency(table); !whole) return unexpected{whole.error()};
         for (const char* key :
              {"name", "start", file_.signers.empty() ? "hashes_per_block" : "signers"}) {
             if (table.contains(key)) continue;
@@ -73,6 +75,18 @@ public:
     }
 
 private:
+    Result<void> check_currency(const toml::table& table) {
+        if (!file_.currency) return {};
+        if (!table.contains("unit"))
+            return error_at(*table.get("title"), "only a network with a unit has a title",
+                            "remove the line");
+        if (const toml::node* const rate = table.get("least_fee_rate"))
+            return error_at(*rate, "a network with a unit has no fees", "remove the line");
+        if (!table.contains("title")) file_.currency->title = file_.name;
+        file_.least_fee_rate = 0;
+        return {};
+    }
+
     /// Peers come last, because they need the port.
     Result<NetworkFile> finish(const toml::table& table) {
         const toml::array none;
@@ -114,6 +128,11 @@ private:
         }
         if (key == "peers") return need(node.is_array(), R"(a list such as ["ada.example"])");
         if (key == "name") return toml_value::text().read_into(file_.name, key, node);
+        if (key == "title" || key == "unit") {
+            Currency& currency = file_.currency ? *file_.currency : file_.currency.emplace();
+            return toml_value::text().read_into(key == "unit" ? currency.unit : currency.title, key,
+                                                node);
+        }
         if (key == "genesis") return need(node.is_string(), "a string in quotes");
         if (key == "start") {
             const auto start = seconds_in(node);
@@ -163,8 +182,8 @@ private:
     }
 
     static Result<void> unknown(std::string_view key, const toml::node& node) {
-        std::vector<std::string> keys{"name",  "start", "schedule", "subsidy", "genesis",
-                                      "peers", "owner", "signers",  "rounds"};
+        std::vector<std::string> keys{"name",  "start",   "schedule", "subsidy", "genesis", "peers",
+                                      "owner", "signers", "rounds",   "title",   "unit"};
         for (const NetworkNumber& number : network_numbers) keys.emplace_back(number.key);
         return error_at(node, fmt::format("a network file has no key {}", key),
                         suggest_key(key, keys,
@@ -174,6 +193,36 @@ private:
 
     NetworkFile file_;
 };
+
+Result<void> check_money(const NetworkFile& file) {
+    if (!file.currency) return {};
+    if (file.signers.empty())
+        return unexpected{input_error("a network with a unit needs signers", "add --signer FILE")};
+    if (file.owners.empty())
+        return unexpected{input_error("a network with a unit has no money without a first owner",
+                                      "add --owner, such as --owner reserve.bzw=100000")};
+    if (!is_valid(*file.currency))
+        return unexpected{input_error(
+            fmt::format("a name has 1 to {} bytes, and a unit 1 to {}, each in one line",
+                        title_bytes_max, unit_bytes_max),
+            R"(write them as --name "Chess Club" --unit Pawn)")};
+    for (const Output& owner : file.owners) {
+        if (is_fractional(owner.amount, file.currency))
+            return unexpected{input_error(
+                fmt::format("an owner has {}, but amounts with a unit have two decimals",
+                            to_text(owner.amount)),
+                "round it")};
+    }
+    return {};
+}
+
+/// Returns a text in quotes, as TOML reads it. It must have no control characters.
+std::string toml_text(std::string_view text) {
+    std::string quoted = "\"";
+    for (const char letter : text)
+        quoted.append(letter == '"' || letter == '\\' ? 1 : 0, '\\') += letter;
+    return quoted + '"';
+}
 
 }  // namespace
 
@@ -209,8 +258,10 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
             input_error(fmt::format("there are more than {} owners", first_owners_max),
                         "let one of them pay the others")};
     }
+    if (auto valid = check_money(file); !valid) return unexpected{valid.error()};
     Parameters rules = built_in_parameters("test").value();
     rules.name = file.name;
+    rules.currency = file.currency;
     rules.schedule = file.schedule;
     const CompactTarget first =
         sim::target_of_hashes(file.signers.empty() ? file.hashes_per_block : 1);
@@ -273,9 +324,10 @@ std::string date_of(std::uint64_t time) {
 std::string text_of(const NetworkFile& file, const Parameters& parameters) {
     std::string text = fmt::format(
         "# A network of Bezant. To join it: bezant node --network FILE\n\n"
-        "# Port, minimum fee and peers may be changed. Any other change makes another network.\n"
+        "# Port{} and peers may be changed. Any other change makes another network.\n"
         "name = \"{}\"\ngenesis = \"{}\"\n\n# When the schedule of its blocks begins\nstart = {}\n",
-        file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start));
+        file.currency ? "" : ", minimum fee", file.name,
+        to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start));
     if (parameters.is_signed()) {
         text +=
             "# Who signs the first blocks. A program that does not know this key is too old: "
@@ -287,6 +339,11 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
             text +=
                 "# They take turns. A program that does not know this key is too old: upgrade "
                 "it\nrounds = true\n";
+        if (file.currency)
+            text += fmt::format(
+                "# The club and its money. A program that does not know these keys is too old: "
+                "upgrade it\ntitle = {}\nunit = {}\n",
+                toml_text(file.currency->title), toml_text(file.currency->unit));
     } else {
         text += fmt::format("# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
                             to_text(file.subsidy));
@@ -297,9 +354,11 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
             "schedule = \"{}\"\n",
             file.schedule == TargetSchedule::bounded ? "bounded" : "realtime");
     }
-    for (const NetworkNumber& number : network_numbers)
+    for (const NetworkNumber& number : network_numbers) {
+        if (file.currency && number.member == &NetworkFile::least_fee_rate) continue;
         if (!parameters.is_signed() || !number.is_for_mining())
             text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);
+    }
     std::vector<std::string> peers;
     for (const node::PeerName& peer : file.peers) peers.push_back('"' + peer.text() + '"');
     text += fmt::format("# Nodes to connect to\npeers = [{}]\n", fmt::join(peers, ", "));

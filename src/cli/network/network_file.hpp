@@ -28,8 +28,9 @@ struct NetworkFile {
     std::uint64_t halving_blocks = 1'050'000;
     std::uint64_t maturity_blocks = 10;
     std::vector<Output> owners;
-    Signers signers;          ///< with them, no key about mining is allowed
-    bool has_rounds = false;  ///< whether they take turns
+    Signers signers;                   ///< with them, no key about mining is allowed
+    bool has_rounds = false;           ///< whether they take turns
+    std::optional<Currency> currency;  ///< needs signers; the network then has no fees
 
     // What may change without making it another network
     std::uint64_t port = 7'433;

@@ -21,7 +21,7 @@ Statement statement_of(const Holder& holder, const IndexedLedger& ledger) {
         }
         for (OutPoint coin{indexed.id, 0}; coin.index < transaction.outputs.size(); ++coin.index) {
             const Output& output = transaction.outputs[coin.index];
-            if (!owners.contains(output.owner)) continue;
+            if (!owners.contains(output.owner) || output.amount == Amount{}) continue;
             entry.received.value += output.amount.value;
             if (ledger.is_spent(coin)) continue;
             statement.balance.value += output.amount.value;
@@ -40,8 +40,8 @@ std::vector<Balance> balances_in(const IndexedLedger& ledger, const Names& names
     for (const auto& indexed : ledger.transactions()) {
         const std::vector<Output>& outputs = ledger.transaction(indexed.place).outputs;
         for (OutPoint coin{indexed.id, 0}; coin.index < outputs.size(); ++coin.index) {
-            if (ledger.is_spent(coin)) continue;
             const Output& output = outputs[coin.index];
+            if (ledger.is_spent(coin) || output.amount == Amount{}) continue;
             const Holder* participant = names.participant_of(output.owner);
             sums[participant != nullptr ? participant->owners.front() : output.owner].value +=
                 output.amount.value;

@@ -15,6 +15,7 @@
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/text/csv.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "system/os/terminal.hpp"
@@ -29,6 +30,7 @@ struct ShowFlags {
     bool json = false;
     bool bytes = false;
     bool balances = false;
+    bool rounds_up = false;
     bool verbose = false;
     Colour colour = Colour::automatic;
 };
@@ -54,27 +56,37 @@ ExitCode write_hashed_bytes(const show::Subject& subject, const show::IndexedLed
 }
 
 /// Prints a table for `wallet send --table`. An empty address gets a little, too: a restored wallet
-/// stops its search at a gap.
-ExitCode write_balances(const show::IndexedLedger& ledger) {
-    constexpr std::uint64_t units_min = 1'000;
+/// stops its search at a gap. A table for a network with a currency has whole hundredths, rounded
+/// up, so that no member loses by the move.
+ExitCode write_balances(const show::IndexedLedger& ledger, bool has_hundredths) {
+    const std::uint64_t units_min = has_hundredths ? hundredth.value : 1'000;
+    const std::uint64_t step = has_hundredths ? hundredth.value : 1;
     std::map<PublicKeyHash, std::uint64_t> sums;
     for (const auto& indexed : ledger.transactions()) {
-        const std::vector<Output>& outputs = ledger.transaction(indexed.place).outputs;
-        for (OutPoint coin{indexed.id, 0}; coin.index < outputs.size(); ++coin.index)
-            sums[outputs[coin.index].owner] +=
-                ledger.is_spent(coin) ? 0 : outputs[coin.index].amount.value;
+        const Transaction& transaction = ledger.transaction(indexed.place);
+        for (OutPoint coin{indexed.id, 0}; coin.index < transaction.outputs.size(); ++coin.index) {
+            const auto& [amount, owner] = transaction.outputs[coin.index];
+            if (!is_reference(transaction, coin.index))
+                sums[owner] += ledger.is_spent(coin) ? 0 : amount.value;
+        }
     }
+    const auto paid_for = [&](std::uint64_t sum) {
+        return std::max((sum + step - 1) / step * step, units_min);
+    };
     Amount total;
-    for (const auto& [owner, sum] : sums) total.value += std::max(sum, units_min);
-    fmt::print(stderr, "{} BZT for {} addresses, at height {}\n", to_text(total), sums.size(),
+    for (const auto& [owner, sum] : sums) total.value += paid_for(sum);
+    fmt::print(stderr, "{} for {} addresses, at height {}\n",
+               money_text(total, ledger.parameters().currency), sums.size(),
                ledger.account().height.value);
     fmt::print("address,amount,note\n");
     for (const auto& [owner, sum] : sums) {
-        const std::uint64_t units = std::max(sum, units_min);
+        const std::uint64_t units = paid_for(sum);
         fmt::print(
             "{}",
             csv_line_of(address_of(owner, ledger.parameters().address_prefix),
-                        fmt::format("{}.{:08}", units / units_per_bezant, units % units_per_bezant),
+                        has_hundredths ? to_text(Amount{units})
+                                       : fmt::format("{}.{:08}", units / units_per_bezant,
+                                                     units % units_per_bezant),
                         (sum < units_min ? "used in " : "balance in ") + ledger.parameters().name));
     }
     return ExitCode::good;
@@ -90,7 +102,8 @@ ExitCode show_ledger(const ShowFlags& flags) {
     if (checked->was_torn)
         print_warning("the last write is incomplete, as after a power cut, and was ignored");
     const show::IndexedLedger ledger{*std::move(checked)};
-    if (flags.balances) return write_balances(ledger);
+    if (flags.balances)
+        return write_balances(ledger, flags.rounds_up || ledger.parameters().currency);
     const report::TextStyle style = output_style(flags.colour);
     show::Names names{ledger.parameters().address_prefix, style};
     if (auto read = names.read_beside(path, ledger.parameters().genesis_hash); !read)
@@ -139,6 +152,9 @@ Command add_show(CLI::App& program) {
     app->add_flag("--balances", flags->balances,
                   "Print each address's balance, as a table for 'bezant wallet send --table'")
         ->excludes("what", "--json", "--verbose", "--bytes");
+    app->add_flag("--round-up", flags->rounds_up,
+                  "Round those balances up to two decimals, for a network with a unit of its own")
+        ->needs("--balances");
     add_colour_flag(*app, flags->colour);
     app->footer("Example: bezant simulate --out out && bezant show out/ledger.bzt 1");
     return {app, [flags] { return show_ledger(*flags); }};

@@ -82,7 +82,8 @@ std::set<PublicKeyHash> owners_in(const IndexedLedger& ledger, const Names& name
         owners.insert(participant.owners.begin(), participant.owners.end());
     for (const auto& indexed : ledger.transactions()) {
         const Transaction& transaction = ledger.transaction(indexed.place);
-        for (const Output& output : transaction.outputs) owners.insert(output.owner);
+        for (const Output& output : transaction.outputs)
+            if (output.amount > Amount{}) owners.insert(output.owner);
         if (indexed.place.position == 0 && indexed.place.height != Height{})
             owners.insert(public_key_hash(transaction.inputs.front().public_key));
     }
@@ -196,7 +197,7 @@ Error unknown_word(std::string_view word, const IndexedLedger& ledger, const Nam
                         hash_digits_min));
     }
     if (word.size() >= address_bytes_min && word.contains('1')) {
-        if (const auto owner = owner_of_address(word, prefix); !owner)
+        if (const auto owner = address_from_text(word, prefix); !owner)
             return usage_error(owner.error().text, "copy the address again");
     }
     if (beginning.starts_with(prefix + '1')) {
@@ -213,7 +214,8 @@ Result<Subject> find_subject(std::string_view word, const IndexedLedger& ledger,
     if (const auto number = plain_number(word); number && *number < ledger.blocks().size())
         return Height{*number};
     const std::string& prefix = ledger.parameters().address_prefix;
-    if (const auto owner = owner_of_address(word, prefix)) return names.holder_of(*owner);
+    if (const auto address = address_on(ledger.parameters(), word))
+        return names.holder_of(address->owner);
     const std::string beginning = beginning_in(word);
     Matches matches = participants_called(word, names);
     if (matches.empty() && beginning.starts_with(prefix + '1'))

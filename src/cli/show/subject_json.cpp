@@ -135,7 +135,8 @@ private:
                      spent[i].coin.output.owner);
         }
         for (std::size_t i = 0; i < transaction.outputs.size(); ++i)
-            add_name(object.at("vout").at(i).as_object(), "name", transaction.outputs[i].owner);
+            if (!is_reference(transaction, i))
+                add_name(object.at("vout").at(i).as_object(), "name", transaction.outputs[i].owner);
         return object;
     }
 

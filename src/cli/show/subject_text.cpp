@@ -11,6 +11,7 @@
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/ledger/currency.hpp"
 #include "study/report/amount_column.hpp"
 #include "study/report/blocks/report_choice.hpp"
 #include "study/report/display_width.hpp"
@@ -50,9 +51,10 @@ public:
         out_ << report::heading(style_, "The main chain");
         out_ << report::wrapped(
             style_, "  ",
-            fmt::format("Network {}: {} after genesis, {} BZT in {}. All checks passed.",
-                        account.parameters.name, counted(account.height.value, "block", "blocks"),
-                        to_text(account.supply), counted(account.coins, "coin", "coins")));
+            fmt::format(
+                "Network {}: {} after genesis, {} in {}. All checks passed.",
+                title_of(account.parameters), counted(account.height.value, "block", "blocks"),
+                money_text(account.supply, currency()), counted(account.coins, "coin", "coins")));
         print_blocks();
         print_balances();
     }
@@ -61,7 +63,8 @@ public:
         const report::ShownBlock block = ledger_.shown_block(height);
         out_ << report::heading(style_, fmt::format("Block {}", height.value));
         print_block_header(fields_, block, ledger_.parameters(), report::Detail::full);
-        if (height != Height{}) print_block_body(fields_, block, name_of_, report::Detail::full);
+        if (height != Height{})
+            print_block_body(fields_, block, name_of_, report::Detail::full, currency());
         print_depth(height);
         print_header_bytes(block.header);
         if (detail_ == report::Detail::usual && height != Height{}) return;
@@ -88,13 +91,17 @@ public:
         for (const PublicKeyHash& owner : holder.owners)
             addresses.push_back(address_of(owner, ledger_.parameters().address_prefix));
         fields_.rows(addresses.size() == 1 ? "address" : "addresses", addresses);
-        fields_.text("balance", fmt::format("{} BZT in {}", to_text(statement.balance),
+        fields_.text("balance", fmt::format("{} in {}", money_text(statement.balance, currency()),
                                             counted(statement.coins.size(), "coin", "coins")));
         print_coins(statement);
         print_history(statement);
     }
 
 private:
+    [[nodiscard]] const std::optional<Currency>& currency() const {
+        return ledger_.parameters().currency;
+    }
+
     [[nodiscard]] std::string short_hash(ByteView hash) const {
         return report::short_digits(style_, to_hex_reversed(hash));
     }
@@ -138,8 +145,8 @@ private:
         }
         out_ << '\n' << report::heading(style_, "Balances");
         for (const Balance& balance : balances) {
-            out_ << fmt::format("  {}  {} BZT\n", report::padded(table_name(balance.owner), width),
-                                amounts.text(balance.amount));
+            out_ << fmt::format("  {}  {} {}\n", report::padded(table_name(balance.owner), width),
+                                amounts.text(balance.amount), unit_of(currency()));
         }
         if (all == 0) out_ << "  none\n";
         if (balances.size() < all)
@@ -180,10 +187,10 @@ private:
         for (const SpentCoin& coin : statement.coins) amounts.make_room(coin.coin.output.amount);
         std::vector<std::string> rows;
         for (const SpentCoin& coin : statement.coins) {
-            rows.push_back(fmt::format("{} BZT  output {} of {}, in block {}",
-                                       amounts.text(coin.coin.output.amount), coin.outpoint.index,
-                                       short_hash(coin.outpoint.transaction.view()),
-                                       coin.coin.height.value));
+            rows.push_back(fmt::format(
+                "{} {}  output {} of {}, in block {}", amounts.text(coin.coin.output.amount),
+                unit_of(currency()), coin.outpoint.index,
+                short_hash(coin.outpoint.transaction.view()), coin.coin.height.value));
         }
         fields_.rows("coins", rows);
     }
@@ -210,9 +217,9 @@ private:
         std::vector<std::string> rows;
         for (const Statement::Entry& entry : statement.history) {
             rows.push_back(fmt::format(
-                "block {:>{}}  {}  {} {} BZT  {}", entry.transaction.place.height.value, digits,
+                "block {:>{}}  {}  {} {} {}  {}", entry.transaction.place.height.value, digits,
                 short_hash(entry.transaction.id.view()), entry.received < entry.spent ? '-' : '+',
-                amounts.text(change_of(entry)), reason_of(entry)));
+                amounts.text(change_of(entry)), unit_of(currency()), reason_of(entry)));
         }
         fields_.rows("history", rows);
     }

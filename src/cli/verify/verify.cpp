@@ -10,6 +10,7 @@
 #include "cli/network/chosen_network.hpp"
 #include "cli/verify/checked_ledger.hpp"
 #include "core/base/hex.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/rules/signer_files.hpp"
 #include "node/driver/signing_files.hpp"
 #include "study/report/text_style.hpp"
@@ -41,9 +42,10 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
     if (!account.epochs)
         line("work", fmt::format("2^{:.2f} hashes expected", std::log2(account.work.to_double())));
     line("transactions", report::grouped(account.transactions));
-    line("supply", fmt::format("{} BZT in {}", to_text(account.supply),
+    line("supply", fmt::format("{} in {}", money_text(account.supply, account.parameters.currency),
                                report::counted(account.coins, "coin", "coins")));
-    line("fees paid", fmt::format("{} BZT", to_text(account.fees)));
+    if (!account.parameters.currency)
+        line("fees paid", fmt::format("{} BZT", to_text(account.fees)));
     line("checked", checked);
     fmt::print("{}\n", report::toned(style, report::Tone::good,
                                      "  intact, from the first byte to the last"));

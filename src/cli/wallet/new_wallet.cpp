@@ -33,8 +33,9 @@ Result<std::string> NewWallet::write_sealed(const std::string& path, const Walle
                                             const std::string& password_file) const {
     const auto password = new_password_from(password_file);
     if (!password) return unexpected{password.error()};
-    const auto file = sealed_wallet(network.genesis, keyring_, secret_, *password);
+    auto file = sealed_wallet(network.genesis, keyring_, secret_, *password);
     if (!file) return unexpected{file.error()};
+    file->currency = network.currency;
     if (auto written = write_new_file(path, encoded(*file)); !written)
         return unexpected{written.error()};
     return fitted_text(system::standard_output,

@@ -5,7 +5,6 @@
 
 #include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
-#include "system/entropy.hpp"
 #include "system/os/terminal.hpp"
 
 namespace bezant::cli {
@@ -25,18 +24,24 @@ Result<Payee> payee_in_link(const PaymentFlags& flags) {
                                       "ask for the link that the payee's wallet shows to receive")};
     }
     Payee payee{link->address, flags.amount, link->note, link->network, {}, link->epoch};
-    if (!link->amount) return payee;
+    if (!link->amount) {
+        // Only a request with a topic says by its address which payments are for it.
+        const auto address = address_from_text(link->address, prefix_of_address(link->address));
+        if (link->kind == light::Link::Kind::once && address && address->has_topic())
+            payee.requested = amount_from_text(payee.amount).value_or(hundredth);
+        return payee;
+    }
     if (payee.amount.empty()) payee.amount = to_text(*link->amount);
     if (link->kind == light::Link::Kind::once) payee.requested = *link->amount;
     if (amount_from_text(payee.amount) != link->amount)
-        print_warning(fmt::format("the link asks for {} BZT", to_text(*link->amount)));
+        print_warning(fmt::format("the link asks for {}", to_text(*link->amount)));
     return payee;
 }
 
 }  // namespace
 
 ValueCheck allow_amount() {
-    return allow("an amount of BZT above 0 with at most eight decimals, such as 0.1", is_amount);
+    return allow("an amount above 0 with at most eight decimals, such as 0.1", is_amount);
 }
 
 ValueCheck allow_payment_id() {
@@ -63,7 +68,7 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
                    "Address to pay to; or, in quotes, a link that asks for a payment")
         ->required();
     app.add_option("amount", flags.amount,
-                   "Amount in BZT, such as 1.5; or 'all', for everything that can be spent now");
+                   "Amount, such as 1.5; or 'all', for everything that can be spent now");
     add_fee_flags(app, flags.fee);
     app.add_flag("--fee-included", flags.fee_included,
                  "Take the fee from the amount, so that the payee gets less");
@@ -93,15 +98,10 @@ Error watch_only_error(const std::string& subject) {
                        "that has the keys");
 }
 
-std::string key_or_random(const std::string& key) {
-    if (!key.empty()) return key;
-    return std::string{random_key_prefix} +
-           to_hex(system::random_bytes<Hash256>().view().first(16));
-}
-
-void print_cost(const PaymentCost& cost, const std::string& address) {
-    fmt::print(stderr, "paying {} BZT to {}, fee {} BZT\n", to_text(cost.amount), address,
-               to_text(cost.fee));
+std::string cost_text(const PaymentCost& cost, const std::string& address,
+                      const std::optional<Currency>& currency) {
+    return fmt::format("{} to {}{}", money_text(cost.amount, currency), address,
+                       currency ? "" : ", fee " + money_text(cost.fee, currency));
 }
 
 Result<void> ask_to_go_on(std::string_view question) {

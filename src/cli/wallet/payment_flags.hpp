@@ -11,6 +11,7 @@
 #include "cli/wallet/backend/wallet_location.hpp"
 #include "core/base/amount.hpp"
 #include "core/books/user_wallet.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/light/link.hpp"
 
 namespace bezant::cli {
@@ -21,7 +22,7 @@ struct FeeFlags {
     std::string max_fee;
 };
 void add_fee_flags(CLI::App& app, FeeFlags& flags);
-/// Allows an amount of BZT above 0.
+/// Allows an amount above 0.
 [[nodiscard]] ValueCheck allow_amount();
 [[nodiscard]] ValueCheck allow_payment_id();
 
@@ -52,16 +53,14 @@ struct Payee {
 /// `subject` is the beginning of a sentence, such as "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);
 
-/// Returns the user's idempotency key or, if that is empty, a random one for a safe repeat.
-[[nodiscard]] std::string key_or_random(const std::string& key);
-
 struct PaymentCost {
     Amount amount;  ///< that the payee gets
     Amount fee;
 };
 
-/// Says on standard error what is about to be paid, before the password is asked for.
-void print_cost(const PaymentCost& cost, const std::string& address);
+/// Returns "1.50 BZT to ADDRESS, fee 0.00000364 BZT". A network with a currency has no fee.
+[[nodiscard]] std::string cost_text(const PaymentCost& cost, const std::string& address,
+                                    const std::optional<Currency>& currency);
 
 /// In a terminal it asks, and fails unless the answer is yes.
 [[nodiscard]] Result<void> ask_to_go_on(std::string_view question);

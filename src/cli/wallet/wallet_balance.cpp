@@ -29,7 +29,7 @@ constexpr std::array<Balance, 4> balances{{
 }};
 
 /// Prints the result of getbalances.
-Result<void> print_balance(const json::value& object, bool is_json) {
+Result<void> print_balance(const json::value& object, WalletBackend& wallet, bool is_json) {
     if (is_json) {
         print_result(true, object, {});
         return {};
@@ -46,8 +46,11 @@ Result<void> print_balance(const json::value& object, bool is_json) {
     amounts[0].value += usable.value;
     amounts[1].value -= usable.value;
     for (const Amount amount : amounts) column.make_room(amount);
-    for (std::size_t i = 0; i < balances.size(); ++i)
-        fmt::print("  {:<30}{} BZT\n", balances[i].label, column.text(amounts[i]));
+    const auto currency = wallet.currency();
+    // Nobody mines a currency.
+    for (std::size_t i = 0; i < balances.size() - (currency ? 1 : 0); ++i)
+        fmt::print("  {:<30}{} {}\n", balances[i].label, column.text(amounts[i]),
+                   unit_of(currency));
     for (const json::value& warning : items_of(member_of(object, "warnings")))
         if (const auto* text = warning.if_string()) fmt::print("{}\n", std::string_view{*text});
     return {};
@@ -58,7 +61,7 @@ Result<void> show_balance(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto answer = (*wallet)->balances();
     if (!answer) return unexpected{answer.error()};
-    if (auto printed = print_balance(*answer, location.is_json); !printed) return printed;
+    if (auto printed = print_balance(*answer, **wallet, location.is_json); !printed) return printed;
     return (*wallet)->check_complete("so it may have more or less than this");
 }
 

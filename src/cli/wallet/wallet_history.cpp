@@ -93,15 +93,16 @@ std::string remark_in(const json::value& object, std::string_view name) {
     return text_in(object, name).empty() ? "" : "  " + json_text(member_of(object, name));
 }
 
-void print_for_people(const json::value& item) {
+void print_for_people(const json::value& item, const std::string& unit) {
     const std::string gain = gain_text(item, {});
     const std::string category = text_in(item, "category");
     const char* const earned = member_of(item, "final") == json::value(true) ? "fees, " : "mined, ";
     const char* const source =
         member_of(item, "blockheight") == json::value(0) ? "as a first owner, " : earned;
-    fmt::print("{}  {:>16} BZT  {}{}{}{}\n", time_text(item),
-               gain.starts_with('-') ? gain : '+' + gain, category == "generate" ? source : "",
-               state_text(item), remark_in(item, "comment"), remark_in(item, "to"));
+    fmt::print("{}  {:>16} {}  {}{}{}{}\n", time_text(item),
+               gain.starts_with('-') ? gain : '+' + gain, unit,
+               category == "generate" ? source : "", state_text(item), remark_in(item, "comment"),
+               remark_in(item, "to"));
     for (const json::value& other : items_of(member_of(item, "counterparts"))) {
         fmt::print("    {} {}{}\n", amount_or_zero(item, "sent") > Amount{} ? "to  " : "from",
                    text_in(other, "address"), remark_in(other, "label"));
@@ -159,8 +160,10 @@ Result<void> print_history(const HistoryFlags& flags, HistoryQuery query, Wallet
         for (const json::value& item : items_of(*page)) {
             if (flags.location.is_json) {
                 print_as_json(item, shown == 0);
+            } else if (flags.is_csv) {
+                print_as_csv(item);
             } else {
-                (flags.is_csv ? print_as_csv : print_for_people)(item);
+                print_for_people(item, unit_of(wallet.currency()));
             }
             query.after = fixed_from_hex_reversed<TransactionId>(text_in(item, "txid"));
             ++shown;

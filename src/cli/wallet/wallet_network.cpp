@@ -46,7 +46,7 @@ Result<WalletNetwork> network_of(const NetworkFlags& flags) {
     const auto chosen = network_named(flags.name);
     if (!chosen) return unexpected{chosen.error()};
     const Parameters& rules = chosen->parameters;
-    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix};
+    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix, rules.currency};
     if (flags.genesis.empty()) return network;
     network.genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis).value();
     if (network.genesis != rules.genesis_hash)
@@ -55,7 +55,7 @@ Result<WalletNetwork> network_of(const NetworkFlags& flags) {
 }
 
 WalletNetwork network_of(const Parameters& rules) {
-    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix};
+    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix, rules.currency};
     if (const auto usual = built_in_parameters(rules.name);
         usual && usual->genesis_hash != rules.genesis_hash) {
         network.name = fmt::format("like {}, with genesis {}", rules.name,
@@ -75,7 +75,7 @@ WalletNetwork network_of(const std::string& path, const keys::WalletFile& file) 
     if (const auto stored = node::read_light_file(path, file))
         return network_of(stored->parameters);
     return {fmt::format("with genesis {}", to_hex_reversed(file.genesis.view())), file.genesis,
-            prefix};
+            prefix, file.currency};
 }
 
 std::vector<WalletNetwork> networks_with_prefix(std::string_view prefix) {

@@ -17,6 +17,7 @@ struct WalletNetwork {
     std::string name;
     BlockHash genesis;
     std::string address_prefix;
+    std::optional<Currency> currency{};
 };
 
 /// The flags that choose the network of a wallet.

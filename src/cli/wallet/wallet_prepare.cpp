@@ -31,8 +31,8 @@ Result<void> prepare(const PrepareOptions& options) {
                   {"amount", in_json(cost.amount)},
                   {"fee", in_json(cost.fee)},
                   {"unknown_epoch", is_epoch_unknown}},
-                 fmt::format("{}: {} BZT to {}, fee {} BZT; sign it with 'bezant wallet sign'\n",
-                             options.out, to_text(cost.amount), payee->address, to_text(cost.fee)));
+                 fmt::format("{}: {}; sign it with 'bezant wallet sign'\n", options.out,
+                             cost_text(cost, payee->address, (*wallet)->currency())));
     return {};
 }
 

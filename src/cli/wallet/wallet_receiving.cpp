@@ -12,7 +12,7 @@
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
-#include "core/books/dues.hpp"
+#include "core/books/club/dues.hpp"
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
@@ -63,7 +63,8 @@ Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& w
 
 /// Completes the links with the payee's name and a server. It prints them before it writes the
 /// sheet, so that a full disk loses none.
-Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests) {
+Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests,
+                               WalletBackend& wallet) {
     std::vector<light::Link> links;
     std::string text;
     std::optional<std::string> server;
@@ -83,10 +84,12 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests
     }
     print_result(flags.location.is_json,
                  flags.table.empty() ? requests.front() : json::value(requests), text);
-    return flags.sheet.empty() ? Result<void>{} : write_sheet(flags.sheet, links);
+    return flags.sheet.empty() ? Result<void>{}
+                               : write_sheet(flags.sheet, links, wallet.currency());
 }
 
-void print_requests(const json::value& requests, bool is_json) {
+void print_requests(const json::value& requests, const std::optional<Currency>& currency,
+                    bool is_json) {
     std::string text;
     for (const json::value& each : items_of(requests)) {
         const auto amount = [&](std::string_view name) {
@@ -97,7 +100,7 @@ void print_requests(const json::value& requests, bool is_json) {
         text += fmt::format(
             "{:%Y-%m-%d %H:%M}  {:>14}  {:<8}  {}",
             fmt::gmtime(static_cast<std::time_t>(count_in(each, "time"))),
-            amount("amount") == Amount{} ? "any amount" : to_text(amount("amount")) + " BZT",
+            amount("amount") == Amount{} ? "any amount" : money_text(amount("amount"), currency),
             text_in(each, "kind"), state);
         if (amount("received") > Amount{})
             text += fmt::format(", {} received", to_text(amount("received")));
@@ -115,13 +118,14 @@ Result<void> list_requests(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto all = (*wallet)->requests();
     if (!all) return unexpected{all.error()};
-    print_requests(*all, location.is_json);
+    print_requests(*all, (*wallet)->currency(), location.is_json);
     return (*wallet)->check_complete("so payments may be missing");
 }
 
-Result<std::vector<Due>> read_dues(const ReceivingFlags& flags) {
+Result<std::vector<Due>> read_dues(const ReceivingFlags& flags,
+                                   const std::optional<Currency>& currency) {
     if (flags.table.empty()) return {};
-    const auto rows = read_members(flags.table, amount_from_text(flags.amount));
+    const auto rows = read_members(flags.table, amount_from_text(flags.amount), currency);
     if (!rows) return unexpected{rows.error()};
     std::vector<Due> dues;
     for (const ListedRow& row : *rows) {
@@ -135,7 +139,7 @@ Result<std::vector<Due>> read_dues(const ReceivingFlags& flags) {
 
 /// The whole list is checked before the first request is made.
 Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<Due>& dues,
-                                WalletBackend& wallet) {
+                                WalletBackend& wallet, bool is_second_look = false) {
     const auto all = wallet.requests();
     if (!all) return unexpected{all.error()};
     if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
@@ -151,14 +155,20 @@ Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<D
     if (!plan) return unexpected{plan.error()};
     fmt::print(stderr, "{}", plan->remarks);
     json::array requests;
+    bool has_found_money = false;
     for (std::size_t row = 0; row < dues.size(); ++row) {
         const std::optional<std::size_t> kept = plan->kept[row];
         const auto made = kept ? Result<json::value>{all->at(*kept)}
-                               : wallet.request(terms_of(dues[row], flags.note, flags.run));
+                               : wallet.request(terms_of(dues[row], flags.note, flags.run,
+                                                         facts->currency.has_value()));
         if (!made) return unexpected{made.error()};
+        has_found_money =
+            has_found_money || (!kept && !items_of(member_of(*made, "txids")).empty());
         requests.push_back(*made);
     }
-    return hand_out_requests(flags, std::move(requests));
+    // A restored wallet has just learned that it made these requests before, perhaps last year.
+    if (has_found_money && !is_second_look) return request_of_members(flags, dues, wallet, true);
+    return hand_out_requests(flags, std::move(requests), wallet);
 }
 
 Result<void> make_request(const ReceivingFlags& flags) {
@@ -166,15 +176,15 @@ Result<void> make_request(const ReceivingFlags& flags) {
         if (auto plain = light::check_note(text); !plain) return plain;
     if (auto usable = flags.sheet.empty() ? Result<void>{} : check_sheet(flags.sheet); !usable)
         return usable;
-    const auto members = read_dues(flags);
-    if (!members) return unexpected{members.error()};
     const auto wallet = open_backend(flags.location, WalletUse::write);
+    const auto members = read_dues(flags, wallet ? (*wallet)->currency() : std::nullopt);
+    if (!members) return unexpected{members.error()};
     if (!wallet) return unexpected{wallet.error()};
     if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
     if (!flags.table.empty()) return request_of_members(flags, *members, **wallet);
     const auto made = (*wallet)->request(flags.terms());
     if (!made) return unexpected{made.error()};
-    return hand_out_requests(flags, json::array(1, *made));
+    return hand_out_requests(flags, json::array(1, *made), **wallet);
 }
 
 void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool is_json) {
@@ -188,10 +198,14 @@ void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool 
     print_result(is_json, list, text);
 }
 
-/// A running node keeps the file up to date. Without one, the wallet asks its servers, if it has
+/// A network with a currency has one lasting address. Elsewhere a running node keeps the file up to
+/// date. Without one, the wallet asks its servers, if it has
 /// any.
 Result<std::string> new_address(const WalletLocation& location, const keys::WalletFile& file,
-                                std::string_view prefix) {
+                                const WalletNetwork& network) {
+    const std::string& prefix = network.address_prefix;
+    if (network.currency && !file.keys.front().keys.empty())
+        return address_of(public_key_hash(file.keys.front().keys.front()), prefix);
     if (node::has_light_file(location.wallet) &&
         system::FileLock::note_of_user(location.wallet).value_or("").empty()) {
         const auto wallet = server_backend(location, WalletUse::write);
@@ -210,31 +224,31 @@ Result<void> hand_out(const ReceivingFlags& flags) {
     if (flags.is_link) return make_request(flags);
     const auto file = node::read_wallet_file(flags.location.wallet);
     if (!file) return unexpected{file.error()};
-    const std::string prefix = network_of(flags.location.wallet, *file).address_prefix;
+    const WalletNetwork network = network_of(flags.location.wallet, *file);
     if (flags.lists) {
-        list_addresses(file->keys.front(), prefix, flags.location.is_json);
+        list_addresses(file->keys.front(), network.address_prefix, flags.location.is_json);
         return {};
     }
-    const auto address = new_address(flags.location, *file, prefix);
+    const auto address = new_address(flags.location, *file, network);
     if (!address) return unexpected{address.error()};
     print_result(flags.location.is_json, json::object{{"address", *address}}, *address + '\n');
     return {};
 }
 
 std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
-    return {app.add_option("--amount", flags.amount,
-                           "Amount to ask for, in BZT (default: the payer chooses)")
-                ->option_text("AMOUNT")
-                ->check(allow_amount()),
-            app.add_option("--note", flags.note, "What the payment is for")->option_text("TEXT"),
-            app.add_flag("--standing", flags.is_standing,
-                         "Ask for any number of payments, as with a code that is printed")};
+    return {
+        app.add_option("--amount", flags.amount, "Amount to ask for (default: the payer chooses)")
+            ->option_text("AMOUNT")
+            ->check(allow_amount()),
+        app.add_option("--note", flags.note, "What the payment is for")->option_text("TEXT"),
+        app.add_flag("--standing", flags.is_standing,
+                     "Ask for any number of payments, as with a code that is printed")};
 }
 
 }  // namespace
 
 Command add_wallet_address(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("address", "Print a new address to receive a payment");
+    CLI::App* app = wallet.add_subcommand("address", "Print an address to receive a payment");
     const auto flags = std::make_shared<ReceivingFlags>();
     add_wallet_file(*app, flags->location.wallet)->required();
     app->add_flag("--list", flags->lists, "List the addresses given out so far instead");

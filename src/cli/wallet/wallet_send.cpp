@@ -31,7 +31,7 @@ struct TidyingOptions {
 };
 
 void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unknown,
-                bool is_json) {
+                const std::optional<Currency>& currency, bool is_json) {
     if (paid.is_repeated) {
         fmt::print(stderr, "{} was paid before, so nothing more is paid{}:\n",
                    payee.requested > Amount{} ? "this request" : "this idempotency key",
@@ -47,11 +47,15 @@ void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unk
                   {"fee", in_json(paid.cost.fee)},
                   {"repeated", paid.is_repeated},
                   {"unknown_epoch", is_epoch_unknown}},
-                 fmt::format("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(paid.cost.fee),
-                             to_text(paid.cost.amount), payee.address, id));
+                 fmt::format("{}{} to {}\npayment {}\n",
+                             currency ? "" : fmt::format("fee {} BZT\n", to_text(paid.cost.fee)),
+                             money_text(paid.cost.amount, currency), payee.address, id));
 }
 
-void print_tidied(const SignedPayment& paid, bool is_json) {
+void print_tidied(const SignedPayment& paid, const std::optional<Currency>& currency,
+                  bool is_json) {
+    const std::string fee = fmt::format("fee {} BZT, for a rate of {} units a byte\n",
+                                        to_text(paid.cost.fee), paid.fee_rate);
     const std::string id = to_hex_reversed(paid.id.view());
     print_result(is_json,
                  {{"txid", id},
@@ -59,9 +63,8 @@ void print_tidied(const SignedPayment& paid, bool is_json) {
                   {"fee", in_json(paid.cost.fee)},
                   {"fee_rate", paid.fee_rate},
                   {"coins", paid.coins}},
-                 fmt::format("fee {} BZT, for a rate of {} units a byte\n{} BZT from {} coin{} "
-                             "back to this wallet\npayment {}\n",
-                             to_text(paid.cost.fee), paid.fee_rate, to_text(paid.cost.amount),
+                 fmt::format("{}{} from {} coin{} back to this wallet\npayment {}\n",
+                             currency ? "" : fee, money_text(paid.cost.amount, currency),
                              paid.coins, paid.coins == 1 ? "" : "s", id));
 }
 
@@ -71,9 +74,9 @@ void warn_of_rest(WalletBackend& wallet) {
     const auto rest = money ? amount_in(member_of(*money, "mine"), "trusted") : std::nullopt;
     if (rest.value_or(Amount{}) == Amount{}) return;
     print_warning(fmt::format(
-        "the wallet still has {} BZT; coins that are worth less than their fee stay, and for small "
+        "the wallet still has {}; coins that are worth less than their fee stay, and for small "
         "ones that did not fit, repeat the command",
-        to_text(*rest)));
+        money_text(*rest, wallet.currency())));
 }
 
 Result<void> send(const SendOptions& options) {
@@ -88,11 +91,12 @@ Result<void> send(const SendOptions& options) {
     const auto wallet = open_to_pay(flags.location, WalletUse::pay, *payee);
     if (!wallet) return unexpected{wallet.error()};
     const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
+    const auto currency = (*wallet)->currency();
     bool is_repeated = false;
     auto sent =
         (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& paid) {
             is_repeated = paid.is_repeated;
-            print_paid(paid, *payee, is_epoch_unknown, flags.location.is_json);
+            print_paid(paid, *payee, is_epoch_unknown, currency, flags.location.is_json);
         });
     if (sent && !is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
     return sent;
@@ -101,17 +105,19 @@ Result<void> send(const SendOptions& options) {
 Result<void> bump_waiting(const TidyingOptions& options) {
     const auto wallet = open_backend(options.location, WalletUse::pay);
     if (!wallet) return unexpected{wallet.error()};
-    return (*wallet)->bump(
-        fixed_from_hex_reversed<TransactionId>(options.subject).value(), options.fee,
-        [&](const SignedPayment& paid) { print_tidied(paid, options.location.is_json); });
+    return (*wallet)->bump(fixed_from_hex_reversed<TransactionId>(options.subject).value(),
+                           options.fee, [&](const SignedPayment& paid) {
+                               print_tidied(paid, (*wallet)->currency(), options.location.is_json);
+                           });
 }
 
 Result<void> merge_small(const TidyingOptions& options) {
     const auto wallet = open_backend(options.location, WalletUse::pay);
     if (!wallet) return unexpected{wallet.error()};
-    return (*wallet)->merge(
-        amount_from_text(options.subject), options.fee,
-        [&](const SignedPayment& paid) { print_tidied(paid, options.location.is_json); });
+    return (*wallet)->merge(amount_from_text(options.subject), options.fee,
+                            [&](const SignedPayment& paid) {
+                                print_tidied(paid, (*wallet)->currency(), options.location.is_json);
+                            });
 }
 
 }  // namespace
@@ -136,8 +142,7 @@ Command add_wallet_merge(CLI::App& wallet) {
     const auto options = std::make_shared<TidyingOptions>();
     add_fee_flags(*app, options->fee);
     add_wallet_location(*app, options->location);
-    app->add_option("--max-amount", options->subject,
-                    "Largest coin to merge, in BZT (default: any)")
+    app->add_option("--max-amount", options->subject, "Largest coin to merge (default: any)")
         ->option_text("AMOUNT")
         ->check(allow_amount());
     app->footer(

@@ -14,6 +14,7 @@
 #include "core/keys/signed_message.hpp"
 #include "core/keys/signing.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant::cli {
 
@@ -75,15 +76,20 @@ Result<keys::Keyring> keyring_for(std::span<const Output> coins, const keys::Wal
 
 void show_payment(const keys::UnsignedPayment& payment, const WalletNetwork& network,
                   const keys::Keyring& keyring) {
-    const auto line = [&](std::string_view label, const Output& output) {
-        fmt::print("  {:<9}{:>18} BZT  {}{}\n", label, to_text(output.amount),
-                   address_of(output.owner, network.address_prefix),
-                   keyring.path_of(output.owner) ? "  (this wallet)" : "");
+    const std::string unit = unit_of(network.currency);
+    const auto line = [&](std::string_view label, Amount amount, const Address& address) {
+        fmt::print("  {:<9}{:>18} {}  {}{}\n", label, to_text(amount), unit,
+                   address_of(address, network.address_prefix),
+                   keyring.path_of(address.owner) ? "  (this wallet)" : "");
     };
-    for (const Output& coin : payment.spent) line("spends", coin);
-    for (const Output& output : payment.transaction.outputs) line("pays", output);
+    for (const Output& coin : payment.spent) line("spends", coin.amount, {coin.owner});
+    const Transaction& paying = payment.transaction;
+    for (std::size_t i = 0; i < paying.outputs.size(); ++i)
+        if (!is_reference(paying, i))
+            line("pays", paying.outputs[i].amount, address_paid_by(paying, i));
     const auto fee = keys::fee_of(payment);
-    fmt::print("  {:<9}{:>18} BZT\n", "fee", fee ? to_text(*fee) : "negative");
+    if (!network.currency || fee != Amount{})
+        fmt::print("  {:<9}{:>18} {}\n", "fee", fee ? to_text(*fee) : "negative", unit);
 }
 
 Result<void> refuse_unsigned() {
@@ -133,9 +139,9 @@ Result<void> sign(const SigningFlags& flags) {
 }
 
 Result<PublicKeyHash> owner_from(const std::string& address, std::string_view prefix) {
-    const auto owner = owner_of_address(address, prefix);
-    if (owner) return *owner;
-    return unexpected{input_error(owner.error().text, "copy the whole address")};
+    const auto read = address_from_text(address, prefix);
+    if (read) return read->owner;
+    return unexpected{input_error(read.error().text, "copy the whole address")};
 }
 
 Result<void> sign_text(const SigningFlags& flags) {

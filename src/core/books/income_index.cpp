@@ -8,26 +8,23 @@
 
 namespace bezant {
 
-void IncomeIndex::add(const PaymentFacts& payment, const Sighting& block,
-                      const keys::Keyring& keyring) {
+void IncomeIndex::add(const PaymentFacts& payment, const Sighting& block, const Address& address,
+                      Amount amount) {
     const auto place = [](const auto& each) { return std::pair{each.height, each.position}; };
-    for (const auto& [amount, owner] : payment.transaction.outputs) {
-        if (!keyring.path_of(owner)) continue;
-        std::vector<Income>& incomes = by_owner_[owner];
-        auto next = std::ranges::upper_bound(incomes, place(block), {}, place);
-        if (next == incomes.begin() || std::prev(next)->payment != &payment)
-            next = incomes.insert(next, {&payment, block.height, block.position, {}, amount}) + 1;
-        Income& income = *std::prev(next);
-        bezant::add(income.sum, amount);
-        income.smallest = std::min(income.smallest, amount);
-    }
+    std::vector<Income>& incomes = by_key_[address.key()];
+    auto next = std::ranges::upper_bound(incomes, place(block), {}, place);
+    if (next == incomes.begin() || std::prev(next)->payment != &payment)
+        next = incomes.insert(next, {&payment, block.height, block.position, {}, amount}) + 1;
+    Income& income = *std::prev(next);
+    bezant::add(income.sum, amount);
+    income.smallest = std::min(income.smallest, amount);
 }
 
 void IncomeIndex::remove(const PaymentFacts& payment) {
     std::set<PublicKeyHash> done;
-    for (const Output& output : payment.transaction.outputs) {
-        const auto found = by_owner_.find(output.owner);
-        if (found == by_owner_.end() || !done.insert(output.owner).second) continue;
+    for (std::size_t i = 0; i < payment.transaction.outputs.size(); ++i) {
+        const auto found = by_key_.find(address_paid_by(payment.transaction, i).key());
+        if (found == by_key_.end() || !done.insert(found->first).second) continue;
         std::vector<Income>& incomes = found->second;
         const auto income = std::find_if(incomes.rbegin(), incomes.rend(), [&](const Income& each) {
             return each.payment == &payment;
@@ -36,9 +33,9 @@ void IncomeIndex::remove(const PaymentFacts& payment) {
     }
 }
 
-std::span<const Income> IncomeIndex::of(const PublicKeyHash& owner) const {
-    const auto found = by_owner_.find(owner);
-    return found == by_owner_.end() ? std::span<const Income>{} : found->second;
+std::span<const Income> IncomeIndex::of(const Address& address) const {
+    const auto found = by_key_.find(address.key());
+    return found == by_key_.end() ? std::span<const Income>{} : found->second;
 }
 
 }  // namespace bezant

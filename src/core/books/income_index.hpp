@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "core/books/payment_facts.hpp"
-#include "core/keys/keyring.hpp"
 
 namespace bezant {
 
@@ -23,14 +22,16 @@ struct Income {
 /// at the chain's end.
 class IncomeIndex {
 public:
-    /// Adds what a payment in this block gives these keys. It must not be in the index.
-    void add(const PaymentFacts& payment, const Sighting& block, const keys::Keyring& keyring);
+    /// Adds an output of a payment in this block. It must not be in the index.
+    void add(const PaymentFacts& payment, const Sighting& block, const Address& address,
+             Amount amount);
+
     /// Removes a payment, if it is there.
     void remove(const PaymentFacts& payment);
-    [[nodiscard]] std::span<const Income> of(const PublicKeyHash& owner) const;
+    [[nodiscard]] std::span<const Income> of(const Address& address) const;
 
 private:
-    std::map<PublicKeyHash, std::vector<Income>> by_owner_;
+    std::map<PublicKeyHash, std::vector<Income>> by_key_;  ///< by Address::key
 };
 
 }  // namespace bezant

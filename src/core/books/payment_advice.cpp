@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/hex.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant {
 
@@ -18,19 +19,20 @@ struct Wording {
     std::string_view what{};  ///< replaces to_text(error)
 };
 
-constexpr std::string_view payable_advice = "at most {amount} BZT can be paid now";
+constexpr std::string_view payable_advice = "at most {amount} {unit} can be paid now";
 
 /// The first row that fits counts. An error without a row is shown as its text alone.
 constexpr auto wordings = std::to_array<Wording>({
     {SendError::scanning, FrontEnd::phone, phrase_id("try again when it is"),
      phrase_id("the wallet is not up to date")},
     {SendError::insufficient_funds, FrontEnd::phone,
-     phrase_id("it can pay at most {amount} BZT now"),
+     phrase_id("it can pay at most {amount} {unit} now"),
      phrase_id("this wallet has too little money for the amount and its fee")},
     {SendError::insufficient_funds, {}, payable_advice},
-    {SendError::too_many_coins, FrontEnd::phone, phrase_id("it can pay at most {amount} BZT now")},
+    {SendError::too_many_coins, FrontEnd::phone,
+     phrase_id("it can pay at most {amount} {unit} now")},
     {SendError::too_many_coins, FrontEnd::terminal,
-     "'bezant wallet merge' does that; at most {amount} BZT can be paid now"},
+     "'bezant wallet merge' does that; at most {amount} {unit} can be paid now"},
     {SendError::too_many_coins, {}, payable_advice},
     {SendError::chain_too_long, FrontEnd::phone, {}},
     {SendError::chain_too_long, {}, payable_advice},
@@ -82,6 +84,7 @@ struct RefusedOrder {
     /// Returns nothing if the value makes no sense for this order.
     [[nodiscard]] std::optional<Phrase::Value> value_named(std::string_view name) const {
         if (name == "amount") return amount();
+        if (name == "unit") return unit_of(wallet.currency());
         if (name == "reason") return std::string{to_text(why)};
         if (name == "rate") return order.fee.units_per_byte;
         if (name == "limit") return order.fee.fee_max;
@@ -94,7 +97,8 @@ struct RefusedOrder {
     /// Returns the phrase with the values that it names; an empty phrase if one is missing.
     [[nodiscard]] Phrase filled(std::string_view id) const {
         Phrase message{.id = std::string{id}};
-        for (const std::string name : {"amount", "reason", "rate", "limit", "wallet", "txid"}) {
+        for (const std::string name :
+             {"amount", "unit", "reason", "rate", "limit", "wallet", "txid"}) {
             if (!id.contains('{' + name + '}')) continue;
             const auto value = value_named(name);
             if (!value) return {};
@@ -111,7 +115,9 @@ Error explain_refusal(SendError why, const SendOrder& order, const UserWallet& w
     const auto row = std::ranges::find_if(wordings, [&](const Wording& each) {
         return each.error == why && each.front_end.value_or(front_end) == front_end;
     });
-    const Wording wording = row == wordings.end() ? Wording{why, {}, {}} : *row;
+    Wording wording = row == wordings.end() ? Wording{why, {}, {}} : *row;
+    if (why == SendError::insufficient_funds && wallet.currency())
+        wording.what = phrase_id("this wallet has too little money");
     const RefusedOrder refused{why, order, wallet, front_end, wallet_flag};
     return as_kind(why == SendError::scanning ? ErrorKind::environment : ErrorKind::input,
                    input_error(refused.filled(wording.what.empty() ? to_text(why) : wording.what),

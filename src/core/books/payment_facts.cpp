@@ -55,6 +55,23 @@ PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent, Height
             .offered_at = now};
 }
 
+std::vector<OutPoint> claims_of(const Transaction& transaction) {
+    std::vector<OutPoint> claims;
+    if (transaction.is_coinbase()) return claims;
+    claims.reserve(transaction.inputs.size());
+    for (const Input& input : transaction.inputs) claims.push_back(input.previous);
+    for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i)
+        if (is_reference(transaction, i)) claims.push_back(coin_created_by(transaction, {}, i));
+    return claims;
+}
+
+std::vector<OrderId> ids_after(const Transaction& transaction, std::size_t output) {
+    std::vector<OrderId> ids;
+    while (++output < transaction.outputs.size() && is_reference(transaction, output))
+        ids.push_back(reference_in(transaction.outputs[output]).id);
+    return ids;
+}
+
 const PaymentFacts* PaymentGraph::add(PaymentFacts facts) {
     const auto found = by_id_.find(facts.id);
     const bool is_new = found == by_id_.end();
@@ -72,8 +89,7 @@ const PaymentFacts* PaymentGraph::add(PaymentFacts facts) {
     }
     known = std::move(facts);
     by_id_.insert(&known);
-    if (known.transaction.is_coinbase()) return &known;
-    for (const Input& input : known.transaction.inputs) spenders_[input.previous].push_back(&known);
+    for (const OutPoint& claim : claims_of(known.transaction)) spenders_[claim].push_back(&known);
     return &known;
 }
 
@@ -118,8 +134,8 @@ void PaymentGraph::truncate(std::size_t count) {
         by_id_.erase(payment.id);
         if (!payment.sightings.empty())
             lowest = std::min(lowest, payment.sightings.begin()->height);
-        for (const Input& input : payment.transaction.inputs) {
-            const auto found = spenders_.find(input.previous);
+        for (const OutPoint& claim : claims_of(payment.transaction)) {
+            const auto found = spenders_.find(claim);
             if (found == spenders_.end()) continue;
             std::erase(found->second, &payment);
             if (found->second.empty()) spenders_.erase(found);

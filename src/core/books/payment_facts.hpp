@@ -12,6 +12,7 @@
 #include <boost/container/small_vector.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
 #include "core/base/time.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/transaction.hpp"
 
 namespace bezant {
@@ -61,6 +62,13 @@ struct PaymentFacts {
 [[nodiscard]] PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent,
                                     Height height, Time now);
 
+/// Returns what no two transactions of one chain can share: the coins that this one spends, and
+/// then those of the ids that it uses (core/ledger/reference.hpp). A coinbase claims nothing.
+[[nodiscard]] std::vector<OutPoint> claims_of(const Transaction& transaction);
+
+/// Returns the ids of the references that belong to a paying output.
+[[nodiscard]] std::vector<OrderId> ids_after(const Transaction& transaction, std::size_t output);
+
 /// Copies the members that PaymentGraph::overrule replaces.
 void copy_decision(const PaymentFacts& from, PaymentFacts& to);
 
@@ -98,7 +106,7 @@ public:
 
     [[nodiscard]] const PaymentFacts* find(const TransactionId& id) const;
     [[nodiscard]] const auto& all() const { return payments_; }
-    /// The transactions that spend a coin. Each is a rival of the others.
+    /// The transactions that spend a coin, or use the id of one. Each is a rival of the others.
     [[nodiscard]] Payments spenders(const OutPoint& coin) const;
     /// Returns whether a known transaction spends a coin that this one creates.
     [[nodiscard]] bool has_child(const TransactionId& id) const;

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/phrase.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/keys/signing.hpp"
 
 namespace bezant {
@@ -154,6 +155,10 @@ std::string_view text_of_repeat(SendError error) {
             return phrase_id(
                 "this wallet has paid this request, wholly or in part, as the history shows; "
                 "name only the rest as the amount");
+        case SendError::request_is_paid:
+            return phrase_id(
+                "this wallet has paid this request, as the history shows, and pays a request only "
+                "once; for a further amount, ask for a new request");
         default:
             return phrase_id(
                 "this may have been paid already: the wallet was restored, or used elsewhere, "
@@ -162,7 +167,26 @@ std::string_view text_of_repeat(SendError error) {
     }
 }
 
+std::string_view text_of_currency(SendError error) {
+    if (error == SendError::fractional_amount)
+        return phrase_id("amounts on this network have two decimals, such as 2.50");
+    if (error == SendError::no_fees)
+        return "this network has no fees, so no payment can be sped up; a held one passes by "
+               "itself";
+    return "the money is on other addresses than the wallet's lasting one; first pay 'all' to the "
+           "address that 'bezant wallet address' prints";
+}
+
 }  // namespace
+
+std::vector<Reference> references_of(const SendOrder& order, std::size_t output) {
+    const Purpose purpose = order.purpose_at(output);
+    const OrderId of_key = id_of_key(order.idempotency_key, static_cast<std::uint32_t>(output));
+    std::vector<Reference> references{{purpose.topic, purpose.id.value_or(of_key)}};
+    if (purpose.is_single_request || order.requested > Amount{})
+        references.push_back({purpose.topic, id_of_request(order.payee_at(output))});
+    return references;
+}
 
 std::string_view to_text(SendError error) {
     switch (error) {
@@ -211,8 +235,13 @@ std::string_view to_text(SendError error) {
         case SendError::lost_key:
         case SendError::paid_by_rival:
         case SendError::above_request:
+        case SendError::request_is_paid:
         case SendError::may_be_paid:
             return text_of_repeat(error);
+        case SendError::fractional_amount:
+        case SendError::needs_sweep:
+        case SendError::no_fees:
+            return text_of_currency(error);
         case SendError::database_locked:
             return "another program has locked the wallet's database; end it, and try again";
         case SendError::nothing_to_merge:
@@ -222,9 +251,13 @@ std::string_view to_text(SendError error) {
 }
 
 keys::ChoiceOrder PaymentPlanner::choice_order(const SendOrder& order, Amount amount) const {
+    const bool has_currency = pool_.parameters().currency.has_value();
+    std::size_t outputs = order.outputs.size();
+    for (std::size_t i = 0; has_currency && i < order.outputs.size(); ++i)
+        outputs += references_of(order, i).size();
     return {.amount = amount,
-            .output_count = order.outputs.size(),
-            .units_per_byte = order.fee.units_per_byte,
+            .output_count = outputs,
+            .units_per_byte = has_currency ? 0 : order.fee.units_per_byte,
             .transaction_bytes_max = pool_.parameters().transaction_bytes_max,
             .fee_max = order.fee.fee_max,
             .meaning = order.meaning};
@@ -315,6 +348,7 @@ bool PaymentPlanner::has_room_for_a_coin(const keys::CoinChoice& choice) const {
 
 PaymentPlanner::Plan PaymentPlanner::bump(const TransactionId& payment, const FeeOrder& fee,
                                           const keys::Keyring& keyring) {
+    if (pool_.parameters().currency) return unexpected{SendError::no_fees};
     const std::uint64_t rate = fee.units_per_byte;
     if (rate > keys::units_per_byte_max) return unexpected{SendError::fee_too_high};
     if (!pool_.holds(payment)) return unexpected{SendError::not_held};
@@ -336,7 +370,8 @@ PaymentPlanner::Plan PaymentPlanner::bump(const TransactionId& payment, const Fe
     return with_rest_as_change(std::move(choice), sum, fee);
 }
 
-PaymentPlanner::Plan PaymentPlanner::merge(Amount amount_max, const FeeOrder& fee) {
+PaymentPlanner::Plan PaymentPlanner::merge(Amount amount_max, FeeOrder fee) {
+    if (pool_.parameters().currency) fee.units_per_byte = 0;
     if (fee.units_per_byte > keys::units_per_byte_max) return unexpected{SendError::fee_too_high};
     const keys::CoinsByAmount& coins = books_.free_coins();
     keys::CoinChoice choice;

@@ -27,6 +27,13 @@ inline constexpr std::uint64_t peers_factor_max = 50;
 /// An idempotency key that begins so was drawn at random, so no older payment can have had it.
 inline constexpr std::string_view random_key_prefix = "random-";
 
+/// What an order says of one payee on a network with a currency.
+struct Purpose {
+    PaymentTopic topic{};
+    std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
+    bool is_single_request = false;  ///< as if SendOrder::requested were its amount
+};
+
 /// An order to pay.
 struct SendOrder {
     std::vector<Output> outputs;  ///< exactly one unless `meaning` is `paid`
@@ -41,7 +48,31 @@ struct SendOrder {
     Amount requested{};
     std::vector<std::string> notes{};  ///< none, or one for each output
     std::string run{};                 ///< the name under which a table is paid, such as "June"
+    std::vector<Purpose> purposes{};   ///< none, or one for each output
+
+    [[nodiscard]] Purpose purpose_at(std::size_t output) const {
+        return purposes.empty() ? Purpose{} : purposes[output];
+    }
+
+    [[nodiscard]] Address payee_at(std::size_t output) const {
+        return {outputs[output].owner, purpose_at(output).topic};
+    }
+
+    void add_payee(const Address& address, Amount amount) {
+        purposes.resize(outputs.size());
+        purposes.push_back({address.topic});
+        outputs.push_back({amount, address.owner});
+    }
+
+    /// Whether a person or a program has chosen the idempotency key, and so may give it again.
+    [[nodiscard]] bool has_named_key() const {
+        return !idempotency_key.empty() && !idempotency_key.starts_with(random_key_prefix);
+    }
 };
+
+/// Returns the references that follow one output on a network with a currency: the id of its row
+/// or of the idempotency key, and then that of a request for one payment.
+[[nodiscard]] std::vector<Reference> references_of(const SendOrder& order, std::size_t output);
 
 /// The result of an order to pay.
 struct Receipt {
@@ -76,6 +107,11 @@ enum class SendError : std::uint8_t {
     may_be_paid,       ///< see UserWallet::may_have_paid
     database_locked,
     dust,
+    // Only on a network with a currency.
+    fractional_amount,
+    request_is_paid,  ///< with another amount, or as one of several payees
+    needs_sweep,      ///< a payment to sign elsewhere would have no coin of the lasting key
+    no_fees,          ///< so nothing can be sped up
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 
@@ -105,7 +141,7 @@ public:
                             const keys::Keyring& keyring);
     /// Plans a payment that turns the smallest confirmed coins into one: as many as fit, of those
     /// that are worth their fee and at most `amount_max`. All but the fee is change.
-    [[nodiscard]] Plan merge(Amount amount_max, const FeeOrder& fee);
+    [[nodiscard]] Plan merge(Amount amount_max, FeeOrder fee);
 
 private:
     [[nodiscard]] keys::ChoiceOrder choice_order(const SendOrder& order, Amount amount) const;

@@ -58,7 +58,8 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
     const std::vector<Output>& outputs = payment.transaction.outputs;
     std::map<PublicKeyHash, std::size_t> rows_of_crumbs;
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
-        if (is_ours(outputs[i], keyring) == is_outgoing) continue;
+        if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
+            continue;
         if (!is_outgoing && keys::is_crumb(outputs[i].amount)) {
             const auto [known, is_new] = rows_of_crumbs.emplace(outputs[i].owner, rows.size());
             if (!is_new) {
@@ -68,8 +69,10 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         }
         StatementRow& row = add_row(outputs[i].amount, is_outgoing);
         row.output = payment.coin_at(i).index;
-        row.address = address_of(outputs[i].owner, prefix);
-        const std::string label = records.label_in(payment, outputs[i].owner);
+        const Address address = address_paid_by(payment.transaction, i);
+        row.address = address_of(address, prefix);
+        if (is_outgoing) row.ids = ids_after(payment.transaction, i);
+        const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing)
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
@@ -80,7 +83,8 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
     }
     if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
     if (rows.empty()) add_row(Amount{}, false);
-    if (is_outgoing && common.is_counted) rows.front().fee = item.payment.fee;
+    if (is_outgoing && common.is_counted && !books.ledger().parameters().currency)
+        rows.front().fee = item.payment.fee;
     return rows;
 }
 

@@ -29,9 +29,10 @@ struct StatementRow {
     /// The index of the output. A row without one has what the wallet put into a payment that it
     /// made together with others, or stands for a payment to itself. It has none of the rest.
     std::optional<std::uint32_t> output{};
-    std::string address{};  ///< that the output pays
-    std::string name{};     ///< of the payee, if the row is outgoing
-    std::string payer{};    ///< the address of the first input, if others have paid
+    std::string address{};       ///< that the output pays
+    std::string name{};          ///< of the payee, if the row is outgoing
+    std::string payer{};         ///< the address of the first input, if others have paid
+    std::vector<OrderId> ids{};  ///< of the references of an outgoing row
 
     friend bool operator==(const StatementRow&, const StatementRow&) = default;
 };

@@ -26,6 +26,9 @@ json::object statement_row_json(const StatementRow& row) {
     cells["output"] = std::to_string(*row.output);
     if (row.is_outgoing) cells["name"] = row.name;
     if (!row.payer.empty()) cells["from"] = row.payer;
+    std::string ids;
+    for (const OrderId& id : row.ids) ids.append(ids.empty() ? "" : " ").append(to_hex(id.view()));
+    if (!ids.empty()) cells["ids"] = ids;
     return cells;
 }
 
@@ -40,6 +43,14 @@ std::optional<std::uint32_t> output_from_text(const std::string& text) {
     std::uint32_t index = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), index);
     return read.ec == std::errc{} ? std::optional{index} : std::nullopt;
+}
+
+std::vector<OrderId> ids_from_text(std::string_view text) {
+    constexpr std::size_t digits = 2 * OrderId::size();
+    std::vector<OrderId> ids;
+    for (std::size_t at = 0; at < text.size(); at += digits + 1)
+        if (const auto id = fixed_from_hex<OrderId>(text.substr(at, digits))) ids.push_back(*id);
+    return ids;
 }
 
 std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
@@ -62,7 +73,8 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
                         .output = output_from_text(text_in(cells, "output")),
                         .address = text_in(cells, "address"),
                         .name = text_in(cells, "name"),
-                        .payer = text_in(cells, "from")};
+                        .payer = text_in(cells, "from"),
+                        .ids = ids_from_text(text_in(cells, "ids"))};
 }
 
 }  // namespace

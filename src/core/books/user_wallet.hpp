@@ -30,6 +30,10 @@ struct RequestTerms {
     bool is_standing = false;
     /// The last request is returned again if it has these terms, and nobody has paid it.
     bool may_repeat_last = false;
+    /// On a network with a currency, the topic of a single request follows from this text, so the
+    /// same key gives the same request on each device. It must not be empty there: a caller who has
+    /// no name for the request draws one, and begins it with `random_key_prefix`.
+    std::string key{};
 };
 
 enum class RequestState : std::uint8_t { open, paid_in_part, paid, paid_more_than_once };
@@ -44,6 +48,9 @@ struct RequestReport {
     Amount received{};                      ///< with at least one weighed confirmation
     Amount waiting{};                       ///< with none, also if it is undone
     std::vector<TransactionId> payments{};  ///< of both sums, newest first
+    PaymentTopic topic{};
+
+    [[nodiscard]] Address address() const { return {owner, topic}; }
 };
 
 /// The result of a decision, and what must be stored for it.
@@ -63,19 +70,28 @@ public:
 
     [[nodiscard]] Time now() const { return source_.now; }
 
-    // Paying (user_wallet_paying.cpp).
+    [[nodiscard]] const std::optional<Currency>& currency() const {
+        return books_.ledger().parameters().currency;
+    }
+
+    // Paying (user_wallet_paying.cpp and user_wallet_signing.cpp).
 
     using Payment = Result<Decided<Receipt>, SendError>;
-    /// Returns the payment that was made for an order, unless that is lost or abandoned.
+    /// Returns the payment that was made for an order, unless that is lost or abandoned. A network
+    /// with a currency answers from its chain, any other from the wallet's records.
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const;
     struct PaidTo {
         Amount sum;
         std::optional<Receipt> newest;
     };
-    /// Returns what own payments that have not failed give a payee, or only those of one amount. It
-    /// is linear in the wallet's own payments.
-    [[nodiscard]] PaidTo paid_to(const PublicKeyHash& payee, std::optional<Amount> only = {}) const;
+    /// Returns what own payments that have not failed give an address, or only those of one amount.
+    /// It is linear in the wallet's own payments.
+    [[nodiscard]] PaidTo paid_to(const Address& payee, std::optional<Amount> only = {}) const;
+
+    /// Returns whether such a payment pays an owner, with any topic.
+    [[nodiscard]] bool has_paid(const PublicKeyHash& owner) const;
+
     struct EarlierPayment {
         Receipt receipt;
         bool is_of_order = false;  ///< it has the order's idempotency key, and is not just similar
@@ -116,6 +132,11 @@ public:
     enum class AddressUse : std::uint8_t { any, one_payer };
     /// Returns an address that was neither paid nor handed out, and that the words would find.
     [[nodiscard]] Result<keys::KeyPath, keys::KeyringError> next_address(AddressUse use) const;
+    /// Returns the lasting address with a topic. The network must have a currency.
+    [[nodiscard]] Address address_for(const PaymentTopic& topic) const {
+        return {address_at(0), topic};
+    }
+
     /// Returns whether no address is left for a request, and unlocking the wallet would add some.
     [[nodiscard]] bool needs_keys_to_request() const;
     /// Returns how many more requests the gap limit allows while none is paid.
@@ -129,9 +150,22 @@ public:
 private:
     [[nodiscard]] Hash256 key_of(const SendOrder& order) const;
     [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const;
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> recorded_before(
+        const SendOrder& order) const;
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> chained_before(
+        const SendOrder& order) const;
+    [[nodiscard]] bool needs_sweep(const keys::CoinChoice& choice) const;
+    [[nodiscard]] std::vector<Output> outputs_with_references(const keys::CoinChoice& choice,
+                                                              SendOrder order) const;
+    [[nodiscard]] Result<ChangeSet, SendError> signed_changes(const keys::CoinChoice& choice,
+                                                              const SendOrder& order) const;
+    [[nodiscard]] Result<ChangeSet, SendError> swept_changes(keys::CoinChoice choice,
+                                                             const SendOrder& order) const;
+    [[nodiscard]] Result<Decided<RequestReport>> request_by_topic(const RequestTerms& terms) const;
+    [[nodiscard]] std::vector<RequestReport> reports_on(std::span<const PublicKeyHash> keys) const;
     [[nodiscard]] Random random_for(const SendOrder& order) const;
     [[nodiscard]] Result<Decided<keys::UnsignedPayment>, SendError> draw_up(
-        const keys::CoinChoice& choice, const SendOrder& order) const;
+        keys::CoinChoice choice, const SendOrder& order) const;
     [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const;
     [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
     [[nodiscard]] std::uint32_t gap_for(AddressUse use) const;

@@ -5,7 +5,7 @@
 #include "core/books/node_policy.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/crypto/hash.hpp"
-#include "core/keys/signing.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant {
 
@@ -26,7 +26,7 @@ Hash256 UserWallet::key_of(const SendOrder& order) const {
 /// A key has several payments if earlier ones have failed, or if released stores were merged.
 std::vector<const IdempotencyRecord*> UserWallet::records_of(const SendOrder& order) const {
     std::vector<const IdempotencyRecord*> all;
-    if (order.idempotency_key.empty()) return all;
+    if (order.idempotency_key.empty() || currency()) return all;
     for (const Hash256& key : {key_of(order), sha256(as_bytes(order.idempotency_key))}) {
         for (auto [each, end] = records_.orders.equal_range(key); each != end; ++each)
             all.push_back(&each->second);
@@ -34,7 +34,8 @@ std::vector<const IdempotencyRecord*> UserWallet::records_of(const SendOrder& or
     return all;
 }
 
-Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
+Result<std::optional<Receipt>, SendError> UserWallet::recorded_before(
+    const SendOrder& order) const {
     const auto of_key = records_of(order);
     // Released programs forgot abandoned payments.
     const auto status_of = [&](const IdempotencyRecord* record) {
@@ -54,16 +55,42 @@ Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrde
         if (!has_failed(status_of(*best))) return (*best)->receipt;
         if (source_.lacks_seen_blocks) return unexpected{SendError::scanning};
     }
-    if (order.requested > Amount{}) {
-        const auto [sum, newest] = paid_to(order.outputs.front().owner);
-        if (sum >= order.requested) return newest;
-    }
-    if (may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
     return std::nullopt;
 }
 
-UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
-                                       std::optional<Amount> only) const {
+Result<std::optional<Receipt>, SendError> UserWallet::chained_before(const SendOrder& order) const {
+    const auto found = payment_by_ids(order, books_);
+    if (!found) return unexpected{found.error()};
+    if (*found == nullptr) return std::nullopt;
+    const Transaction& payment = (*found)->transaction;
+    Receipt receipt{(*found)->id, {}, {}};
+    for (std::size_t i = 0; i < payment.outputs.size(); ++i)
+        if (!books_.is_change(*found, i)) add(receipt.paid, payment.outputs[i].amount);
+    return receipt;
+}
+
+Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
+    auto known = currency() ? chained_before(order) : recorded_before(order);
+    if (known ? known->has_value() : known.error() != SendError::request_is_paid) return known;
+    if (order.requested > Amount{}) {
+        const auto [sum, newest] = paid_to(order.payee_at(0));
+        if (sum >= order.requested && (known || sum == order.outputs.front().amount)) return newest;
+    }
+    if (may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
+    return known;
+}
+
+bool UserWallet::has_paid(const PublicKeyHash& owner) const {
+    const auto pays = [&](const Output& each) {
+        return each.owner == owner && each.amount > Amount{};
+    };
+    return std::ranges::any_of(books_.own_payments(), [&](const PaymentFacts* payment) {
+        return std::ranges::any_of(payment->transaction.outputs, pays) &&
+               !has_failed(books_.status_of(payment));
+    });
+}
+
+UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amount> only) const {
     PaidTo paid;
     // Of waiting payments that conflict, also through ancestors, only one can be confirmed.
     std::map<OutPoint, const PaymentFacts*> spenders;
@@ -71,26 +98,33 @@ UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
         if (books_.status_of(payment) == PaymentStatus::confirmed) return true;
         decltype(spenders) needed;
         for (const PaymentFacts* each : books_.with_ancestors({payment})) {
-            for (const Input& input : each->transaction.inputs) {
-                const auto other = spenders.find(input.previous);
+            for (const OutPoint& claim : claims_of(each->transaction)) {
+                const auto other = spenders.find(claim);
                 if (other != spenders.end() && other->second != each) return false;
-                needed.emplace(input.previous, each);
+                needed.emplace(claim, each);
             }
         }
         spenders.merge(needed);
         return true;
     };
-    const auto matches = [&](const Output& output) {
-        return output.owner == payee && only.value_or(output.amount) == output.amount;
+    const auto amounts_in = [&](const PaymentFacts* payment) {
+        std::vector<Amount> amounts;
+        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const auto& [amount, owner] = payment->transaction.outputs[i];
+            if (owner == payee.owner && amount > Amount{} && only.value_or(amount) == amount &&
+                address_paid_by(payment->transaction, i) == payee &&
+                !(currency() && books_.is_change(payment, i)))
+                amounts.push_back(amount);
+        }
+        return amounts;
     };
     std::vector<WalletBooks::Payment> payments;
     for (const PaymentFacts* payment : books_.own_payments())
-        if (std::ranges::any_of(payment->transaction.outputs, matches)) payments.push_back(payment);
+        if (!amounts_in(payment).empty()) payments.push_back(payment);
     books_.sort_newest_first(payments);
     for (const PaymentFacts* payment : payments) {
         if (has_failed(books_.status_of(payment)) || !claims_coins(payment)) continue;
-        for (const auto& [amount, owner] : payment->transaction.outputs) {
-            if (!matches({amount, owner})) continue;
+        for (const Amount amount : amounts_in(payment)) {
             add(paid.sum, amount);
             if (!paid.newest)
                 paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
@@ -118,17 +152,16 @@ std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder orde
     if (const auto own = made_before(order).value_or(std::nullopt))
         return EarlierPayment{.receipt = *own, .is_of_order = true};
     if (may_repeat) return std::nullopt;
-    const auto& [amount, payee] = order.outputs.front();
+    const Amount amount = order.outputs.front().amount;
     const auto other =
-        paid_to(payee, is_single_request ? std::nullopt : std::optional{amount}).newest;
+        paid_to(order.payee_at(0), is_single_request ? std::nullopt : std::optional{amount}).newest;
     if (!other) return std::nullopt;
     return EarlierPayment{.receipt = *other, .is_of_order = false};
 }
 
 // A known key is no exception: another device may have repeated its failed payment.
 const PaymentFacts* UserWallet::may_have_paid(const SendOrder& order) const {
-    if (order.idempotency_key.empty() || order.idempotency_key.starts_with(random_key_prefix))
-        return nullptr;
+    if (currency() || !order.has_named_key()) return nullptr;
     const PaymentFacts* newest = nullptr;
     for (const TransactionId& id : source_.found()) {
         const PaymentFacts* const payment = books_.graph().find(id);
@@ -164,9 +197,16 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     };
     if (has_unread_blocks(source_.state) || std::ranges::any_of(order.outputs, may_be_paid))
         return unexpected{SendError::scanning};
+    const auto has_fraction = [&](const Output& each) {
+        return is_fractional(each.amount, currency());
+    };
+    if (std::ranges::any_of(order.outputs, has_fraction))
+        return unexpected{SendError::fractional_amount};
+    if (const auto known = currency() ? payment_by_ids(order, books_) : nullptr; !known)
+        return unexpected{known.error()};
     std::optional<Amount> rest;
     if (order.requested > Amount{}) {
-        const Amount paid = paid_to(order.outputs.front().owner).sum;
+        const Amount paid = paid_to(order.payee_at(0)).sum;
         if (paid >= order.requested) return unexpected{SendError::above_request};
         if (paid > Amount{}) rest = Amount{order.requested.value - paid.value};
     }
@@ -174,12 +214,14 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     const auto is_repeated = [&](const PaymentFacts* payment) {
         return concerns({}, payment->spent, keyring_) && repeats(order, *payment);
     };
-    if (std::ranges::any_of(books_.revived(), is_repeated))
+    if ((!currency() || !order.purpose_at(0).id) &&
+        std::ranges::any_of(books_.revived(), is_repeated))
         return unexpected{SendError::cannot_exclude};
     std::set<TransactionId> of_key;
+    if (currency()) of_key = users_of_ids(order, books_, keyring_);
     for (const IdempotencyRecord* record : records_of(order))
         of_key.insert(record->receipt.payment);
-    auto plan = plan_order(order, books_, of_key, source_.state, random_for(order));
+    auto plan = plan_order(order, books_, of_key, source_.state, source_.now, random_for(order));
     if (plan && rest && plan->paid > *rest) return unexpected{SendError::above_request};
     const auto is_dust = [&](const Output& output) {
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
@@ -194,80 +236,6 @@ UserWallet::Payment UserWallet::pay(const SendOrder& order) const {
     if (!before) return unexpected{before.error()};
     if (*before) return Decided<Receipt>{**before};
     return sign(quote(order), order);
-}
-
-UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
-                                     const SendOrder& order) const {
-    if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
-    if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
-    if (!plan) return unexpected{plan.error()};
-    const auto draft = draw_up(*plan, order);
-    if (!draft) return unexpected{draft.error()};
-    const auto done = keys::sign(draft->value, keyring_, books_.ledger().parameters().genesis_hash);
-    CHECK(done && done->is_complete(), "an unlocked wallet signs what it prepared");
-    ChangeSet changes = keep(done->transaction, draft->value.spent);
-    changes.issued = draft->changes.issued;
-    const Receipt receipt{.payment = changes.made->id, .paid = plan->paid, .fee = plan->fee};
-    if (!order.idempotency_key.empty())
-        changes.records.orders.insert({key_of(order), {key_of(order), digest_of(order), receipt}});
-    if (!order.label.empty())
-        changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
-    if (!order.payee.empty())
-        changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
-    if (!order.run.empty()) changes.records.labels[run_subject_of(receipt.payment)] = order.run;
-    // The outputs are those of the order, with the change somewhere among them.
-    for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
-        if (done->transaction.outputs.at(at) != order.outputs[row]) continue;
-        if (const std::string& note = order.notes[row++]; !note.empty())
-            changes.records.labels[subject_of({receipt.payment, at})] = note;
-    }
-    return Decided<Receipt>{receipt, std::move(changes)};
-}
-
-Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::prepare(
-    const SendOrder& order) const {
-    const auto plan = quote(order);
-    if (!plan) return unexpected{plan.error()};
-    return draw_up(*plan, order);
-}
-
-/// While a node downloads blocks again, its chain is not the one that the words would meet.
-std::uint32_t UserWallet::restorable_keys(keys::KeyBranch branch) const {
-    return source_.lacks_seen_blocks ? keyring_.keys().at(std::to_underlying(branch)).used
-                                     : books_.restorable_keys(branch);
-}
-
-/// The key is new as long as a wallet from the words would find it; after that, keys are reused.
-std::optional<keys::KeyPath> UserWallet::next_change_key() const {
-    constexpr auto branch = keys::KeyBranch::change;
-    const std::uint32_t paid = restorable_keys(branch);
-    if (const auto fresh = keyring_.next_to_issue(branch);
-        fresh && fresh->index < paid + keyring_.gap_limit(branch))
-        return *fresh;
-    if (paid == keyring_.keys().back().keys.size()) return std::nullopt;
-    return keys::KeyPath{branch, paid};
-}
-
-Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::draw_up(
-    const keys::CoinChoice& choice, const SendOrder& order) const {
-    std::vector<Output> outputs = order.outputs;
-    if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
-    ChangeSet changes;
-    if (choice.change > Amount{}) {
-        changes.issued = next_change_key();
-        if (!changes.issued) return unexpected{SendError::no_key_for_change};
-        // A random position, so that the order does not reveal which output is change.
-        Random random{random_for(order).next() + choice.change.value};
-        const auto index = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
-        outputs.insert(outputs.begin() + index,
-                       {choice.change, public_key_hash(keyring_.public_key(*changes.issued))});
-    }
-    auto payment = keys::prepare_payment(choice.coins, std::move(outputs), keyring_,
-                                         books_.ledger().parameters().genesis_hash);
-    // Without change it could be the same transaction as one that was abandoned.
-    while (books_.graph().find(transaction_id(payment.transaction)) != nullptr)
-        ++payment.transaction.lock_height.value;
-    return Decided<keys::UnsignedPayment>{std::move(payment), std::move(changes)};
 }
 
 // An ancestor may be of another device. One that was abandoned and waits again is now needed.

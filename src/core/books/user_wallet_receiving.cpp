@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <ranges>
 
+#include "core/books/order_ids.hpp"
 #include "core/books/user_wallet.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant {
 
@@ -20,18 +22,19 @@ RequestState state_of(const RequestReport& report, Amount smallest) {
 
 /// Adds the outputs of waiting payments that count or are undone, newest first.
 void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) {
-    std::map<PublicKeyHash, RequestReport*> by_owner;
-    for (RequestReport& report : reports) by_owner[report.owner] = &report;
+    std::map<PublicKeyHash, RequestReport*> by_key;
+    for (RequestReport& report : reports) by_key[report.address().key()] = &report;
     const std::vector<WalletBooks::Payment> waiting = books.waiting();
     for (const PaymentFacts* payment : std::views::reverse(waiting)) {
         if (!books.counts(payment) && !books.item_of(payment).value().is_undone) continue;
-        for (const auto& [amount, owner] : payment->transaction.outputs) {
-            const auto found = by_owner.find(owner);
-            if (found == by_owner.end() || found->second->request.is_later_than(*payment)) continue;
+        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const auto address = books.income_at(payment, i);
+            const auto found = address ? by_key.find(address->key()) : by_key.end();
+            if (found == by_key.end() || found->second->request.is_later_than(*payment)) continue;
             RequestReport& report = *found->second;
             if (report.payments.empty() || report.payments.back() != payment->id)
                 report.payments.push_back(payment->id);
-            add(report.waiting, amount);
+            add(report.waiting, payment->transaction.outputs[i].amount);
         }
     }
 }
@@ -40,7 +43,7 @@ void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) 
 void add_confirmed(RequestReport& report, const WalletBooks& books,
                    std::uint32_t confirmations_min) {
     Amount smallest{UINT64_MAX};
-    for (const Income& income : std::views::reverse(books.incomes_of(report.owner))) {
+    for (const Income& income : std::views::reverse(books.incomes_of(report.address()))) {
         if (report.request.is_later_than(*income.payment)) continue;
         report.payments.push_back(income.payment->id);
         const bool counts = books.next_height().value - income.height.value >= confirmations_min;
@@ -99,6 +102,7 @@ Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse us
 }
 
 std::uint32_t UserWallet::requests_left() const {
+    if (currency()) return UINT32_MAX;
     constexpr auto use = AddressUse::one_payer;
     const std::uint32_t end = restorable_keys(keys::KeyBranch::receiving) + gap_for(use);
     return end - std::min(end, next_index(use));
@@ -106,15 +110,17 @@ std::uint32_t UserWallet::requests_left() const {
 
 bool UserWallet::needs_keys_to_request() const {
     const auto path = next_address(AddressUse::one_payer);
-    return !path && path.error() == keys::KeyringError::no_key_left;
+    return !currency() && !path && path.error() == keys::KeyringError::no_key_left;
 }
 
 Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) const {
-    if (has_unread_blocks(source_.state) || source_.lacks_seen_blocks) {
+    if (!currency() && (has_unread_blocks(source_.state) || source_.lacks_seen_blocks)) {
         return unexpected{environment_error(
             phrase("the wallet is not up to date, so it cannot know which addresses were paid"),
             phrase("try again when it is"))};
     }
+    if (is_fractional(terms.amount, currency()))
+        return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
     if (terms.amount > Amount{} && terms.amount < source_.dust_limit)
         return unexpected{
             input_error(phrase(to_text(SendError::dust)),
@@ -128,6 +134,7 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
             if (!terms.is_standing) break;
         }
     }
+    if (currency()) return request_by_topic(terms);
     const auto path = next_address(AddressUse::one_payer);
     if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const RequestReport made{
@@ -142,24 +149,63 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
     return Decided<RequestReport>{made, std::move(changes)};
 }
 
-std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
-    using Listed = std::pair<std::uint32_t, const decltype(records_.requests)::value_type*>;
-    std::vector<Listed> listed;
-    for (const auto& each : records_.requests)
-        listed.emplace_back(keyring_.path_of(each.first).value_or(keys::KeyPath{}).index, &each);
-    std::ranges::stable_sort(listed, std::greater{}, &Listed::first);
+/// Another device, or this one before it was restored, may have made the same request. So all
+/// payments with its topic count, and it is as old as the first of them.
+Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& terms) const {
+    CHECK(terms.is_standing || !terms.key.empty(), "the caller has named or drawn a key");
+    const Address address =
+        address_for(terms.is_standing ? standing_topic(terms.amount, terms.note)
+                                      : topic_of(TopicKind::request, terms.key));
+    const PublicKeyHash key = address.key();
+    ChangeSet changes;
+    if (const auto known = records_.requests.find(key); known != records_.requests.end()) {
+        if (known->second.amount == terms.amount)
+            return Decided<RequestReport>{reports_on({&key, 1}).front()};
+        return unexpected{input_error("a request with this key asks for another amount",
+                                      "use a new key for each request")};
+    }
+    auto time = static_cast<std::uint32_t>(unix_seconds(source_.now));
+    if (const auto incomes = books_.incomes_of(address); !incomes.empty())
+        time = std::min(time, books_.on_chain(incomes.front().payment)->time);
+    changes.records.requests[key] = {terms.amount, terms.is_standing, time, Height{0}};
+    if (!terms.note.empty()) changes.records.labels[{LabelKind::address, key.bytes}] = terms.note;
+    const UserWallet afterwards{books_, keyring_, changes.records, source_};
+    return Decided<RequestReport>{afterwards.reports_on({&key, 1}).front(), changes};
+}
+
+/// The keys are those of requests in the records.
+std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash> keys) const {
     std::vector<RequestReport> reports;
-    std::size_t singles = 0;
-    for (const auto& [index, each] : listed) {
-        const auto& [owner, request] = *each;
-        if (request.is_standing || singles++ < single_max)
-            reports.push_back({owner, request, records_.label({LabelKind::address, owner.bytes})});
+    for (const PublicKeyHash& key : keys) {
+        const Address address = currency() ? address_of_record(key, keyring_) : Address{key};
+        reports.push_back({.owner = address.owner,
+                           .request = records_.requests.at(key),
+                           .note = records_.label({LabelKind::address, key.bytes}),
+                           .topic = address.topic});
     }
     if (reports.empty()) return reports;
     add_waiting(reports, books_);
     const std::uint32_t confirmations_min = books_.confirmations_to_weigh(1);
     for (RequestReport& report : reports) add_confirmed(report, books_, confirmations_min);
     return reports;
+}
+
+// Addresses are handed out in order. Topics have none, so there the time decides, and then the
+// note.
+std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
+    std::vector<std::tuple<std::uint32_t, std::string, PublicKeyHash, bool>> listed;
+    for (const auto& [key, request] : records_.requests) {
+        listed.emplace_back(
+            currency() ? request.time : keyring_.path_of(key).value_or(keys::KeyPath{}).index,
+            currency() ? records_.label({LabelKind::address, key.bytes}) : "", key,
+            request.is_standing);
+    }
+    std::ranges::sort(listed, std::greater{});
+    std::vector<PublicKeyHash> keys;
+    std::size_t singles = 0;
+    for (const auto& [place, note, key, is_standing] : listed)
+        if (is_standing || singles++ < single_max) keys.push_back(key);
+    return reports_on(keys);
 }
 
 }  // namespace bezant

@@ -151,12 +151,12 @@ void WalletBooks::file(Payment payment) {
     const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
     const Sighting* const block = on_chain(payment);
     if (block == nullptr) unconfirmed_.insert(payment);
+    note_owners(payment);
     if ((block != nullptr) != was_confirmed) count(payment, !was_confirmed);
     if (incomes_ && was_confirmed) incomes_->remove(*payment);
-    if (incomes_ && block != nullptr) incomes_->add(*payment, *block, keyring_);
-    note_owners(payment);
+    if (incomes_ && block != nullptr) index_incomes(payment, *block);
     for (std::size_t i = 0; i < payment->spent.size(); ++i)
-        if (is_ours(payment->spent[i], keyring_))
+        if (spends_ours(payment->spent[i], keyring_))
             update_coin(payment->transaction.inputs[i].previous);
     for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
         if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin(payment->coin_at(i));
@@ -165,7 +165,7 @@ void WalletBooks::file(Payment payment) {
 void WalletBooks::note_owners(Payment payment) {
     for (const auto* outputs : {&payment->spent, &payment->transaction.outputs}) {
         for (const Output& output : *outputs) {
-            if (is_ours(output, keyring_)) continue;
+            if (keyring_.path_of(output.owner)) continue;
             const std::size_t owner = DigestHasher{}(output.owner);
             if (payment->sightings.empty()) {
                 other_pending_owners_.insert(owner);
@@ -178,13 +178,37 @@ void WalletBooks::note_owners(Payment payment) {
     if (concerns({}, payment->spent, keyring_)) own_payments_.insert(payment);
 }
 
-/// Adds a payment's outputs to what their owners received, or subtracts them.
+bool WalletBooks::is_change(Payment payment, std::size_t output) const {
+    const Transaction& transaction = payment->transaction;
+    const Output& paid = transaction.outputs[output];
+    if (!is_ours(paid, keyring_) || !own_payments_.contains(payment)) return false;
+    return ledger_.parameters().currency
+               ? ids_after(transaction, output).empty()
+               : keyring_.path_of(paid.owner)->branch == keys::KeyBranch::change;
+}
+
+std::optional<Address> WalletBooks::income_at(Payment payment, std::size_t output) const {
+    if (!is_ours(payment->transaction.outputs[output], keyring_) ||
+        (ledger_.parameters().currency && is_change(payment, output)))
+        return std::nullopt;
+    return address_paid_by(payment->transaction, output);
+}
+
+void WalletBooks::index_incomes(Payment payment, const Sighting& block) const {
+    for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i)
+        if (const auto address = income_at(payment, i))
+            incomes_->add(*payment, block, *address, payment->transaction.outputs[i].amount);
+}
+
+/// Adds a payment's outputs to what their addresses received, or subtracts them.
 void WalletBooks::count(Payment payment, bool is_confirmed) {
-    for (const Output& output : payment->transaction.outputs) {
-        const Wide amount = output.amount.value;
-        const auto path = keyring_.path_of(output.owner);
-        if (!path) continue;
-        const Wide sum = received_[output.owner] += is_confirmed ? amount : -amount;
+    for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+        const auto address = income_at(payment, i);
+        if (!address) continue;
+        const Wide amount = payment->transaction.outputs[i].amount.value;
+        const Wide sum = received_[address->key()] += is_confirmed ? amount : -amount;
+        if (address->has_topic()) continue;
+        const auto path = keyring_.path_of(address->owner);
         if (sum > 0) {
             paid_keys_.insert({path->branch, path->index});
         } else {

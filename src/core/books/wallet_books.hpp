@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/phrase.hpp"
+#include "core/base/wide.hpp"
 #include "core/books/income_index.hpp"
 #include "core/books/ledger_view.hpp"
 #include "core/books/wallet_meaning.hpp"
@@ -27,6 +28,11 @@ inline constexpr std::uint32_t signed_confirmations = 1'000'000;
 inline constexpr std::string_view cheap_confirmations_warning = phrase_id(
     "the blocks of a payment to you took much less work than usual, so it is easy to take back; "
     "wait until the history counts them as six, or as many as you usually wait for");
+
+/// What the owner reads while WalletBooks::has_held_payment.
+inline constexpr std::string_view held_payment_warning = phrase_id(
+    "your payment is held, because too many free payments are made; do not pay again: it passes "
+    "within a minute if the wallet has 10.00, and within ten if it has 1.00");
 
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {
@@ -85,12 +91,32 @@ public:
     /// Returns the value of the free, mature coins with at least so many confirmations. With 0,
     /// waiting change counts, too.
     [[nodiscard]] Amount spendable(std::uint32_t confirmations) const;
-    /// Returns all that an owner received in payments with at least so many confirmations.
-    [[nodiscard]] Amount received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
+    /// Returns all that an address received in payments with at least so many confirmations.
+    [[nodiscard]] Amount received_by(const Address& address, std::uint32_t confirmations,
                                      bool with_immature) const;
+
+    /// Returns whether an output is change: the payment spends the wallet's coins, and the output
+    /// pays a key for change or, on a network with a currency, an own key without a reference.
+    [[nodiscard]] bool is_change(Payment payment, std::size_t output) const;
+
+    /// Returns the wallet's address that an output pays, if that counts as its income. The change
+    /// of a network with a currency does not, because it goes to an address that others pay, too.
+    [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
+
+    /// Returns the payment that uses an id with the wallet's lasting key, and has not failed; null
+    /// if there is none. Of rivals, a confirmed one comes first, and then one in a mempool.
+    [[nodiscard]] Payment payment_with(const OrderId& id) const;
+
+    /// Returns whether signers hold a payment of the wallet back as part of a flood, as far as a
+    /// wallet can tell: a mempool has had it for a while, and it is not due.
+    [[nodiscard]] bool has_held_payment(Time now) const;
+
+    /// Returns value times age of a coin, by the time of its block; 0 if it is not confirmed.
+    [[nodiscard]] Wide worth_at(const OutPoint& coin, Time now) const;
+
     /// Returns the confirmed payments to an address, in the order of the chain. The result is valid
     /// until the books change. Only the first call reads the history.
-    [[nodiscard]] std::span<const Income> incomes_of(const PublicKeyHash& owner) const;
+    [[nodiscard]] std::span<const Income> incomes_of(const Address& address) const;
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
     /// Nobody else can add to them.
     [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
@@ -152,6 +178,9 @@ public:
 
     /// Visits the confirmed, unspent coins, in no order.
     void each_coin(const std::function<void(const OutPoint&)>& visit) const;
+    /// Returns the payment on the chain that spends a coin, or uses the id of one; or null.
+    [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
+
     /// Returns the block of a payment on the chain, or null.
     [[nodiscard]] const Sighting* on_chain(Payment payment) const;
     [[nodiscard]] Height next_height() const { return next_height_; }
@@ -190,12 +219,12 @@ private:
     void file(Payment payment);
     void count(Payment payment, bool is_confirmed);
     void note_owners(Payment payment);
+    void index_incomes(Payment payment, const Sighting& block) const;
     void update_coin(const OutPoint& outpoint);
     [[nodiscard]] bool enter_coin(const OutPoint& coin, const Output& output,
                                   const Sighting& block);
     [[nodiscard]] bool is_mature(const Sighting& block) const;
     [[nodiscard]] bool is_in_history(const PaymentGraph::Position& seen) const;
-    [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
     [[nodiscard]] bool has_keys_of_known_owners();
     [[nodiscard]] Height first_immature() const;
 
@@ -217,7 +246,7 @@ private:
     [[nodiscard]] std::map<Place, Payment> unconfirmed_history() const;
     [[nodiscard]] std::vector<UnspentCoin> waiting_coins() const;
     void visit_recent(std::uint32_t confirmations,
-                      const std::function<void(const OutPoint&, const Output&)>& visit) const;
+                      const std::function<void(Payment, std::size_t output)>& visit) const;
 
     const PaymentGraph& graph_;
     const keys::Keyring& keyring_;
@@ -232,7 +261,7 @@ private:
     // others.
     std::set<std::size_t> other_owners_;
     std::set<std::size_t> other_pending_owners_;
-    std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments
+    std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments, by Address::key
     /// It is made for the first question, so a miner with many rewards and no request has none.
     mutable std::optional<IncomeIndex> incomes_;
     std::set<Payment> own_payments_;

@@ -2,7 +2,9 @@
 // The books of what is not on the chain: which payments wait, and which coins they reserve.
 #include <algorithm>
 
+#include <tuple>
 #include "core/books/wallet_books.hpp"
+#include "core/rules/flood_price.hpp"
 
 namespace bezant {
 
@@ -30,11 +32,9 @@ void WalletBooks::judge_all() {
 /// Judges a new payment if that changes no other verdict, and returns whether it did. So a payment
 /// costs the same however many wait.
 bool WalletBooks::judge_alone(Payment payment) {
-    const auto has_rival = [&](const Input& input) {
-        return graph_.spenders(input.previous).size() > 1;
-    };
+    const auto has_rival = [&](const OutPoint& claim) { return graph_.spenders(claim).size() > 1; };
     if (graph_.has_child(payment->id) ||
-        std::ranges::any_of(payment->transaction.inputs, has_rival))
+        std::ranges::any_of(claims_of(payment->transaction), has_rival))
         return false;
     verdicts_.emplace(payment, judge(payment));
     apply_verdict(payment);
@@ -52,8 +52,8 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
                 .lost_at = payment->transaction.lock_height,
                 .is_impossible = true};
     Verdict verdict;
-    for (const Input& input : payment->transaction.inputs) {
-        const Payment rival = confirmed_spender(input.previous);
+    for (const OutPoint& claim : claims_of(payment->transaction)) {
+        const Payment rival = confirmed_spender(claim);
         if (rival == nullptr) continue;
         const Height height = on_chain(rival)->height;
         verdict.status = PaymentStatus::lost;
@@ -93,19 +93,21 @@ void WalletBooks::reserve_coins(Payment payment) {
     Verdict& verdict = verdicts_.at(payment);
     if (payment->is_abandoned && is_held(payment)) revived_.push_back(payment);
     verdict.is_trusted = !payment->spent.empty();
-    for (std::size_t i = 0; i < payment->spent.size(); ++i) {
-        const OutPoint& coin = payment->transaction.inputs[i].previous;
-        for (const Payment rival : graph_.spenders(coin)) {
+    for (const OutPoint& claim : claims_of(payment->transaction)) {
+        for (const Payment rival : graph_.spenders(claim)) {
             if (rival == payment || !is_waiting(rival)) continue;
             verdict.is_contested = true;
             if (std::ranges::count(verdict.rivals, rival->id) == 0)
                 verdict.rivals.push_back(rival->id);
         }
+    }
+    for (std::size_t i = 0; i < payment->spent.size(); ++i) {
+        const OutPoint& coin = payment->transaction.inputs[i].previous;
         if (const Payment parent = graph_.find(coin.transaction); is_waiting(parent)) {
             verdict.is_contested = verdict.is_contested || verdict_of(parent)->is_contested;
             verdict.is_trusted = verdict.is_trusted && verdict_of(parent)->is_trusted;
         }
-        if (!is_ours(payment->spent[i], keyring_)) {
+        if (!spends_ours(payment->spent[i], keyring_)) {
             verdict.is_trusted = false;
             continue;
         }
@@ -140,9 +142,38 @@ bool WalletBooks::counts(Payment payment) const {
     const Verdict* const verdict = verdict_of(payment);
     if (verdict == nullptr) return true;
     if (verdict->status != PaymentStatus::waiting) return false;
-    const auto ours = [&](const Output& coin) { return is_ours(coin, keyring_); };
+    const auto ours = [&](const Output& coin) { return spends_ours(coin, keyring_); };
     return is_held(payment) ||
            (!verdict->is_contested && std::ranges::any_of(payment->spent, ours));
+}
+
+WalletBooks::Payment WalletBooks::payment_with(const OrderId& id) const {
+    const auto users = graph_.spenders(id_coin_of(lasting_key_of(keyring_), id));
+    const auto best = std::ranges::min_element(users, {}, [&](Payment each) {
+        return std::tuple{status_of(each) != PaymentStatus::confirmed, has_failed(status_of(each)),
+                          !is_held(each), each->id};
+    });
+    return best == users.end() || has_failed(status_of(*best)) ? nullptr : *best;
+}
+
+Wide WalletBooks::worth_at(const OutPoint& coin, Time now) const {
+    const Payment creator = graph_.find(coin.transaction);
+    const Sighting* const block = creator == nullptr ? nullptr : on_chain(creator);
+    const Output* const output = block == nullptr ? nullptr : creator->output(coin.index);
+    return output == nullptr ? 0 : worth_of(output->amount, now - from_unix_seconds(block->time));
+}
+
+bool WalletBooks::has_held_payment(Time now) const {
+    constexpr Duration usual_wait = seconds(3);
+    if (!ledger_.parameters().currency) return false;
+    return std::ranges::any_of(waiting(), [&](Payment payment) {
+        Wide worth = 0;
+        for (const Input& input : payment->transaction.inputs)
+            worth += worth_at(input.previous, now);
+        return own_payments_.contains(payment) && is_held(payment) &&
+               now - payment->seen_at >= usual_wait &&
+               worth < price_of(disk_weight_of(payment->transaction));
+    });
 }
 
 std::vector<WalletBooks::Payment> WalletBooks::with_ancestors(std::vector<Payment> payments) const {

@@ -23,37 +23,45 @@ WalletBalance WalletBooks::balance() const {
 Amount WalletBooks::spendable(std::uint32_t confirmations) const {
     Amount sum = free_.sum();
     if (confirmations == 0) add(sum, balance().waiting_change);
-    visit_recent(confirmations, [&](const OutPoint& coin, const Output& output) {
-        if (free_.contains(coin)) sum.value -= output.amount.value;
+    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
+        if (free_.contains(payment->coin_at(at)))
+            sum.value -= payment->transaction.outputs[at].amount.value;
     });
     return sum;
 }
 
-Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
+Amount WalletBooks::received_by(const Address& address, std::uint32_t confirmations,
                                 bool with_immature) const {
-    const auto found = received_.find(owner);
+    const auto found = received_.find(address.key());
     Wide sum = found == received_.end() ? 0 : found->second;
+    const auto gives = [&](Payment payment, std::size_t at) {
+        const auto paid = income_at(payment, at);
+        return paid && paid->key() == address.key();
+    };
     std::map<OutPoint, Output> too_young;
-    visit_recent(confirmations, [&](const OutPoint& coin, const Output& output) {
-        if (output.owner == owner) too_young.emplace(coin, output);
+    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
+        if (gives(payment, at))
+            too_young.emplace(payment->coin_at(at), payment->transaction.outputs[at]);
     });
     for (const auto& [coin, output] : immature_)
-        if (!with_immature && output.owner == owner) too_young.emplace(coin, output);
+        if (!with_immature && output.owner == address.key()) too_young.emplace(coin, output);
     for (const auto& [coin, output] : too_young) sum -= output.amount.value;
     if (confirmations > 0) return keys::at_most_largest(sum);
-    for (const UnspentCoin& coin : waiting_coins())
-        if (coin.output.owner == owner) sum += coin.output.amount.value;
+    for (const auto& [payment, verdict] : verdicts_) {
+        const std::vector<Output>& outputs = payment->transaction.outputs;
+        for (std::size_t at = 0; at < outputs.size(); ++at)
+            if (gives(payment, at) && counts(payment)) sum += outputs[at].amount.value;
+    }
     return keys::at_most_largest(sum);
 }
 
-std::span<const Income> WalletBooks::incomes_of(const PublicKeyHash& owner) const {
+std::span<const Income> WalletBooks::incomes_of(const Address& address) const {
     if (!incomes_) {
         incomes_.emplace();
         for (const auto& seen : graph_.seen({}, next_height()))
-            if (is_in_history(seen))
-                incomes_->add(*seen.payment, *on_chain(seen.payment), keyring_);
+            if (is_in_history(seen)) index_incomes(seen.payment, *on_chain(seen.payment));
     }
-    return incomes_->of(owner);
+    return incomes_->of(address);
 }
 
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
@@ -80,16 +88,14 @@ bool WalletBooks::has_cheap_confirmations() const {
 }
 
 /// Visits the outputs of the confirmed payments that have fewer confirmations than these.
-void WalletBooks::visit_recent(
-    std::uint32_t confirmations,
-    const std::function<void(const OutPoint&, const Output&)>& visit) const {
+void WalletBooks::visit_recent(std::uint32_t confirmations,
+                               const std::function<void(Payment, std::size_t)>& visit) const {
     const std::uint32_t end = next_height().value + 1;
     for (const auto& seen :
          graph_.seen(Height{end - std::min(end, confirmations)}, next_height())) {
         if (!is_in_history(seen)) continue;
-        const Payment payment = seen.payment;
-        for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
-            visit(payment->coin_at(i), payment->transaction.outputs[i]);
+        for (std::size_t i = 0; i < seen.payment->transaction.outputs.size(); ++i)
+            visit(seen.payment, i);
     }
 }
 

@@ -26,10 +26,18 @@ std::string_view to_text(PaymentStatus status) {
     return names.at(static_cast<std::size_t>(status));
 }
 
+Address address_of_record(const PublicKeyHash& key, const keys::Keyring& keyring) {
+    const Address with_topic{public_key_hash(lasting_key_of(keyring)),
+                             PaymentTopic::from(key.view().last<PaymentTopic::size_bytes>())};
+    return key != with_topic.owner && key == with_topic.key() ? with_topic : Address{key};
+}
+
 bool concerns(const Transaction& transaction, std::span<const Output> spent,
               const keys::Keyring& keyring) {
     const auto ours = [&](const Output& output) { return is_ours(output, keyring); };
-    return std::ranges::any_of(spent, ours) || std::ranges::any_of(transaction.outputs, ours);
+    const auto is_own_coin = [&](const Output& coin) { return spends_ours(coin, keyring); };
+    return std::ranges::any_of(spent, is_own_coin) ||
+           std::ranges::any_of(transaction.outputs, ours);
 }
 
 bool gives_only_crumbs(const PaymentFacts& payment, const keys::Keyring& keyring) {
@@ -47,7 +55,7 @@ WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
     payment.id = facts.id;
     payment.kind = spent.empty() ? PaymentKind::coinbase : PaymentKind::ours;
     for (const Output& coin : spent) {
-        if (is_ours(coin, keyring)) {
+        if (spends_ours(coin, keyring)) {
             add(payment.sent, coin.amount);
         } else {
             payment.kind = PaymentKind::others;
@@ -63,8 +71,10 @@ WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
         payment.sent = std::max(payment.sent, paid);
         payment.fee = Amount{payment.sent.value - paid.value};
     }
-    for (const Output& other : payment.sent > Amount{} ? outputs : spent) {
-        if (!is_ours(other, keyring) && payment.counterparts.size() < counterparts_max)
+    const bool pays = payment.sent > Amount{};
+    for (const Output& other : pays ? outputs : spent) {
+        if (pays && other.amount == Amount{}) continue;
+        if (!keyring.path_of(other.owner) && payment.counterparts.size() < counterparts_max)
             payment.counterparts.push_back(other);
     }
     return payment;

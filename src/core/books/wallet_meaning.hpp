@@ -77,9 +77,31 @@ struct HistoryItem {
     bool is_impossible = false;  ///< it is lost, or would be if it were not abandoned
 };
 
+/// Returns whether an output pays these keys. A reference pays nobody, whatever its bytes are.
 [[nodiscard]] inline bool is_ours(const Output& output, const keys::Keyring& keyring) {
-    return keyring.path_of(output.owner).has_value();
+    return output.amount > Amount{} && keyring.path_of(output.owner).has_value();
 }
+
+/// Returns whether an input's coin is of these keys. Its amount may be unknown.
+[[nodiscard]] inline bool spends_ours(const Output& spent, const keys::Keyring& keyring) {
+    return keyring.path_of(spent.owner).has_value();
+}
+
+/// On a network with a currency, a wallet's *lasting key* is its first one. It takes all change, is
+/// the payer of all ids, and is the owner of each address with a topic.
+[[nodiscard]] inline const PublicKey& lasting_key_of(const keys::Keyring& keyring) {
+    return keyring.public_key({keys::KeyBranch::receiving, 0});
+}
+
+/// Returns the key of an address in a wallet's records. A payee's label belongs to her owner, and
+/// so to all her topics.
+[[nodiscard]] inline PublicKeyHash record_key_of(const Address& address,
+                                                 const keys::Keyring& keyring) {
+    return keyring.path_of(address.owner) ? address.key() : address.owner;
+}
+
+/// Returns the address whose `record_key_of` this is.
+[[nodiscard]] Address address_of_record(const PublicKeyHash& key, const keys::Keyring& keyring);
 
 /// Returns whether a transaction that spends these coins pays these keys, or spends their coins.
 [[nodiscard]] bool concerns(const Transaction& transaction, std::span<const Output> spent,

@@ -3,16 +3,19 @@
 
 #include "core/base/check.hpp"
 #include "core/ledger/file_frame.hpp"
+#include "core/ledger/parameters_codec.hpp"
 
 namespace bezant::keys {
 
 namespace {
 
-/// Returns the part of the file before the encrypted secret, which authenticates it.
-Bytes head_of(const BlockHash& genesis, const KeyAccount& account, const SealLock* lock) {
+/// Returns the part of the file before the encrypted secret, which authenticates it as if the file
+/// had version 1.
+Bytes head_of(const BlockHash& genesis, const KeyAccount& account, const SealLock* lock,
+              std::uint32_t version = 1) {
     Bytes bytes;
     Encoder out{bytes};
-    begin_file(out, wallet_file_magic, wallet_file_version);
+    begin_file(out, wallet_file_magic, version);
     out.raw(genesis.view());
     out.u32(account.coin_type);
     out.u32(account.account);
@@ -102,11 +105,13 @@ Result<WalletSecret, SecretError> open_secret(const WalletFile& file, std::strin
 
 void encode(Encoder& out, const WalletFile& file) {
     CHECK(is_valid(file.keys), "the keys of a wallet file are valid");
-    Bytes bytes = head_of(file.genesis, file.account, file.secret ? &file.secret->lock : nullptr);
+    Bytes bytes = head_of(file.genesis, file.account, file.secret ? &file.secret->lock : nullptr,
+                          file.currency ? 2 : 1);
     Encoder body{bytes};
     if (file.secret) body.raw(file.secret->box.view());
     body.u32(file.gap_limit);
     for (const BranchKeys& branch : file.keys) encode_branch(body, branch);
+    if (file.currency) encode(body, *file.currency);
     end_file(body, bytes);
     out.raw(bytes);
 }
@@ -114,7 +119,7 @@ void encode(Encoder& out, const WalletFile& file) {
 Result<WalletFile, DecodeError> wallet_file_from_bytes(ByteView bytes) {
     Decoder in{bytes};
     WalletFile file;
-    read_beginning(in, bytes, wallet_file_magic, wallet_file_version);
+    const std::uint32_t version = read_beginning(in, bytes, wallet_file_magic, wallet_file_version);
     file.genesis = in.fixed<BlockHash>("genesis");
     file.account.coin_type = decode_child_index(in, "coin type");
     file.account.account = decode_child_index(in, "account");
@@ -122,6 +127,7 @@ Result<WalletFile, DecodeError> wallet_file_from_bytes(ByteView bytes) {
     file.gap_limit = decode_gap_limit(in);
     for (BranchKeys& branch : file.keys) branch = decode_branch(in);
     if (!is_valid(file.keys)) in.fail(DecodeReason::bad_value, "public key");
+    if (version > 1) file.currency = decode_currency(in);
     if (const auto end = read_end(in, bytes); !end) return unexpected{end.error()};
     return file;
 }

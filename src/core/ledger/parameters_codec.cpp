@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/base/text_encoding.hpp"
+#include "core/ledger/address.hpp"
 
 namespace bezant {
 
@@ -37,9 +38,8 @@ bool is_short_line(std::string_view text, std::size_t bytes_max) {
 
 bool has_valid_currency(const Parameters& parameters) {
     const std::optional<Currency>& currency = parameters.currency;
-    return !currency ||
-           (parameters.is_signed() && is_short_line(currency->title, title_bytes_max) &&
-            is_short_line(currency->unit, unit_bytes_max));
+    return !currency || (parameters.is_signed() && bezant::is_valid(*currency) &&
+                         parameters.address_prefix.size() <= topic_prefix_bytes_max);
 }
 
 bool allocates_hundredths(const Transaction& coinbase) {
@@ -133,9 +133,7 @@ void encode_rules(Encoder& out, const Parameters& parameters) {
     out.u32(parameters.transaction_bytes_max);
     out.u32(parameters.future_seconds_max);
     if (parameters.is_signed()) encode(out, parameters.signers);
-    if (!parameters.currency) return;
-    out.text(parameters.currency->title);
-    out.text(parameters.currency->unit);
+    if (parameters.currency) encode(out, *parameters.currency);
 }
 
 Bytes bytes_of_rules(const Parameters& parameters) {
@@ -172,6 +170,22 @@ bool commits_to_rules(const Parameters& parameters) {
     return again.genesis_hash == parameters.genesis_hash;
 }
 
+void encode(Encoder& out, const Currency& currency) {
+    out.text(currency.title);
+    out.text(currency.unit);
+}
+
+Currency decode_currency(Decoder& in) {
+    Currency currency{in.text(title_bytes_max, "title"), in.text(unit_bytes_max, "unit")};
+    if (!is_valid(currency)) in.fail(DecodeReason::bad_value, "currency");
+    return currency;
+}
+
+bool is_valid(const Currency& currency) {
+    return is_short_line(currency.title, title_bytes_max) &&
+           is_short_line(currency.unit, unit_bytes_max);
+}
+
 void encode(Encoder& out, const Parameters& parameters) {
     encode_rules(out, parameters);
     out.u32(static_cast<std::uint32_t>(encoded_size(parameters.genesis)));
@@ -206,10 +220,7 @@ Parameters decode_parameters(Decoder& in) {
         parameters.proof_of_work = ProofOfWork::none;
         set(parameters.signers, "signer", decode_signers(in));
     }
-    if (schedule == currency_schedule) {
-        set(parameters.currency, "currency",
-            Currency{in.text(title_bytes_max, "title"), in.text(unit_bytes_max, "unit")});
-    }
+    if (schedule == currency_schedule) set(parameters.currency, "currency", decode_currency(in));
     Block genesis = decode_genesis(in);
     parameters.genesis_hash = block_hash(genesis.header);
     set(parameters.genesis, genesis_field, std::move(genesis));

@@ -24,6 +24,12 @@ inline constexpr std::string_view genesis_field = "genesis block";
 /// parameters are valid. Section "Parameters" there defines valid values.
 [[nodiscard]] std::optional<std::string_view> invalid_field(const Parameters& parameters);
 
+/// Whether title and unit are each one line of UTF-8, not empty, and within their bounds.
+[[nodiscard]] bool is_valid(const Currency& currency);
+
+void encode(Encoder& out, const Currency& currency);
+[[nodiscard]] Currency decode_currency(Decoder& in);
+
 void encode(Encoder& out, const Parameters& parameters);
 
 /// Reads parameters. An invalid field fails with bad_value.

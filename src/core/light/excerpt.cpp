@@ -87,6 +87,10 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
     bool has_ignored = false;
     for (std::uint32_t i = 0; i < payment.transaction.outputs.size(); ++i) {
         const auto& [amount, owner] = payment.transaction.outputs[i];
+        if (is_reference(payment.transaction, i)) {
+            if (!kept.empty() && kept.back() + 1 == i) kept.push_back(i);
+            continue;
+        }
         // The keys may be fewer now than when the stored excerpt was made.
         const bool was_kept = has_excerpt && known->second.output(i) != nullptr;
         if (!was_kept && !keyring_.path_of(owner)) continue;

@@ -24,7 +24,7 @@ inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 /// - A payment that spends a coin of the wallet, a reward with one output, and the genesis
 ///   transaction stay whole.
 /// - Of a payment that is too long, it keeps an excerpt: the id, the first input, which names the
-///   payer, and the wallet's outputs (PaymentFacts::output_indexes).
+///   payer, and the wallet's outputs with their references (PaymentFacts::output_indexes).
 /// - After `crumbs_max` it sets StoredState::ignores_crumbs for good. It then keeps a crumb only if
 ///   that is among the first of its address, or an own payment from a node's database spends it.
 ///   Other crumbs stay on the chain, where the wallet of a node finds them.

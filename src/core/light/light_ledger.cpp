@@ -119,12 +119,13 @@ bool LightLedger::is_own(const Input& input) const {
 
 // The mempools of two servers may have rivals, of each other or of a confirmed payment.
 bool LightLedger::fits_held(const Transaction& payment) const {
-    return std::ranges::all_of(payment.inputs, [&](const Input& input) {
-        const PaymentFacts* parent = graph_.find(input.previous.transaction);
-        return (parent == nullptr || holds(parent->id) || is_confirmed(*parent)) &&
-               std::ranges::none_of(graph_.spenders(input.previous), [&](const PaymentFacts* each) {
-                   return holds(each->id) || is_confirmed(*each);
-               });
+    const auto stands = [&](const PaymentFacts* each) {
+        return holds(each->id) || is_confirmed(*each);
+    };
+    return std::ranges::all_of(claims_of(payment), [&](const OutPoint& claim) {
+        const PaymentFacts* parent = graph_.find(claim.transaction);
+        return (parent == nullptr || stands(parent)) &&
+               std::ranges::none_of(graph_.spenders(claim), stands);
     });
 }
 

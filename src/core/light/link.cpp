@@ -196,7 +196,7 @@ Link with_few_servers(Link invitation) {
 }
 
 Link link_to(const RequestReport& report, Link invitation, const Parameters& parameters) {
-    invitation.address = address_of(report.owner, parameters.address_prefix);
+    invitation.address = address_of(report.address(), parameters.address_prefix);
     if (report.request.amount > Amount{}) invitation.amount = report.request.amount;
     // A node's owner may have set any label since.
     if (check_note(report.note)) invitation.note = report.note;

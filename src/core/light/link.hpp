@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/books/voucher.hpp"
+#include "core/books/club/voucher.hpp"
 #include "core/light/messages.hpp"
 #include "core/rules/epochs.hpp"
 

@@ -102,6 +102,7 @@ constexpr auto wordings = std::to_array<Wording>({
      phrase_id(
          "this wallet has received so many amounts below {detail} BZT that it ignores further "
          "ones; they are not lost: a node counts them if you restore your words there")},
+    {"held", held_payment_warning},
     {"expired", phrase_id("a payment has waited for two weeks, and is no longer offered; give it "
                           "up, and pay the same amount to the same address again")},
 });

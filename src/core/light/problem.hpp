@@ -51,6 +51,7 @@ enum class ProblemKind : std::uint8_t {
     cheap_confirmations,
     undone,
     ignores_crumbs,
+    held,
     expired,
 };
 
@@ -74,7 +75,7 @@ enum class ProblemKind : std::uint8_t {
 [[nodiscard]] constexpr bool is_harmless_to_balance(ProblemKind kind) {
     using enum ProblemKind;
     return kind == old_conflict || kind == old_gap_limit || kind == cheap_confirmations ||
-           kind == undone || kind == ignores_crumbs || kind == expired;
+           kind == undone || kind == ignores_crumbs || kind == held || kind == expired;
 }
 
 /// Something that the owner of a wallet should know.

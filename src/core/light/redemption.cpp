@@ -15,7 +15,7 @@ Result<Redeemed> redeemed_in(ByteView reply, const std::string& server) {
     if (refusal->why != Refusal::Why::payment)
         return unexpected{environment_error(problem_of(problem_with(*refusal), server).text)};
     for (const std::string_view rule :
-         {"conflict", "missing_parents", "unknown_coin", "coin_already_spent"})
+         {"conflict", "missing_parents", "unknown_coin", "coin_already_spent", "id_already_used"})
         if (refusal->rule == rule) return Redeemed::coin_is_gone;
     return unexpected{environment_error(server + " refuses the voucher now (" + refusal->rule + ")",
                                         "keep it, and try again later")};

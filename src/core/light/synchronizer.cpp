@@ -244,7 +244,8 @@ bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     if (std::ranges::none_of(payment.sightings, counts)) return false;
     for (std::size_t count = 0; count != keyring_.key_count();) {
         count = keyring_.key_count();
-        for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);
+        for (const Output& output : payment.transaction.outputs)
+            if (output.amount > Amount{}) keyring_.mark_used(output.owner);
     }
     return true;
 }

@@ -163,7 +163,10 @@ std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
             (stored_.ignores_crumbs && gives_only_crumbs(payment, keyring_)))
             continue;
         told_below = std::min(told_below, seen.height);
-        if (std::ranges::any_of(payment.transaction.outputs, was_asked) ||
+        const auto pays_asked = [&](const Output& each) {
+            return each.amount > Amount{} && was_asked(each);
+        };
+        if (std::ranges::any_of(payment.transaction.outputs, pays_asked) ||
             std::ranges::any_of(payment.spent, was_asked))
             return seen.height;
     }
@@ -192,6 +195,7 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
     add(keyring_.has_old_gap_limit(), ProblemKind::old_gap_limit);
     add(books().has_cheap_confirmations(), ProblemKind::cheap_confirmations);
+    add(books().has_held_payment(now), ProblemKind::held);
     add(std::ranges::any_of(books().waiting(),
                             [&](const PaymentFacts* payment) {
                                 return payment->sightings.empty() && !is_delivered(payment->id) &&
@@ -256,6 +260,7 @@ std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
         if (is_synced(session, now)) rates.insert(session.status->fee_rate);
     }
     if (rates.empty()) return std::nullopt;
+    if (stored_.parameters.currency) return 0;
     const std::uint64_t lowest =
         std::clamp<std::uint64_t>(*rates.begin(), usual_min, UINT64_MAX / peers_factor_max);
     const auto above = rates.upper_bound(lowest * peers_factor_max);

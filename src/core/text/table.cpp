@@ -219,9 +219,10 @@ std::string likeness_of(std::string_view name) {
     return left;
 }
 
-std::vector<Amount> readings_of(std::string_view text) {
+std::vector<Amount> readings_of(std::string_view text, std::string_view unit) {
     std::string plain = with_plain_spaces(text);
-    if (plain.ends_with("BZT")) plain = with_plain_spaces(plain.substr(0, plain.size() - 3));
+    if (plain.ends_with(unit))
+        plain = with_plain_spaces(plain.substr(0, plain.size() - unit.size()));
     std::vector<Amount> readings;
     for (const char mark : {'.', ','}) {
         const Amount amount = amount_with_mark(plain, mark).value_or(Amount{});

@@ -32,10 +32,11 @@ struct Table {
 
 /// Returns the amounts above 0 that a text may mean: one for "2,50" or "1,000.5", and two for
 /// "1,000".
-[[nodiscard]] std::vector<Amount> readings_of(std::string_view text);
+[[nodiscard]] std::vector<Amount> readings_of(std::string_view text, std::string_view unit = "BZT");
 
 /// Returns what is left of a name without spaces, the case of A to Z, and the difference between
 /// Latin letters with accents, however Unicode composes them.
+/// Ids of orders depend on the result, so it must never change.
 [[nodiscard]] std::string likeness_of(std::string_view name);
 
 }  // namespace bezant

@@ -35,6 +35,7 @@ std::uint64_t highest_rate_left_out(std::vector<WaitingPayment> waiting, std::ui
 }
 
 std::uint64_t least_fee_rate(const node::RunningNode& node) {
+    if (node.archive().parameters().currency) return 0;
     const Mempool& pool = node.participant().mempool();
     const Amount floor = pool.fee_floor();
     // A full pool demands more than what it has evicted.
@@ -52,6 +53,7 @@ Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::ui
                     fmt::format("parameter 'conf_target': got {}, expected 1 to {}", blocks,
                                 fee_target_max));
     }
+    if (node.archive().parameters().currency) return 0;
     const Mempool& pool = node.participant().mempool();
     const std::uint64_t room = std::uint64_t{blocks} * node.archive().parameters().block_bytes_max;
     const std::uint64_t left_out =

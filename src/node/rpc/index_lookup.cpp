@@ -36,10 +36,16 @@ Result<BlockIndex, RpcError> find_confirmed(node::RunningNode& node, const Trans
                 "neither the mempool nor the best chain has a transaction with this id");
 }
 
-Result<PublicKeyHash, RpcError> owner_named(node::RunningNode& node, std::string_view address) {
-    const auto owner = owner_of_address(address, node.archive().parameters().address_prefix);
-    if (owner) return *owner;
-    return fail(ErrorCode::invalid_address_or_key, owner.error().text);
+Result<Address, RpcError> address_named(node::RunningNode& node, std::string_view text) {
+    const auto address = address_on(node.archive().parameters(), text);
+    if (address) return *address;
+    return fail(ErrorCode::invalid_address_or_key, address.error().text);
+}
+
+Result<PublicKeyHash, RpcError> owner_named(node::RunningNode& node, std::string_view text) {
+    const auto address = address_named(node, text);
+    if (!address) return unexpected{address.error()};
+    return address->owner;
 }
 
 Result<OutPoint, RpcError> outpoint_from_text(std::string_view text, char separator) {

@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "core/ledger/address.hpp"
 #include "node/rpc/rpc_error.hpp"
 #include "node/running_node.hpp"
 #include "node/store/index/ledger_index.hpp"
@@ -21,7 +22,11 @@ namespace bezant::rpc {
 
 /// The owner of an address of the node's network; an error if the text is not one.
 [[nodiscard]] Result<PublicKeyHash, RpcError> owner_named(node::RunningNode& node,
-                                                          std::string_view address);
+                                                          std::string_view text);
+
+/// The same with its topic, which a payment needs.
+[[nodiscard]] Result<Address, RpcError> address_named(node::RunningNode& node,
+                                                      std::string_view text);
 
 /// Reads a coin in the form TXID:N, or with another separator.
 [[nodiscard]] Result<OutPoint, RpcError> outpoint_from_text(std::string_view text,

@@ -166,7 +166,8 @@ std::size_t LiveWallet::step_forward(Height height, Time now) {
         for (Output& output : spent) output = coin++->coin.output;
         if (!concerns(transaction, spent, keyring_) && !is_known_or_rival(transaction)) continue;
         take_confirmed(transaction, spent, {height, i, stored.hash, stored.block.header.time}, now);
-        for (const Output& output : transaction.outputs) keyring_.mark_used(output.owner);
+        for (const Output& output : transaction.outputs)
+            if (output.amount > Amount{}) keyring_.mark_used(output.owner);
     }
     content_.progress.tip = stored.hash;
     const BlockNode& block =
@@ -194,8 +195,8 @@ void LiveWallet::take_confirmed(const Transaction& transaction, std::vector<Outp
 bool LiveWallet::is_known_or_rival(const Transaction& transaction) const {
     // Two blocks of one height can have the same coinbase.
     if (transaction.is_coinbase()) return graph().find(transaction_id(transaction)) != nullptr;
-    return std::ranges::any_of(transaction.inputs, [&](const Input& input) {
-        return !graph().spenders(input.previous).empty();
+    return std::ranges::any_of(claims_of(transaction), [&](const OutPoint& claim) {
+        return !graph().spenders(claim).empty();
     });
 }
 
@@ -248,7 +249,7 @@ bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submit
     // It may never be confirmed, so its addresses count as handed out, but not as used.
     for (const Output& output : fact.transaction.outputs)
         if (const auto path = keyring_.path_of(output.owner);
-            path && path->branch == keys::KeyBranch::receiving)
+            path && path->branch == keys::KeyBranch::receiving && output.amount > Amount{})
             keyring_.note_issued(path->index + 1);
     const bool is_own = concerns({}, spent, keyring_);
     const Mempool& pool = driver_.participant().mempool();

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include <tuple>
+#include "core/books/order_ids.hpp"
 #include "node/spawn.hpp"
 #include "node/wallet/light_store.hpp"
+#include "node/wallet/random_key.hpp"
 #include "node/wallet/store_records.hpp"
 #include "node/wallet/wallet_backup.hpp"
 #include "system/private_file.hpp"
@@ -273,7 +275,8 @@ void NodeWallet::share_keys() {
     if (std::exchange(shared_counts_, counts) != counts) read_file();
 }
 
-Result<PublicKeyHash> NodeWallet::issue_address(UserWallet::AddressUse use) {
+Result<Address> NodeWallet::issue_address(UserWallet::AddressUse use) {
+    if (now().currency()) return now().address_for(topic_of(TopicKind::request, key_or_random({})));
     has_new_changes_ = true;
     CHECK(!has_unread_blocks(state()), "the wallet knows which keys the chain has used");
     auto owner = node::issue_address(path_, &*database_, keyring_, [&] {
@@ -281,11 +284,13 @@ Result<PublicKeyHash> NodeWallet::issue_address(UserWallet::AddressUse use) {
         return now().next_address(use);
     });
     update_store();
-    return owner;
+    if (!owner) return unexpected{owner.error()};
+    return Address{*owner};
 }
 
 // It decides while the file is locked, because a terminal may hand out addresses, too.
-Result<RequestReport> NodeWallet::request(const RequestTerms& terms) {
+Result<RequestReport> NodeWallet::request(RequestTerms terms) {
+    terms.key = key_or_random(terms.key);
     has_new_changes_ = true;
     Decided<RequestReport> made{};
     const auto changed =
@@ -302,12 +307,12 @@ Result<RequestReport> NodeWallet::request(const RequestTerms& terms) {
     return made.value;
 }
 
-std::optional<PublicKeyHash> NodeWallet::address_with(std::string_view label) const {
-    std::map<std::uint32_t, PublicKeyHash> found;
+std::optional<Address> NodeWallet::address_with(std::string_view label) const {
+    std::map<std::uint32_t, Address> found;
     for (const auto& [subject, text] : live_->content().records.labels) {
         if (subject.first != LabelKind::address || text != label) continue;
-        const PublicKeyHash owner{subject.second};
-        if (const auto path = keyring_.path_of(owner)) found.emplace(path->index, owner);
+        const Address address = address_of_record({subject.second}, keyring_);
+        if (const auto path = keyring_.path_of(address.owner)) found.emplace(path->index, address);
     }
     return found.empty() ? std::nullopt : std::optional{found.begin()->second};
 }

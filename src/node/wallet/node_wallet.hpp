@@ -97,15 +97,17 @@ public:
 
     /// Returns a new address that is given to one payer only. When this succeeds, the wallet's
     /// file, its database and the store record it. The wallet must lack no block that it knows of.
-    [[nodiscard]] Result<PublicKeyHash> issue_address(
+    /// On a network with a currency it is the lasting address with a random topic, which needs no
+    /// record.
+    [[nodiscard]] Result<Address> issue_address(
         UserWallet::AddressUse use = UserWallet::AddressUse::any);
-    [[nodiscard]] Result<RequestReport> request(const RequestTerms& terms);
+    [[nodiscard]] Result<RequestReport> request(RequestTerms terms);
     [[nodiscard]] const WalletRecords& records() const { return live_->content().records; }
     [[nodiscard]] std::string label(const LabelSubject& subject) const {
         return records().label(subject);
     }
     /// Returns the first address of the wallet that has this label.
-    [[nodiscard]] std::optional<PublicKeyHash> address_with(std::string_view label) const;
+    [[nodiscard]] std::optional<Address> address_with(std::string_view label) const;
     [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the

@@ -56,6 +56,7 @@ std::vector<std::string> NodeWallet::warnings() const {
         node.only_waits() || (node.is_disputed && !node.needs_operator))
         all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
+    if (books().has_held_payment(options_.clock())) all.emplace_back(held_payment_warning);
     if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
         all.emplace_back(
             has_secret() ? "there may be more money: keys are missing that this wallet may have "
@@ -170,7 +171,8 @@ bool NodeWallet::has_missed_blocks(const PaymentFacts& payment) const {
 std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment,
                                                      bool by_all) const {
     constexpr std::uint64_t kilobyte = 1'000;
-    if (!concerns({}, payment.spent, keyring_)) return std::nullopt;
+    if (!concerns({}, payment.spent, keyring_) || driver_.archive().parameters().currency)
+        return std::nullopt;
     const MempoolLimits& own = driver_.participant().mempool().limits();
     const WalletPayment meaning = meaning_of(payment, live_->graph(), keyring_);
     if (meaning.kind != PaymentKind::ours) return std::nullopt;

@@ -51,6 +51,11 @@ NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
     const auto& [receipt, changes] = *decided;
     if (!changes.made) return receipt;
     has_new_changes_ = true;
+    // An ancestor that the wallet lacks is a sweep to its lasting key, which it may always send.
+    for (const PaymentFacts& ancestor : changes.payments) {
+        if (live_->graph().find(ancestor.id) != nullptr) continue;
+        if (auto swept = submit(ancestor.transaction); !swept) return unexpected{swept.error()};
+    }
     const auto sent = submit(changes.made->transaction, &changes);
     const PaymentFacts* const stored = live_->graph().find(receipt.payment);
     // A full pool can evict a payment at once, after it was stored.

@@ -9,27 +9,29 @@
 #include "core/base/hex.hpp"
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant::node {
 
 namespace {
 
-std::string described(const WalletPayment& payment, std::string_view address_prefix) {
+std::string described(const WalletPayment& payment, const Parameters& network) {
     const bool we_pay = payment.sent > Amount{};
     const Amount cost{payment.sent.value - std::min(payment.sent, payment.received).value};
-    std::string text =
-        fmt::format("{}, which {} {} BZT", to_hex_reversed(payment.id.view()),
-                    we_pay ? "spends" : "pays you", to_text(we_pay ? cost : payment.received));
+    std::string text = fmt::format("{}, which {} {}", to_hex_reversed(payment.id.view()),
+                                   we_pay ? "spends" : "pays you",
+                                   money_text(we_pay ? cost : payment.received, network.currency));
     if (payment.counterparts.empty()) return text;
     return text + (we_pay ? " to " : " from ") +
-           address_of(payment.counterparts.front().owner, address_prefix);
+           address_of(payment.counterparts.front().owner, network.address_prefix);
 }
 
-std::string why_lost(const HistoryItem& item) {
+std::string why_lost(const HistoryItem& item, const Parameters& network) {
     if (item.payment.kind == PaymentKind::coinbase) return "its block has left the chain";
     if (item.rivals.empty()) return "its coins are not on the chain";
-    return "its coins were spent by, or disappeared with, " +
-           to_hex_reversed(item.rivals.front().view());
+    return fmt::format("its coins {}were spent by, or disappeared with, {}",
+                       network.currency ? "or ids " : "",
+                       to_hex_reversed(item.rivals.front().view()));
 }
 
 }  // namespace
@@ -62,11 +64,11 @@ std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
         obstacle.fee_rate, abandon);
 }
 
-std::optional<std::string> warning_of(const WalletNotice& notice, std::string_view address_prefix) {
+std::optional<std::string> warning_of(const WalletNotice& notice, const Parameters& network) {
     using enum PaymentStatus;
     const HistoryItem& item = notice.item;
     const auto warning = [&](std::string_view title, const std::string& why) {
-        return fmt::format("{}: {}: {}", title, described(item.payment, address_prefix), why);
+        return fmt::format("{}: {}: {}", title, described(item.payment, network), why);
     };
     if (notice.kind == WalletNotice::Kind::double_spend_attempted) {
         return warning("ATTEMPTED DOUBLE SPEND", "another payment tries to spend the same coins, " +
@@ -82,7 +84,7 @@ std::optional<std::string> warning_of(const WalletNotice& notice, std::string_vi
         return warning("PAYMENT LOST",
                        fmt::format("it is one of {} rewards whose blocks have left the chain",
                                    notice.lost_rewards));
-    if (item.status == lost) return warning("PAYMENT LOST", why_lost(item));
+    if (item.status == lost) return warning("PAYMENT LOST", why_lost(item, network));
     if (notice.before == confirmed && item.status != confirmed)
         return warning("PAYMENT UNDONE", "its block has left the chain");
     if ((notice.before == lost || notice.before == abandoned) && item.status != abandoned) {

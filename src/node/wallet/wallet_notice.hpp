@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/books/wallet_meaning.hpp"
+#include "core/ledger/parameters.hpp"
 
 namespace bezant::node {
 
@@ -41,6 +42,6 @@ struct WalletNotice {
 /// Returns the notice as a warning, or nothing if no money is at risk. Addresses in it begin with
 /// this prefix.
 [[nodiscard]] std::optional<std::string> warning_of(const WalletNotice& notice,
-                                                    std::string_view address_prefix);
+                                                    const Parameters& network);
 
 }  // namespace bezant::node

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import type { Failure } from "../../protocol";
+import { useUnit } from "../../unit";
 import { go } from "../navigation";
 import { Alert, Code, failureText, Form, Link, Money, Page } from "../parts";
 import { entriesStep, type View } from "../protocol";
@@ -12,10 +13,11 @@ import { hasScanner } from "./scan";
 import { Problems, State, Unlock } from "./state";
 
 function Balance({ view: { balance } }: { view: View }): ReactNode {
+  const { unit } = useUnit();
   return (
     <section aria-label={t("Balance")} aria-live="polite">
       <p className="balance">
-        <Money amount={balance.own} /> <span className="unit">BZT</span>
+        <Money amount={balance.own} /> <span className="unit">{unit}</span>
       </p>
       {balance.incoming && (
         <p className="soft">

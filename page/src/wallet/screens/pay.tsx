@@ -3,6 +3,7 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
+import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
@@ -15,6 +16,7 @@ import { Problems, useLinkWarning } from "./state";
 import { Forgotten } from "./words";
 
 export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
+  const { unit, isOwnUnit } = useUnit();
   const [{ amount, note }, setTyped] = useState({ amount: localAmount(payee?.amount ?? ""), note: payee?.note ?? "" });
   // Text that is no link yet is refused when the form is sent.
   const fillFrom = (text: string): void =>
@@ -31,16 +33,17 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
     replace({ name: "pay", payee: wanted });
     go(screenOf(wanted));
   };
+  const own = <Money amount={view.balance.own} />;
   return (
     <Page title={t("Pay")}>
       {!payee && <p>{t("Scan the payee's code with this phone's camera, or paste a link or an address here.")}</p>}
       <Problems view={view} isPaying />
       <Form action={t("Continue")} submit={next}>
         <Field label={t("Link or address")} name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
-        <AmountField label={t("Amount in BZT")} text={amount} change={(text) => setTyped({ amount: text, note })} />
+        <AmountField label={t("Amount in {unit}", { unit })} text={amount} change={(text) => setTyped({ amount: text, note })} />
         <Field label={t("Note (optional)")} name="note" value={note} onChange={({ target }) => setTyped({ amount, note: target.value })} />
         <p className="soft small">
-          {rich("You have {amount} BZT. You will see the fee before you pay.", { amount: <Money amount={view.balance.own} /> })}
+          {isOwnUnit ? rich("You have {amount} {unit}.", { amount: own, unit }) : rich("You have {amount} BZT. You will see the fee before you pay.", { amount: own })}
         </p>
       </Form>
       <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: localAmount(all), note }))}>{t("All that I have")}</Link>
@@ -49,11 +52,12 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
 }
 
 function Bill({ order: { address, amount, note }, quote }: { order: Order; quote: Quote | null }): ReactNode {
+  const { unit, isOwnUnit } = useUnit();
   return (
     <dl className="card bill">
       <dt>{t("Amount")}</dt>
       <dd className="lead">
-        {quote ? <Money amount={quote.amount} /> : localAmount(amount)} <span className="unit">BZT</span>
+        {quote ? <Money amount={quote.amount} /> : localAmount(amount)} <span className="unit">{unit}</span>
       </dd>
       <dt>{quote?.isOwn ? t("To yourself") : t("To")}</dt>
       <dd className="small">
@@ -67,7 +71,7 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
           </dd>
         </>
       )}
-      {quote && (
+      {quote && !isOwnUnit && (
         <>
           <dt>{t("Fee")}</dt>
           <dd>
@@ -81,11 +85,13 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
 
 /** It shows no receipt, which the payee could take for that of a new payment. */
 function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view: View }): ReactNode {
+  const { unit } = useUnit();
   const isOnce = order.kind === "once";
   return (
     <Page title={t("Pay again?")}>
       <p className="warning">
-        {rich("Nothing was paid now. You have paid {amount} BZT to this address before, {time}.", {
+        {rich("Nothing was paid now. You have paid {amount} {unit} to this address before, {time}.", {
+          unit,
           amount: localAmount(entry.amount),
           time: <When seconds={entry.time} />,
         })}{" "}
@@ -144,6 +150,7 @@ function useQuote(order: Order, view: View): { quote: Quote | Paid | string | nu
 }
 
 export function Confirm({ order, view, limit }: { order: Order; view: View; limit: string }): ReactNode {
+  const { unit, isOwnUnit } = useUnit();
   // It is asked for before the quote, so it is there before the button that pays.
   const warning = useLinkWarning(order.epoch && `#epoch=${order.epoch}`, view);
   const { quote, renew } = useQuote(order, view);
@@ -175,12 +182,12 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
           {rich("You have paid this amount to this address before, {time}.", { time: <When seconds={known.earlier.time} /> })}
         </p>
       )}
-      {quote === null && <p className="soft">{t("The wallet asks for the fee …")}</p>}
+      {quote === null && !isOwnUnit && <p className="soft">{t("The wallet asks for the fee …")}</p>}
       {typeof quote === "string" && <Alert>{quote}</Alert>}
       {known && (
         <>
-          <Form action={t("Pay {amount} BZT", { amount: localAmount(known.amount) })} submit={(typed) => pay(known, typed("password"))}>
-            {known.needsPassword && limit && <p className="soft small">{t("This exceeds your limit of {limit} BZT in 24 hours.", { limit: localAmount(limit) })}</p>}
+          <Form action={t("Pay {amount} {unit}", { unit, amount: localAmount(known.amount) })} submit={(typed) => pay(known, typed("password"))}>
+            {known.needsPassword && limit && <p className="soft small">{t("This exceeds your limit of {limit} {unit} in 24 hours.", { unit, limit: localAmount(limit) })}</p>}
             {known.needsPassword && <Password />}
           </Form>
           <p className="soft small">{t("A payment cannot be taken back.")}</p>

@@ -4,6 +4,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { richPlural } from "../../language/rich";
 import { QrCode } from "../../qr_code";
+import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
 import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
@@ -14,6 +15,7 @@ import { Picture, Receipt } from "./payee";
 import { Problems } from "./state";
 
 export function Receive({ view, ownName }: { view: View; ownName: string }): ReactNode {
+  const { unit } = useUnit();
   const [amount, setAmount] = useState("");
   const request = async (typed: Typed): Promise<void> => {
     if (typed("password")) await ask("unlock", { password: typed("password") });
@@ -23,7 +25,7 @@ export function Receive({ view, ownName }: { view: View; ownName: string }): Rea
   return (
     <Page title={t("Receive")}>
       <Form action={t("Show the code")} submit={request}>
-        <AmountField label={t("Amount in BZT (optional)")} text={amount} change={setAmount} />
+        <AmountField label={t("Amount in {unit} (optional)", { unit })} text={amount} change={setAmount} />
         <Field label={t("Note (optional)")} name="note" />
         <Field label={t("Your name (optional)")} name="own" defaultValue={ownName} />
         <p className="soft small">{t("The payer sees note and name, and both wallets keep them. They are not in the chain.")}</p>
@@ -77,6 +79,7 @@ export function Requests({ view }: { view: View }): ReactNode {
 
 /** The newest payment of a standing code, which flashes when it comes, and the day's total. */
 function Till({ request: { payments, today }, view }: { request: PaymentRequest; view: View }): ReactNode {
+  const { unit } = useUnit();
   // The history begins with all that wait, however old they are.
   const newest = view.history.filter(({ id, isUndone }) => payments.includes(id) && !isUndone).sort((one, other) => other.time - one.time).at(0);
   const [before] = useState(payments);
@@ -88,8 +91,9 @@ function Till({ request: { payments, today }, view }: { request: PaymentRequest;
     <section className={`stack till ${news ? "news" : ""}`} aria-live="polite">
       {newest && <Receipt key={newest.id} entry={newest} />}
       <p>
-        {richPlural("Since {hour}:00: <b>{amount} BZT</b> in {count} payment", "Since {hour}:00: <b>{amount} BZT</b> in {count} payments", today.count, {
+        {richPlural("Since {hour}:00: <b>{amount} {unit}</b> in {count} payment", "Since {hour}:00: <b>{amount} {unit}</b> in {count} payments", today.count, {
           hour: dayStartHour,
+          unit,
           amount: <Money amount={today.sum} />,
         })}
       </p>
@@ -98,6 +102,7 @@ function Till({ request: { payments, today }, view }: { request: PaymentRequest;
 }
 
 export function Request({ address, server, view }: { address: string; server: string; view: View }): ReactNode {
+  const { unit } = useUnit();
   const request = view.requests.find((each) => each.address === address);
   if (!request) return <Requests view={view} />;
   const { fragment, amount, note, payments, claimedName, kind } = request;
@@ -112,7 +117,7 @@ export function Request({ address, server, view }: { address: string; server: st
         {!isPaid(request) && <QrCode text={link} name={t("the link below")} />}
         {amount && (
           <p className="lead">
-            <Money amount={amount} /> <span className="unit">BZT</span>
+            <Money amount={amount} /> <span className="unit">{unit}</span>
           </p>
         )}
         {note && (

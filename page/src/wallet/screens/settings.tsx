@@ -5,6 +5,7 @@ import { localAmount, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
+import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go, home, replace } from "../navigation";
 import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, Trust, verbatim, type Typed } from "../parts";
@@ -55,6 +56,7 @@ async function saveStatement(): Promise<void> {
 }
 
 export function Limit({ limit }: { limit: string }): ReactNode {
+  const { unit } = useUnit();
   const [amount, setAmount] = useState(localAmount(limit));
   const choose = async (typed: Typed): Promise<void> => {
     await ask("setLimit", { limit: await amountIn(typed), password: typed("password") });
@@ -62,7 +64,7 @@ export function Limit({ limit }: { limit: string }): ReactNode {
   };
   return (
     <Page title={t("Pay with one tap")}>
-      <p>{limit ? t("The wallet pays up to {limit} BZT in 24 hours without your password.", { limit: localAmount(limit) }) : t("The wallet asks for your password for each payment.")}</p>
+      <p>{limit ? t("The wallet pays up to {limit} {unit} in 24 hours without your password.", { unit, limit: localAmount(limit) }) : t("The wallet asks for your password for each payment.")}</p>
       <p className="warning">
         {rich(
           "With a limit, this browser keeps your keys <b>without encryption</b>. A person with the unlocked phone can pay up to the limit. A person who sets its clock, reads the browser's data, or changes this page can take <b>all the money of your words</b>.",
@@ -70,7 +72,7 @@ export function Limit({ limit }: { limit: string }): ReactNode {
         {!isSecureContext && t("Without TLS, others on this network can change the page.")}
       </p>
       <Form action={t("Set the limit")} submit={choose}>
-        <AmountField label={t("Limit for 24 hours, in BZT")} text={amount} change={setAmount} />
+        <AmountField label={t("Limit for 24 hours, in {unit}", { unit })} text={amount} change={setAmount} />
         <Password />
       </Form>
       {limit && <Form action={t("Always ask for the password")} look="secondary" submit={choose} />}

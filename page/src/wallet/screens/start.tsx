@@ -4,6 +4,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
+import { useUnit } from "../../unit";
 import { go, leave } from "../navigation";
 import { Code, Copyable, Field, Form, Link, Money, Note, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
 import type { Opened, Words } from "../protocol";
@@ -17,18 +18,19 @@ function useFormerUrl(): string {
   return url;
 }
 
-function voucherText({ amount, claimedName }: Opened): ReactNode {
-  const nodes = { amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
-  return claimedName ? rich("This voucher has <b>{amount} BZT</b> for {name}.", nodes) : rich("This voucher has <b>{amount} BZT</b> for you.", nodes);
+function voucherText({ amount, claimedName }: Opened, unit: string): ReactNode {
+  const nodes = { unit, amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
+  return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b> for you.", nodes);
 }
 
-function requestText({ amount, note }: Opened): ReactNode {
-  const nodes = { amount: <Money amount={amount} />, note: <Quoted text={note} /> };
+function requestText({ amount, note }: Opened, unit: string): ReactNode {
+  const nodes = { unit, amount: <Money amount={amount} />, note: <Quoted text={note} /> };
   if (!amount) return note ? rich("This link asks you to pay somebody for {note}.", nodes) : t("This link asks you to pay somebody.");
-  return note ? rich("This link asks you to pay {amount} BZT for {note}.", nodes) : rich("This link asks you to pay {amount} BZT.", nodes);
+  return note ? rich("This link asks you to pay {amount} {unit} for {note}.", nodes) : rich("This link asks you to pay {amount} {unit}.", nodes);
 }
 
 export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
+  const { unit } = useUnit();
   const { name, address, isVoucher, server, standIn } = opened;
   const former = useFormerUrl();
   return (
@@ -37,7 +39,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
       <p>{t("Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.")}</p>
       {isVoucher && (
         <p className="card">
-          {voucherText(opened)} {t("It goes into the wallet that you open here. Keep it until the money is in your balance.")}
+          {voucherText(opened, unit)} {t("It goes into the wallet that you open here. Keep it until the money is in your balance.")}
         </p>
       )}
       {former && (
@@ -56,7 +58,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
       {address && (
         <section className="card">
           <p>
-            {requestText(opened)} {t("You need a wallet first, and will see the payment again before it is made.")}
+            {requestText(opened, unit)} {t("You need a wallet first, and will see the payment again before it is made.")}
           </p>
           <details>
             <summary>{t("My wallet is elsewhere")}</summary>

@@ -26,7 +26,7 @@ async function askForNetwork(text: string, link: Link): Promise<{ link: string; 
 const patienceMilliseconds = 2000;
 
 /** Gives the network from the first server of a link that tells it. Without a fingerprint in the link, a further one could show any. */
-async function findNetwork(module: Module, text: string, link: Link): Promise<Pick<Opened, "network" | "name" | "standIn">> {
+async function findNetwork(module: Module, text: string, link: Link): Promise<Pick<Opened, "network" | "name" | "unit" | "standIn">> {
   const askAt = async (standIn: string): ReturnType<typeof findNetwork> => {
     const there = standIn ? moved(text, standIn) : text;
     return { ...module.ask("network", await askForNetwork(there, module.ask("link", { link: there }))), standIn };
@@ -100,7 +100,7 @@ function answersOf(module: Module, keeper: Keeper, page: string, joining: () => 
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
     acknowledgeServers: acting("acknowledgeServers"),
-    receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page }), { needsServer: true, changes: { ownName: request.ownName } }),
+    receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page, key: randomHex(16) }), { needsServer: true, changes: { ownName: request.ownName } }),
     pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.record?.oneTap }), { needsServer: true }),
     abandon: acting("abandon", true),
   };
@@ -110,7 +110,7 @@ function answersOf(module: Module, keeper: Keeper, page: string, joining: () => 
 export async function openSession(module: Module, text: string, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
   const link = module.ask("link", { link: text });
   const stored = await storedNetwork(link);
-  const { network, name, standIn } = stored ? { network: stored, name: "", standIn: "" } : await findNetwork(module, text, link);
+  const { network, name, unit, standIn } = stored ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
   const keeper = new Keeper(module, network, link, tell);
   await keeper.step(() => keeper.followRecord());
   const joining = async (): Promise<object> => {
@@ -118,5 +118,5 @@ export async function openSession(module: Module, text: string, tell: (standing:
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  return { opened: { ...link, network, name, standIn }, answers: answersOf(module, keeper, link.server, joining) };
+  return { opened: { ...link, network, name, unit, standIn }, answers: answersOf(module, keeper, link.server, joining) };
 }

@@ -36,9 +36,9 @@ Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch)
     for (const json::value& payment : items_of(member_of(*terms, "undone"))) {
         print_fact(fmt::format("block {}", count_in(payment, "height")), text_in(payment, "txid"));
         for (const json::value& output : items_of(member_of(payment, "outputs")))
-            print_fact("", fmt::format("{} BZT to {}",
-                                       to_text(amount_in(output, "amount").value_or(Amount{})),
-                                       text_in(output, "address")));
+            print_fact(
+                "", fmt::format("{} to {}", to_text(amount_in(output, "amount").value_or(Amount{})),
+                                text_in(output, "address")));
     }
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (const auto done = ask_node(flags, "acceptepoch", {epoch, text_in(*terms, "tip")}); !done)

@@ -8,6 +8,7 @@
 #include "cli/client/secret_input.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
+#include "node/wallet/random_key.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -58,6 +59,11 @@ Result<void> report_payment(const json::value& answer, std::string_view method,
     return {};
 }
 
+std::optional<Currency> currency_in(const json::value& wallet_info) {
+    if (text_in(wallet_info, "unit").empty()) return std::nullopt;
+    return Currency{text_in(wallet_info, "title"), text_in(wallet_info, "unit")};
+}
+
 class NodeBackend final : public WalletBackend {
 public:
     NodeBackend(rpc::HttpClient node, WalletLocation location)
@@ -68,6 +74,11 @@ public:
         if (!answer) return unexpected{answer.error()};
         if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
         return not_understood("getblockhash");
+    }
+
+    std::optional<Currency> currency() override {
+        if (!wallet_info_) wallet_info_ = ask("getwalletinfo").value_or(json::value());
+        return currency_in(*wallet_info_);
     }
 
     Result<json::value> balances() override { return ask("getbalances"); }
@@ -100,7 +111,8 @@ public:
         const auto state = ask("getwalletinfo");
         if (!state) return unexpected{state.error()};
         RunFacts facts{.now = system::time_of_day(),
-                       .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit"))};
+                       .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit")),
+                       .currency = currency_in(*state)};
         if (member_of(*state, "time").is_null()) {
             if (!std::exchange(has_warned_of_age_, true))
                 print_warning(
@@ -153,6 +165,7 @@ public:
                             fmt::format("standing={}", terms.is_standing),
                             fmt::format("repeat_last={}", terms.may_repeat_last)};
         if (terms.amount > Amount{}) arguments.push_back("amount=" + to_text(terms.amount));
+        if (!terms.key.empty()) arguments.push_back(text_argument("key", terms.key));
         auto made = ask("createrequest", arguments);
         if (!made) return made;
         const auto link = light::link_from_text(text_in(*made, "link"));
@@ -211,11 +224,11 @@ public:
         Arguments arguments = arguments_of(flags, payee);
         const auto quote = ask("quotepayment", arguments);
         const auto cost = quote ? cost_in(*quote, "quotepayment") : unexpected{quote.error()};
-        if (cost) print_cost(*cost, payee.address);
+        if (cost) fmt::print(stderr, "paying {}\n", cost_text(*cost, payee.address, currency()));
         // A repeated payment may have been made already, and have left no money to quote for.
         if (!cost && payee.requested == Amount{} && key.empty()) return unexpected{cost.error()};
         if (auto unlocked = unlock(); !unlocked) return unlocked;
-        const std::string used_key = key_or_random(key);
+        const std::string used_key = node::key_or_random(key);
         arguments.insert(arguments.end(), {"idempotency_key=" + used_key, "verbose=true",
                                            text_argument("comment", payee.note)});
         auto answer = pay("sendtoaddress", std::move(arguments));
@@ -235,12 +248,21 @@ public:
 
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
                                     const std::string& key, const std::string& run) override {
+        using enum light::Link::Kind;
         json::array links;
-        for (const Payout& each : payouts)
-            links.emplace_back(to_text(light::Link{
-                .server = {}, .address = each.address, .amount = each.amount, .note = each.note}));
+        json::array ids;
+        for (const Payout& each : payouts) {
+            links.emplace_back(
+                to_text(light::Link{.server = {},
+                                    .address = each.address,
+                                    .amount = each.amount,
+                                    .note = each.note,
+                                    .kind = each.is_single_request ? once : unknown}));
+            if (each.id) ids.emplace_back(to_hex(each.id->view()));
+        }
         Arguments arguments = arguments_of(fee);
         arguments.insert(arguments.end(), {"links=" + json_text(links), "idempotency_key=" + key});
+        if (!ids.empty()) arguments.push_back("ids=" + json_text(ids));
         if (!run.empty()) arguments.push_back(text_argument("run", run));
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
         const auto answer = pay("sendlinks", std::move(arguments));
@@ -314,7 +336,8 @@ private:
     WalletLocation location_;
     std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
     bool has_warned_of_age_ = false;
-    std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
+    std::optional<json::value> wallet_info_;  ///< once `currency` has asked for it
+    std::vector<SecretBuffer> passwords_;     ///< the readings of the password; none if unlocked
 };
 
 }  // namespace

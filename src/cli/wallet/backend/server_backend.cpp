@@ -7,11 +7,13 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "core/base/hex.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/link_epoch.hpp"
 #include "core/text/shell_word.hpp"
 #include "node/rpc/json/wallet_json.hpp"
+#include "node/wallet/random_key.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -39,6 +41,8 @@ public:
         : driver_(std::move(driver)), wallet_(driver_->wallet()), is_json_(is_json) {}
 
     Result<BlockHash> genesis() override { return rules().genesis_hash; }
+
+    std::optional<Currency> currency() override { return rules().currency; }
 
     Result<json::value> balances() override {
         json::object object = rpc::balances_in_json(wallet_.books());
@@ -90,13 +94,14 @@ public:
         return RunFacts{.now = time_of_day(),
                         .has_undone_blocks = finality && finality->epochs.is_forced_from({}),
                         .requests_left = decider().requests_left(),
-                        .gap_limit = wallet_.keyring().gap_limit()};
+                        .gap_limit = wallet_.keyring().gap_limit(),
+                        .currency = rules().currency};
     }
 
     Result<bool> owns(const std::string& address) override {
-        const auto owner = owner_named(address);
-        if (!owner) return unexpected{owner.error()};
-        return wallet_.keyring().path_of(*owner).has_value();
+        const auto read = address_named(address);
+        if (!read) return unexpected{read.error()};
+        return wallet_.keyring().path_of(read->owner).has_value();
     }
 
     Result<light::Link> invitation() override { return invitation_of(wallet_); }
@@ -117,22 +122,26 @@ public:
     }
 
     Result<std::string> new_address(const std::string& label) override {
-        const auto owner = issue(UserWallet::AddressUse::any, label);
-        if (!owner) return unexpected{owner.error()};
-        return address_of(*owner, rules().address_prefix);
+        const auto address = issue(UserWallet::AddressUse::any, label);
+        if (!address) return unexpected{address.error()};
+        return address_of(*address, rules().address_prefix);
     }
 
     Result<json::value> request(const RequestTerms& terms) override {
         // A long list of requests may outlast the servers' last answers, and the derived keys.
         auto ready = std::exchange(has_requested_, true) ? driver_->refresh() : Result<void>{};
         if (!ready) return unexpected{ready.error()};
-        if (auto synced = check_synced("so it cannot know which addresses were paid"); !synced)
+        // Topics never collide, so a request with one needs no server.
+        if (auto synced = check_synced("so it cannot know which addresses were paid");
+            !synced && !rules().currency)
             return terms.may_repeat_last ? link_without_server(terms) : unexpected{synced.error()};
         if (driver_->has_secret() && decider().needs_keys_to_request()) {
             fmt::print(stderr, "the wallet derives more addresses with its password\n");
             if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
         }
-        const auto made = wallet_.request(terms, time_of_day());
+        RequestTerms with_key = terms;
+        with_key.key = node::key_or_random(terms.key);
+        const auto made = wallet_.request(with_key, time_of_day());
         if (!made) return unexpected{made.error()};
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
         return rpc::request_in_json(*made, invitation_of(wallet_), rules());
@@ -192,14 +201,15 @@ public:
         }
         auto order = order_of(flags, payee);
         if (!order) return unexpected{order.error()};
-        order->idempotency_key = key_or_random(key);
+        order->idempotency_key = node::key_or_random(key);
         order->label = payee.note;
         const auto before = decider().made_before(*order);
         if (!before) return refusal_of(before.error(), *order);
         if (!*before) {
             const auto plan = decider().quote(*order);
             if (!plan) return refusal_of(plan.error(), *order);
-            print_cost({plan->paid, plan->fee}, payee.address);
+            fmt::print(stderr, "paying {}\n",
+                       cost_text({plan->paid, plan->fee}, payee.address, rules().currency));
         }
         const auto receipt = *before ? **before : pay(*order);
         if (!receipt) return unexpected{receipt.error()};
@@ -214,7 +224,9 @@ public:
         SendOrder order{
             .outputs = {}, .fee = fee_order_of(fee), .idempotency_key = key, .run = run};
         for (const Payout& each : payouts) {
-            order.outputs.push_back({each.amount, owner_named(each.address).value()});
+            order.add_payee(address_named(each.address).value(), each.amount);
+            order.purposes.back().id = each.id;
+            order.purposes.back().is_single_request = each.is_single_request;
             order.notes.push_back(each.note);
         }
         const auto receipt = pay(order);
@@ -248,34 +260,40 @@ private:
         return driver_->check_synced(consequence);
     }
 
-    [[nodiscard]] Result<PublicKeyHash> owner_named(const std::string& address) const {
-        const auto owner = owner_of_address(address, rules().address_prefix);
-        if (owner) return *owner;
-        return unexpected{input_error(owner.error().text, "copy the whole address")};
+    [[nodiscard]] Result<Address> address_named(const std::string& text) const {
+        const auto address = address_on(rules(), text);
+        if (address) return *address;
+        return unexpected{input_error(address.error().text, "copy the whole address")};
     }
 
     /// Hands out an address, even if no server has said whether it is still unused.
-    Result<PublicKeyHash> issue(UserWallet::AddressUse use, const std::string& label) {
-        const auto path = decider().next_address(use);
-        if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
-        const PublicKeyHash owner = public_key_hash(wallet_.keyring().public_key(*path));
-        ChangeSet changes{.issued = *path};
-        if (!label.empty()) changes.records.labels[{LabelKind::address, owner.bytes}] = label;
+    Result<Address> issue(UserWallet::AddressUse use, const std::string& label) {
+        ChangeSet changes;
+        Address address =
+            decider().address_for(topic_of(TopicKind::request, node::key_or_random({})));
+        if (!rules().currency) {
+            const auto path = decider().next_address(use);
+            if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+            address = {public_key_hash(wallet_.keyring().public_key(*path))};
+            changes.issued = *path;
+        }
+        if (!label.empty())
+            changes.records.labels[{LabelKind::address, address.key().bytes}] = label;
         wallet_.apply(std::move(changes));
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
         if (const auto synced = driver_->check_synced("so this address may have been used");
             !synced)
             print_warning(synced.error().what);
-        return owner;
+        return address;
     }
 
     /// `address --link` works without a server. It then makes no request, but labels an address.
     Result<json::value> link_without_server(const RequestTerms& terms) {
-        const auto owner = issue(UserWallet::AddressUse::one_payer, terms.note);
-        if (!owner) return unexpected{owner.error()};
+        const auto address = issue(UserWallet::AddressUse::one_payer, terms.note);
+        if (!address) return unexpected{address.error()};
         print_warning("the link is not listed among the wallet's requests");
         const light::Link link =
-            light::link_to({*owner, {terms.amount, terms.is_standing, 0, {}}, terms.note},
+            light::link_to({address->owner, {terms.amount, terms.is_standing, 0, {}}, terms.note},
                            invitation_of(wallet_), rules());
         return json::value{{"address", link.address}, {"link", to_text(link)}};
     }
@@ -288,15 +306,16 @@ private:
     }
 
     [[nodiscard]] Result<SendOrder> order_of(const PaymentFlags& flags, const Payee& payee) const {
-        const auto owner = owner_named(payee.address);
-        if (!owner) return unexpected{owner.error()};
+        const auto address = address_named(payee.address);
+        if (!address) return unexpected{address.error()};
         const auto amount = amount_from_text(payee.amount);
         const auto meaning =
             flags.fee_included ? keys::AmountMeaning::spent : keys::AmountMeaning::paid;
-        return SendOrder{.outputs = {{amount.value_or(Amount{}), *owner}},
+        return SendOrder{.outputs = {{amount.value_or(Amount{}), address->owner}},
                          .fee = fee_order_of(flags.fee),
                          .meaning = amount ? meaning : keys::AmountMeaning::all,
-                         .requested = payee.requested};
+                         .requested = payee.requested,
+                         .purposes = {{address->topic}}};
     }
 
     /// Without a synced server that is the reason, unless the records alone refuse the order.

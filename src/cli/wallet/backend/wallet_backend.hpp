@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "cli/wallet/payment_flags.hpp"
-#include "core/books/payout_table.hpp"
+#include "core/books/club/payout_table.hpp"
 #include "core/keys/unsigned_payment.hpp"
 
 namespace bezant::cli {
@@ -50,6 +50,10 @@ public:
 
     /// Returns the hash of the genesis block, which identifies the wallet's network.
     [[nodiscard]] virtual Result<BlockHash> genesis() = 0;
+    /// Returns the currency of the wallet's network. It is empty for BZT, and if a node does not
+    /// answer; so it serves only to word what people read.
+    [[nodiscard]] virtual std::optional<Currency> currency() = 0;
+
     /// Returns the result of getbalances.
     [[nodiscard]] virtual Result<json::value> balances() = 0;
     /// Returns the result of listtransactions. Each item has the amounts `received` and `sent`.

@@ -8,6 +8,7 @@
 #include "cli/common/failure.hpp"
 #include "cli/common/flag_values.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/light/picture.hpp"
 #include "study/report/document/markup.hpp"
 #include "system/private_file.hpp"
@@ -53,17 +54,18 @@ Result<void> try_folder_of_sheet(const std::string& path) {
     return outcome;
 }
 
-std::string card_of(const light::Link& link) {
+std::string card_of(const light::Link& link, const std::optional<Currency>& currency) {
     using report::escaped;
     const std::string text = escaped(to_text(link));
     const auto code = qr_code_svg(to_text(link));
-    const auto owner =
-        owner_of_address(link.address, link.address.substr(0, link.address.rfind('1')));
+    const auto address = address_from_text(link.address, prefix_of_address(link.address));
+    const std::string club =
+        currency ? fmt::format("<p><bdi>{}</bdi></p>", escaped(currency->title)) : "";
     return fmt::format(
-        "<section>\n<h1>{}<bdi>{}</bdi></h1><p><b>{}</b> <bdi>{}</bdi></p>\n<a "
+        "<section>\n{}<h1>{}<bdi>{}</bdi></h1><p><b>{}</b> <bdi>{}</bdi></p>\n<a "
         "href=\"{}\">{}</a>\n<p>{} {}</p></section>",
-        owner ? light::picture_of(*owner) : "", escaped(link.name),
-        link.amount ? to_text(*link.amount) + " BZT" : "", escaped(link.note), text,
+        club, address ? light::picture_of(address->owner) : "", escaped(link.name),
+        link.amount ? escaped(money_text(*link.amount, currency)) : "", escaped(link.note), text,
         code.value_or(text), code ? "Scan" : "Open",
         link.voucher
             ? "this to get the money. Like cash, it belongs to the first person who uses it."
@@ -101,9 +103,10 @@ Result<void> check_sheet(const std::string& path) {
     return {};
 }
 
-Result<void> write_sheet(const std::string& path, std::span<const light::Link> links) {
+Result<void> write_sheet(const std::string& path, std::span<const light::Link> links,
+                         const std::optional<Currency>& currency) {
     std::string page{sheet_head};
-    for (const light::Link& link : links) page += card_of(link);
+    for (const light::Link& link : links) page += card_of(link, currency);
     return system::write_private_file(path, as_bytes(page));
 }
 

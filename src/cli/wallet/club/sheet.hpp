@@ -18,6 +18,7 @@ CLI::Option* add_sheet_flag(CLI::App& app, std::string& path);
 
 /// Writes a page to print, with a card for each voucher or request. Only this user can read it. It
 /// replaces an earlier file. A card for which no QR code can be drawn shows its link as text.
-[[nodiscard]] Result<void> write_sheet(const std::string& path, std::span<const light::Link> links);
+[[nodiscard]] Result<void> write_sheet(const std::string& path, std::span<const light::Link> links,
+                                       const std::optional<Currency>& currency);
 
 }  // namespace bezant::cli

@@ -20,10 +20,12 @@ struct ListedRow {
 inline constexpr std::size_t payees_max = 1'000;
 
 /// Reads the columns address, amount and note. Addresses are in lower case, and not yet checked.
-[[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path);
+[[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path,
+                                                         const std::optional<Currency>& currency);
 /// Reads the columns name and amount, for at most `payees_max` different names. `amount` replaces
 /// that column.
 [[nodiscard]] Result<std::vector<ListedRow>> read_members(const std::string& path,
-                                                          std::optional<Amount> amount);
+                                                          std::optional<Amount> amount,
+                                                          const std::optional<Currency>& currency);
 
 }  // namespace bezant::cli

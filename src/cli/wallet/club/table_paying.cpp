@@ -44,7 +44,10 @@ Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
 }
 
 Payout payout_of(const ListedRow& row) {
-    return {row.link.address, row.link.amount.value(), row.link.note};
+    return {.address = row.link.address,
+            .amount = row.link.amount.value(),
+            .note = row.link.note,
+            .is_single_request = row.link.kind == light::Link::Kind::once};
 }
 
 /// Compares the rows with the wallet's statement as it is now.
@@ -56,17 +59,18 @@ Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& w
     if (!facts) return unexpected{facts.error()};
     std::vector<ListedPayout> table;
     table.reserve(rows.size());
-    for (const ListedRow& row : rows)
-        table.push_back({row.where, payout_of(row), row.link.kind == light::Link::Kind::once});
+    for (const ListedRow& row : rows) table.push_back({row.where, payout_of(row)});
     return plan_table(table, *statement, run, *facts);
 }
 
 Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePlan& plan,
                                  WalletBackend& wallet, const PaymentFlags& flags,
                                  const RunTerms& run) {
+    // With its references, a row takes up to three times the room.
+    const std::size_t part = plan.ids.empty() ? payees_max : payees_max / 2;
     json::array ids;
-    for (std::size_t at = 0; at < payouts.size(); at += payees_max) {
-        const std::size_t count = std::min(payees_max, payouts.size() - at);
+    for (std::size_t at = 0; at < payouts.size(); at += part) {
+        const std::size_t count = std::min(part, payouts.size() - at);
         auto id = wallet.send_many(payouts.subspan(at, count), flags.fee,
                                    plan.idempotency_key(at, count), run.name);
         if (!id) {
@@ -94,9 +98,10 @@ CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help)
 }
 
 Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
-    const auto all = read_payees(path);
-    if (!all) return unexpected{all.error()};
     const auto opened = open_backend(flags.location, WalletUse::pay);
+    const auto currency = opened ? (*opened)->currency() : std::nullopt;
+    const auto all = read_payees(path, currency);
+    if (!all) return unexpected{all.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
     const auto rows = foreign_rows(*all, wallet);
@@ -107,11 +112,13 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     bool is_epoch_unknown = false;
     for (const std::size_t position : plan->rows) {
         if (wallet.warn_of_epoch((*rows)[position].link.epoch)) is_epoch_unknown = true;
-        const auto& [address, amount, note] = payouts.emplace_back(payout_of((*rows)[position]));
-        fmt::print(stderr, "{:>12} BZT to {}  {}\n", to_text(amount), address, note);
+        Payout& payout = payouts.emplace_back(payout_of((*rows)[position]));
+        if (!plan->ids.empty()) payout.id = plan->ids[payouts.size() - 1];
+        fmt::print(stderr, "{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
+                   payout.address, payout.note);
     }
-    const std::string summary =
-        fmt::format("{} BZT for {} of {} rows", to_text(plan->sum), payouts.size(), all->size());
+    const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
+                                            payouts.size(), all->size());
     fmt::print(stderr, "{}paying {}\n", plan->remarks, summary);
     if (!payouts.empty()) {
         if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
@@ -119,7 +126,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
         // Another device may have paid while the user has read and typed.
         const auto now = plan_rows(*rows, wallet, run);
         if (!now) return unexpected{now.error()};
-        if (now->identities != plan->identities)
+        if (now->identities != plan->identities || now->ids != plan->ids)
             return unexpected{environment_error("the wallet's payments have changed meanwhile",
                                                 "repeat this command")};
     }

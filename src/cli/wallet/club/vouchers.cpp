@@ -10,7 +10,7 @@
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
-#include "core/books/voucher_book.hpp"
+#include "core/books/club/voucher_book.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/redemption.hpp"
 #include "system/entropy.hpp"
@@ -35,6 +35,7 @@ struct Issuer {
     VoucherBook book;
     light::Link invitation;
     std::string prefix;  ///< of addresses
+    std::optional<Currency> currency;
 
     /// Reads the statement until no payment for a voucher, or back from one, is pending.
     Result<void> settle() {
@@ -68,7 +69,10 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
     const auto seed = (*wallet)->seed();
     if (!seed) return unexpected{seed.error()};
     const std::string prefix = network_of(location.wallet, *file).address_prefix;
-    Issuer issuer{*std::move(wallet), VoucherBook{*seed, prefix}, *invitation, prefix};
+    const auto facts = (*wallet)->run_facts();
+    if (!facts) return unexpected{facts.error()};
+    Issuer issuer{*std::move(wallet), VoucherBook{*seed, prefix, facts->currency}, *invitation,
+                  prefix, facts->currency};
     if (auto known = issuer.settle(); !known) return unexpected{known.error()};
     return issuer;
 }
@@ -79,11 +83,13 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
     Amount sum;
     for (const VoucherOrder& each : orders) {
         const IssuedVoucher* const old = issuer.book.named(each.name);
-        fmt::print(stderr, "{:>12} BZT for {}{}\n", to_text(each.amount), each.name,
+        fmt::print(stderr, "{:>12} {} for {}{}\n", to_text(each.amount), unit_of(issuer.currency),
+                   each.name,
                    old != nullptr ? ": issued on " + old->time + ", and perhaps used" : "");
         if (old == nullptr) add(sum, each.amount);
     }
-    fmt::print(stderr, "vouchers to pay for: {}, with {} BZT\n", unfunded.size(), to_text(sum));
+    fmt::print(stderr, "vouchers to pay for: {}, with {}\n", unfunded.size(),
+               money_text(sum, issuer.currency));
     if (unfunded.empty()) return {};
     if (auto agreed = ask_to_go_on("Pay for them?"); !agreed) return agreed;
     const auto paid = issuer.wallet->send_many(
@@ -114,14 +120,17 @@ Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
                                     "repeat this command"}};
         links.push_back(issuer.link_of(*made));
     }
-    if (auto written = write_sheet(sheet, links); !written) return repeatable(written.error());
+    if (auto written = write_sheet(sheet, links, issuer.currency); !written)
+        return repeatable(written.error());
     return links;
 }
 
 /// Checks the sheet before it pays. A failure after the payment loses nothing: the links follow
 /// from the seed and the chain, and a repeat without new names writes all of them.
 Result<void> issue_vouchers(const VoucherFlags& flags) {
-    const auto rows = read_members(flags.list, {});
+    const auto file = node::read_wallet_file(flags.location.wallet);
+    const auto rows = read_members(
+        flags.list, {}, file ? network_of(flags.location.wallet, *file).currency : std::nullopt);
     if (!rows) return unexpected{rows.error()};
     if (auto writable = check_sheet(flags.sheet); !writable) return writable;
     auto issuer = open_issuer(flags.location);
@@ -157,23 +166,23 @@ Result<light::Redeemed> redeem_at_server(const std::string& server, const Transa
     return light::redeemed_in(ended[0].reply.value_or(Bytes{}), server);
 }
 
-void print_taken_back(const std::vector<IssuedVoucher>& chosen, const VoucherBook& book,
+void print_taken_back(const std::vector<IssuedVoucher>& chosen, const Issuer& issuer,
                       bool is_json) {
     json::array list;
     std::string text;
     Amount sum;
     for (const IssuedVoucher& each : chosen) {
         const bool is_back =
-            std::ranges::count(book.issued(), each.number, &IssuedVoucher::number) == 0;
+            std::ranges::count(issuer.book.issued(), each.number, &IssuedVoucher::number) == 0;
         if (is_back) add(sum, each.amount);
         list.push_back({{"number", each.number},
                         {"name", each.name},
                         {"amount", in_json(each.amount)},
                         {"taken_back", is_back}});
-        text += fmt::format("{:>5} {:>12} BZT  {:<10}  {}\n", each.number, to_text(each.amount),
-                            is_back ? "taken back" : "used", each.name);
+        text += fmt::format("{:>5} {:>12} {}  {:<10}  {}\n", each.number, to_text(each.amount),
+                            unit_of(issuer.currency), is_back ? "taken back" : "used", each.name);
     }
-    print_result(is_json, list, text + to_text(sum) + " BZT came back\n");
+    print_result(is_json, list, text + money_text(sum, issuer.currency) + " came back\n");
 }
 
 /// Returns the vouchers that the flags name, each once. A word is a name before it is a number.
@@ -211,7 +220,7 @@ Result<void> take_vouchers_back(const VoucherFlags& flags) {
     if (!genesis) return unexpected{genesis.error()};
     const auto address = issuer->wallet->new_address("voucher taken back");
     if (!address) return unexpected{address.error()};
-    const PublicKeyHash payee = owner_of_address(*address, issuer->prefix).value();
+    const Address payee = address_from_text(*address, issuer->prefix).value();
     for (const IssuedVoucher& each : *chosen) {
         const auto outcome =
             redeem_at_server(issuer->invitation.server,
@@ -221,7 +230,7 @@ Result<void> take_vouchers_back(const VoucherFlags& flags) {
         if (!outcome) return unexpected{outcome.error()};
     }
     if (auto known = issuer->settle(); !known) return known;
-    print_taken_back(*chosen, issuer->book, flags.location.is_json);
+    print_taken_back(*chosen, *issuer, flags.location.is_json);
     return {};
 }
 

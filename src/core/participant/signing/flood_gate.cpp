@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "core/base/wide.hpp"
-
 namespace bezant {
 
 namespace {
@@ -16,22 +14,13 @@ constexpr Duration refill_time{seconds(86'400).microseconds /
 
 }  // namespace
 
-std::uint64_t disk_weight_of(const Transaction& payment) {
-    constexpr std::uint64_t of_block = 2'000;
-    constexpr std::uint64_t of_paying_output = 600;
-    constexpr std::uint64_t of_reference = 200;
-    std::uint64_t weight = of_block;
-    for (const Output& output : payment.outputs)
-        weight += output.amount > Amount{} ? of_paying_output : of_reference;
-    return weight;
-}
-
 void FloodGate::note_block(BlockIndex block, Time now) {
     refill(now);
     const Height height = archive_.blocks()[block].height;
     first_connected_ = std::min(first_connected_.value_or(height), height);
     while (!connected_.empty() && connected_.back().first >= height) connected_.pop_back();
-    while (!connected_.empty() && now - connected_.front().second > age_max) connected_.pop_front();
+    while (!connected_.empty() && now - connected_.front().second > coin_age_max)
+        connected_.pop_front();
     connected_.emplace_back(height, now);
     if (undone_.empty()) return;
     for (const TransactionIndex payment : archive_.body(block))
@@ -46,7 +35,7 @@ void FloodGate::note_undone(const TipChange& change) {
 
 /// A block from before the start has only its own time. It is at least as old as this run.
 Duration FloodGate::age_of(Height height, BlockIndex tip, Time now) const {
-    Duration age = age_max;
+    Duration age = coin_age_max;
     if (!first_connected_ || height < *first_connected_) {
         const BlockTree& blocks = archive_.blocks();
         const Time made = from_unix_seconds(blocks[blocks.ancestor(tip, height)].header.time);
@@ -56,30 +45,26 @@ Duration FloodGate::age_of(Height height, BlockIndex tip, Time now) const {
                         return each.first;
                     })->second;
     }
-    return std::clamp(age, Duration{}, age_max);
+    return std::clamp(age, Duration{}, coin_age_max);
 }
 
 std::optional<Time> FloodGate::due_at(TransactionIndex payment, BlockIndex tip, Time now) const {
     const TransactionFact& fact = archive_.transactions()[payment];
-    std::vector<std::pair<std::uint64_t, Duration>> coins;  // hundredths and age
+    std::vector<std::pair<Amount, Duration>> coins;
     for (const CoinIndex spent : fact.spends) {
         const CoinLookup found = archive_.coins_at(tip).at(spent);
         if (found.state == CoinState::unknown) continue;
-        coins.emplace_back(found.coin.output.amount.value / hundredth.value,
-                           age_of(found.coin.height, tip, now));
+        coins.emplace_back(found.coin.output.amount, age_of(found.coin.height, tip, now));
     }
-    const Wide price = Wide{disk_weight_of(fact.transaction)} * ordinary_hundredth_seconds *
-                       1'000'000 / ordinary_weight;
+    const Wide price = price_of(disk_weight_of(fact.transaction));
     const auto is_early = [&](std::int64_t later) {
         Wide worth = 0;
-        for (const auto& [value, age] : coins) {
-            const Duration counted = std::min(age + milliseconds(later), age_max);
-            worth += Wide{value} * static_cast<std::uint64_t>(counted.microseconds);
-        }
+        for (const auto& [amount, age] : coins)
+            worth += worth_of(amount, age + milliseconds(later));
         return worth < price;
     };
     if (!is_early(0)) return now;
-    const auto waits = std::views::iota(std::int64_t{1}, age_max.microseconds / 1'000 + 1);
+    const auto waits = std::views::iota(std::int64_t{1}, coin_age_max.microseconds / 1'000 + 1);
     const auto first = std::ranges::partition_point(waits, is_early);
     if (first == waits.end()) return std::nullopt;
     return now + milliseconds(*first);
@@ -122,6 +107,7 @@ FloodGate::Verdict FloodGate::judge(const Mempool& pool, BlockIndex tip, std::si
             look_again_at(now + refill_time * static_cast<std::int64_t>(cost - left));
         }
     }
+    verdict.held = pool.size() - verdict.passing.size();
     return verdict;
 }
 

@@ -10,29 +10,18 @@
 #include "core/base/time.hpp"
 #include "core/chain/local_chain.hpp"
 #include "core/mempool/mempool.hpp"
+#include "core/rules/flood_price.hpp"
 
 namespace bezant {
-
-/// Returns about how many bytes a payment adds to a node's disk if it has a block of its own. Each
-/// paying output includes the input that will spend it, so the payer, not the payee, bears the
-/// weight of many small coins.
-[[nodiscard]] std::uint64_t disk_weight_of(const Transaction& payment);
 
 /// Bounds what free payments add to the disks, on a network with a currency (docs/design/signed.md,
 /// "Floods"). It is a policy of each signer, and no rule of the ledger: a block is valid whatever
 /// it says.
 ///
-/// A payment *is due* when the value of its confirmed coins times their age reaches a price for its
-/// weight. No other payment can delay that. Until then it passes only on the signer's budget, which
-/// refills slowly. Otherwise it *is held* in the mempool.
+/// No other payment can delay one that is due (core/rules/flood_price.hpp). Until then it passes
+/// only on the signer's budget, which refills slowly. Otherwise it *is held* in the mempool.
 class FloodGate {
 public:
-    /// A payment with change and two references is due after a minute with 10.00, after ten
-    /// with 1.00.
-    static constexpr std::uint64_t ordinary_weight = 3'600;
-    static constexpr std::uint64_t ordinary_hundredth_seconds = std::uint64_t{1'000} * 60;
-    /// Older coins count no more, or else a year of waiting would buy a year's flood in a day.
-    static constexpr Duration age_max = seconds(std::int64_t{6} * 3'600);
     /// The budget of all signers together, in weight. Each has an equal share.
     static constexpr std::uint64_t budget_a_day = 4'000'000;
     static constexpr std::uint64_t budget_max = 1'000'000;
@@ -42,6 +31,7 @@ public:
         PaymentSet passing;  ///< has the held ancestors of each of its payments
         /// A payment that passes needs no budget, so each signer that has it should propose it.
         bool has_due = false;
+        std::size_t held = 0;        ///< how many do not pass
         std::optional<Time> next{};  ///< when a further payment may pass, if nothing else happens
     };
 
@@ -70,7 +60,7 @@ private:
 
     const Archive& archive_;
     Time started_at_;
-    /// The blocks that were connected within `age_max`, by rising height.
+    /// The blocks that were connected within `coin_age_max`, by rising height.
     std::deque<std::pair<Height, Time>> connected_;
     std::optional<Height> first_connected_;  ///< since the start
     std::set<TransactionId> undone_;         ///< that are not confirmed again

@@ -104,6 +104,9 @@ public:
     /// Whether any peer follows a forced handover that was not accepted here.
     [[nodiscard]] bool has_peer_with_other_signers() const;
 
+    /// Returns how many payments this node holds back, because too many free ones are made.
+    [[nodiscard]] std::size_t held_payments() const { return floods_ ? floods_->verdict.held : 0; }
+
     /// Returns the checked epochs up to the one with this name, if it or a peer has them.
     [[nodiscard]] std::optional<Epochs> epochs_up_to(std::string_view name) const;
     /// Returns the height up to which its chain is known to lead to the last of these epochs.

@@ -7,6 +7,7 @@
 
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/ledger/currency.hpp"
 
 namespace bezant::rpc {
 
@@ -102,6 +103,13 @@ double difficulty_of(CompactTarget target) {
 
 json::object output_in_json(const Output& output, std::size_t position,
                             const Parameters& parameters) {
+    if (parameters.currency && output.amount == Amount{}) {
+        const auto [topic, id] = reference_in(output);
+        return {{"value", in_json(output.amount)},
+                {"n", position},
+                {"topic", to_hex(topic.view())},
+                {"id", to_hex(id.view())}};
+    }
     return {{"value", in_json(output.amount)},
             {"n", position},
             {"address", address_of(output.owner, parameters.address_prefix)}};
@@ -165,6 +173,13 @@ json::object chain_in_json(node::RunningNode& node) {
         object["signers"] = keys_in_json(signing->epochs().current().signers);
         object["reachable"] = keys_in_json(signing->reachable());
         object["may_fail"] = signing->failures_tolerated();
+    }
+    if (const Parameters& rules = archive.parameters(); rules.currency) {
+        object["title"] = rules.currency->title;
+        object["unit"] = rules.currency->unit;
+        object["held_payments"] = status.held_payments;
+        if (const auto reserve = reserve_of(rules))
+            object["reserve"] = address_of(*reserve, rules.address_prefix);
     }
     return object;
 }

@@ -27,12 +27,11 @@ std::string_view category_name(PaymentKind kind) {
 
 json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books,
                              const keys::Keyring& keyring, const WalletRecords& records) {
-    const auto labelled = [&](const Output& output) {
+    const auto labelled = [&](const Address& address, Amount amount) {
         return json::object{
-            {"address",
-             bezant::address_of(output.owner, books.ledger().parameters().address_prefix)},
-            {"amount", in_json(output.amount)},
-            {"label", records.label_in(facts, output.owner)}};
+            {"address", bezant::address_of(address, books.ledger().parameters().address_prefix)},
+            {"amount", in_json(amount)},
+            {"label", records.label_in(facts, record_key_of(address, keyring))}};
     };
     const HistoryItem item = *books.item_of(&facts);
     const WalletPayment& payment = item.payment;
@@ -43,13 +42,13 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
                         {"sent", in_json(payment.sent)}};
     if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
     json::array others;
-    for (const Output& output : payment.counterparts) others.emplace_back(labelled(output));
+    for (const Output& output : payment.counterparts)
+        others.emplace_back(labelled({output.owner}, output.amount));
     object["counterparts"] = std::move(others);
     json::array own;
-    for (const Output& output : facts.transaction.outputs) {
-        const auto path = keyring.path_of(output.owner);
-        if (path && (path->branch == keys::KeyBranch::receiving || payment.sent == Amount{}))
-            own.emplace_back(labelled(output));
+    for (std::size_t i = 0; i < facts.transaction.outputs.size(); ++i) {
+        if (const auto address = books.income_at(&facts, i); address && !books.is_change(&facts, i))
+            own.emplace_back(labelled(*address, facts.transaction.outputs[i].amount));
     }
     object["addresses"] = std::move(own);
     object["status"] = to_text(item.status);

@@ -113,7 +113,9 @@ std::vector<Method> chain_methods() {
          "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`, "
          "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`) "
          "and "
-         "`advice` (what is wrong and what to do, for a person).",
+         "`advice` (what is wrong and what to do, for a person). A [network with a "
+         "unit](currency.md) also has `title`, `unit`, `reserve` (its address) and `held_payments` "
+         "(that this node holds back in a flood).",
          {},
          "",
          get_blockchain_info},

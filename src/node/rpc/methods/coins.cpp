@@ -2,6 +2,7 @@
 #include <boost/json.hpp>
 
 #include "core/crypto/hash.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/ledger/reference.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
@@ -31,21 +32,26 @@ Answer get_tx_out_set_info(const Call& call) {
     std::uint64_t transactions = 0;
     TransactionId last;
     Amount sum;
+    Amount circulating;
+    const auto reserve = reserve_of(call.node.archive().parameters());
     call.node.each_coin([&](const OutPoint& outpoint, const Coin& coin) {
         hash.update(store::coin_key(outpoint)).update(store::bytes_of(coin));
         if (is_id_coin(outpoint)) return true;
         if (std::exchange(last, outpoint.transaction) != outpoint.transaction) ++transactions;
         ++coins;
         sum.value += coin.output.amount.value;
+        if (coin.output.owner != reserve) circulating.value += coin.output.amount.value;
         return true;
     });
     const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
-    return json::object{{"height", tip.height.value},
+    json::object object{{"height", tip.height.value},
                         {"bestblock", shown_hash(tip.hash)},
                         {"txouts", coins},
                         {"transactions", transactions},
                         {"hash_serialized", to_hex(hash.finish().view())},
                         {"total_amount", in_json(sum)}};
+    if (reserve) object["in_circulation"] = in_json(circulating);
+    return object;
 }
 
 }  // namespace
@@ -77,7 +83,8 @@ std::vector<Method> coin_methods() {
          "An object: `height`, `bestblock`, `txouts` (number of coins), `transactions` (that have "
          "one), `total_amount` (BZT), and `hash_serialized`: the SHA-256 of the key and the record "
          "of each coin, as in the [store](formats.md#store), in the order of the keys. Nodes with "
-         "the same tip have the same hash.",
+         "the same tip have the same hash. On a [network with a unit](currency.md), "
+         "`in_circulation` is all money outside the reserve.",
          {},
          "",
          get_tx_out_set_info},

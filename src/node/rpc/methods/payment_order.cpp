@@ -29,6 +29,7 @@ ErrorCode code_of(SendError error) {
         case no_key_for_change:
             return ErrorCode::wallet_keypool_ran_out;
         case key_of_another:
+        case fractional_amount:
             return ErrorCode::invalid_parameter;
         case not_held:
             return ErrorCode::invalid_address_or_key;
@@ -48,6 +49,9 @@ ErrorCode code_of(SendError error) {
         case above_request:
         case paid_by_rival:
         case may_be_paid:
+        case request_is_paid:
+        case needs_sweep:
+        case no_fees:
         case database_locked:
             return ErrorCode::wallet_error;
     }
@@ -85,10 +89,13 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
             "pay again with the key, give it up with abandontransaction",
             to_text(status)));
     }
+    if (status != PaymentStatus::confirmed && wallet.books().has_held_payment(call.node.now()))
+        call.afterwards.warn(std::string{held_payment_warning});
     if (status != PaymentStatus::confirmed)
         warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
-    if (const auto warning = wallet.database_warning();
-        warning && call.arguments.find("idempotency_key"))
+    if (const auto warning = wallet.database_warning(); warning &&
+                                                        call.arguments.find("idempotency_key") &&
+                                                        !call.node.archive().parameters().currency)
         call.afterwards.warn(*warning);
     if (const SignedChain* const signing = call.node.participant().signed_chain();
         signing != nullptr && signing->has_peer_with_other_signers())
@@ -128,14 +135,13 @@ Answer refuse_password(node::NodeWallet& wallet, const Error& error) {
     return fail(ErrorCode::wallet_passphrase_incorrect, error.what);
 }
 
-Result<std::vector<Output>, RpcError> outputs_of(const Call& call, std::string_view parameter,
-                                                 const json::object& amounts) {
-    std::vector<Output> outputs;
+Result<void, RpcError> add_payees(SendOrder& order, const Call& call, std::string_view parameter,
+                                  const json::object& amounts) {
     for (const auto& [address, value] : amounts) {
-        const auto owner = owner_named(call.node, address);
-        if (!owner) {
+        const auto payee = address_named(call.node, address);
+        if (!payee) {
             return fail(ErrorCode::invalid_address_or_key,
-                        fmt::format("parameter '{}': {}", parameter, owner.error().message));
+                        fmt::format("parameter '{}': {}", parameter, payee.error().message));
         }
         const auto amount = payable_amount(value);
         if (!amount) {
@@ -143,9 +149,9 @@ Result<std::vector<Output>, RpcError> outputs_of(const Call& call, std::string_v
                         fmt::format("parameter '{}': the amount for {} is not {}", parameter,
                                     std::string_view{address}, to_text(ParameterType::amount)));
         }
-        outputs.push_back({.amount = *amount, .owner = *owner});
+        order.add_payee(*payee, *amount);
     }
-    if (!outputs.empty()) return outputs;
+    if (!amounts.empty()) return {};
     return fail(ErrorCode::invalid_parameter,
                 fmt::format("parameter '{}': got no address", parameter));
 }
@@ -165,8 +171,7 @@ Result<FeeOrder, RpcError> fee_order_of(const Call& call) {
     return FeeOrder{std::max(*rate, call.node.wallet()->missed_fee_rate()), fee_max};
 }
 
-Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
-                                     keys::AmountMeaning meaning) {
+Result<SendOrder, RpcError> order_of(const Call& call, SendOrder order) {
     const Arguments& arguments = call.arguments;
     if (is_set(arguments, "replaceable")) {
         return fail(ErrorCode::invalid_parameter,
@@ -174,13 +179,11 @@ Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outpu
     }
     const auto fee = fee_order_of(call);
     if (!fee) return unexpected{fee.error()};
-    SendOrder order{.outputs = std::move(outputs),
-                    .fee = *fee,
-                    .meaning = meaning,
-                    .idempotency_key = text_named(arguments, "idempotency_key"),
-                    .label = text_named(arguments, "comment"),
-                    .payee = text_named(arguments, "comment_to"),
-                    .run = text_named(arguments, "run")};
+    order.fee = *fee;
+    order.idempotency_key = text_named(arguments, "idempotency_key");
+    order.label = text_named(arguments, "comment");
+    order.payee = text_named(arguments, "comment_to");
+    order.run = text_named(arguments, "run");
     if (const auto requested = arguments.find("requested"))
         order.requested = arguments.amount(*requested);
     if (arguments.find("idempotency_key") && order.idempotency_key.empty())
@@ -191,13 +194,13 @@ Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outpu
 
 Result<SendOrder, RpcError> order_of(const Call& call) {
     const Arguments& arguments = call.arguments;
-    const auto owner =
-        owner_of_address(arguments.text(0), call.node.archive().parameters().address_prefix);
-    if (!owner)
+    const auto payee = address_on(call.node.archive().parameters(), arguments.text(0));
+    if (!payee)
         return fail(ErrorCode::invalid_address_or_key,
-                    "parameter 'address': " + owner.error().text);
-    const Amount amount = arguments.is_all(1) ? Amount{} : arguments.amount(1);
-    return order_of(call, {{amount, *owner}}, meaning_of(arguments));
+                    "parameter 'address': " + payee.error().text);
+    SendOrder order{.outputs = {}, .fee = {}, .meaning = meaning_of(arguments)};
+    order.add_payee(*payee, arguments.is_all(1) ? Amount{} : arguments.amount(1));
+    return order_of(call, std::move(order));
 }
 
 /// Unlocks and pays in one step, so this neither uses nor changes what other callers have unlocked.

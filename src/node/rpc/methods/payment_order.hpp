@@ -45,16 +45,16 @@ inline constexpr Parameter comment_parameter{"comment", ParameterType::text,
 /// The answer to a wrong password, which is also logged.
 [[nodiscard]] Answer refuse_password(node::NodeWallet& wallet, const Error& error);
 
-/// The outputs of an object with an amount for each address. Errors name `parameter`.
-[[nodiscard]] Result<std::vector<Output>, RpcError> outputs_of(const Call& call,
-                                                               std::string_view parameter,
-                                                               const json::object& amounts);
+/// Adds the payees of an object with an amount for each address. Errors name `parameter`.
+[[nodiscard]] Result<void, RpcError> add_payees(SendOrder& order, const Call& call,
+                                                std::string_view parameter,
+                                                const json::object& amounts);
 
 /// The fee that fee_rate or conf_target, and max_fee ask for.
 [[nodiscard]] Result<FeeOrder, RpcError> fee_order_of(const Call& call);
-/// The order to pay these outputs, with all else that the arguments say.
-[[nodiscard]] Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
-                                                   keys::AmountMeaning meaning);
+/// Completes an order, which has its payees, with all else that the arguments say.
+[[nodiscard]] Result<SendOrder, RpcError> order_of(const Call& call, SendOrder order);
+
 /// The order of a method whose parameters begin with `payment_parameters`.
 [[nodiscard]] Result<SendOrder, RpcError> order_of(const Call& call);
 

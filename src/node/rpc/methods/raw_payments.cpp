@@ -2,6 +2,7 @@
 // Payments whose coins and outputs the caller chooses.
 #include <fmt/format.h>
 
+#include "core/base/hex.hpp"
 #include "core/keys/signing.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/index_lookup.hpp"
@@ -47,12 +48,19 @@ Answer create_raw_transaction(const Call& call) {
         if (!input) return unexpected{input.error()};
         payment.inputs.push_back(*input);
     }
+    SendOrder order;
     for (const json::object* given : call.arguments.objects(1)) {
         if (given->contains("data"))
             return fail(ErrorCode::invalid_parameter, "outputs of Bezant carry no `data`");
-        const auto outputs = outputs_of(call, "outputs", *given);
-        if (!outputs) return unexpected{outputs.error()};
-        payment.outputs.insert(payment.outputs.end(), outputs->begin(), outputs->end());
+        if (auto added = add_payees(order, call, "outputs", *given); !added)
+            return unexpected{added.error()};
+    }
+    // A topic needs an id. It follows from the coins, which no second payment can spend.
+    order.idempotency_key = to_hex(encoded(payment));
+    for (std::size_t i = 0; i < order.outputs.size(); ++i) {
+        payment.outputs.push_back(order.outputs[i]);
+        if (order.payee_at(i).has_topic())
+            payment.outputs.push_back(output_of(references_of(order, i).front()));
     }
     return json::value(transaction_in_hex(payment));
 }

@@ -119,10 +119,12 @@ json::array payments_above(const Call& call, Height kept) {
         for (const Transaction& payment : std::span{block.transactions}.subspan(1)) {
             if (payments.size() == undone_listed_max) return payments;
             json::array outputs;
-            for (const Output& output : payment.outputs)
+            for (const Output& output : payment.outputs) {
+                if (output.amount == Amount{}) continue;
                 outputs.push_back(
                     {{"address", address_of(output.owner, archive.parameters().address_prefix)},
                      {"amount", in_json(output.amount)}});
+            }
             payments.push_back({{"txid", to_hex_reversed(transaction_id(payment).view())},
                                 {"height", height.value},
                                 {"outputs", std::move(outputs)}});

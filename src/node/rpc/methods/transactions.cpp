@@ -131,9 +131,10 @@ Answer test_mempool_accept(const Call& call) {
 
 Answer validate_address(const Call& call) {
     const std::string address = call.arguments.text(0);
-    const auto owner = owner_of_address(address, call.node.archive().parameters().address_prefix);
-    if (!owner) return json::object{{"isvalid", false}, {"error", owner.error().text}};
-    return json::object{{"isvalid", true}, {"address", address}, {"owner", to_hex(owner->view())}};
+    const auto read = address_on(call.node.archive().parameters(), address);
+    if (!read) return json::object{{"isvalid", false}, {"error", read.error().text}};
+    return json::object{
+        {"isvalid", true}, {"address", address}, {"owner", to_hex(read->owner.view())}};
 }
 
 const ErrorCase not_decoded{
@@ -144,7 +145,8 @@ constexpr std::string_view decoded =
     "An object: `txid` (hash without the signatures), `hash` (of all bytes), `version`, `size` "
     "(bytes), `lockheight`, `vin` and `vout`. Each input has `txid` and `vout` of the coin that it "
     "spends, or `coinbase` (the extranonce), and `publickey` and `signature`. Each output has "
-    "`value` (BZT), `n` and `address`.";
+    "`value` (BZT), `n` and `address`. A [reference](rules.md#networks-with-a-currency) has "
+    "`topic` and `id` in place of the address.";
 
 constexpr std::string_view containing_block =
     "hash of the block that contains the transaction; needed for a confirmed transaction if the "

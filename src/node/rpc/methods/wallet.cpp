@@ -33,10 +33,11 @@ Answer get_balances(const Call& call) {
 
 json::object coin_in_json(const Call& call, const node::NodeWallet& wallet,
                           const UnspentCoin& coin) {
+    const Address address = address_of_coin(wallet, coin.outpoint);
     return {{"txid", shown_hash(coin.outpoint.transaction)},
             {"vout", coin.outpoint.index},
-            {"address", shown_address(call, coin.output.owner)},
-            {"label", label_of(wallet, coin.output.owner)},
+            {"address", shown_address(call, address)},
+            {"label", label_of(wallet, address)},
             {"amount", in_json(coin.output.amount)},
             {"confirmations", coin.confirmations},
             {"spendable", coin.is_usable},
@@ -48,7 +49,7 @@ struct CoinFilter {
     bool only_free = false;  ///< leaves out immature coins, and those that a payment spends
     std::uint32_t confirmations_min = 0;
     std::uint32_t confirmations_max = 0;
-    std::set<PublicKeyHash> owners{};  ///< empty: all
+    std::set<Address> addresses{};  ///< empty: all
     bool include_unsafe = true;
     bool include_immature = false;  ///< in spite of `only_free`
     Amount amount_min{};
@@ -56,12 +57,12 @@ struct CoinFilter {
     Amount sum_enough{UINT64_MAX};  ///< the list ends when its coins are worth this much
     std::size_t count_max = SIZE_MAX;
 
-    [[nodiscard]] bool accepts(const UnspentCoin& coin) const {
+    [[nodiscard]] bool accepts(const UnspentCoin& coin, const node::NodeWallet& wallet) const {
         if (only_free && ((!coin.is_mature && !include_immature) || coin.is_reserved)) return false;
         if (coin.output.amount < amount_min || coin.output.amount > amount_max) return false;
         if (!include_unsafe && coin.confirmations == 0 && !coin.is_change) return false;
         return coin.confirmations >= confirmations_min && coin.confirmations <= confirmations_max &&
-               (owners.empty() || owners.contains(coin.output.owner));
+               (addresses.empty() || addresses.contains(address_of_coin(wallet, coin.outpoint)));
     }
 };
 
@@ -92,9 +93,9 @@ Result<CoinFilter, RpcError> filter_of(const Call& call, const WalletBooks& book
         .confirmations_max = arguments.number(1),
         .include_unsafe = arguments.flag(3)};
     for (const std::string& address : arguments.texts(2)) {
-        const auto owner = owner_named(call.node, address);
-        if (!owner) return unexpected{owner.error()};
-        filter.owners.insert(*owner);
+        const auto read = address_named(call.node, address);
+        if (!read) return unexpected{read.error()};
+        filter.addresses.insert(*read);
     }
     for (const auto& [name, value] : arguments.object(4)) {
         if (apply_query_option(filter, name, value)) continue;
@@ -115,7 +116,7 @@ boost::asio::awaitable<Answer> list_unspent(const Call& call) {
     JsonList coins;
     Amount sum;
     for (const UnspentCoin& coin : unspent) {
-        if (!filter->accepts(coin)) continue;
+        if (!filter->accepts(coin, **wallet)) continue;
         coins.add(coin_in_json(call, **wallet, coin), Doubles::shortest);
         add(sum, coin.output.amount);
         if (coins.size() >= filter->count_max || sum >= filter->sum_enough) break;

@@ -7,6 +7,8 @@
 #include <map>
 #include <ranges>
 
+#include <iterator>
+#include <set>
 #include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
@@ -24,11 +26,10 @@ constexpr std::string_view address_kind = "bech32m";
 
 /// Hands out an address, with the first argument as its label.
 Answer new_address(const Call& call, node::NodeWallet& wallet, UserWallet::AddressUse use) {
-    const auto owner = wallet.issue_address(use);
-    if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, to_text(owner.error()));
-    const Answer kept =
-        keep_label(wallet, {LabelKind::address, owner->bytes}, call.arguments.text(0));
-    return kept ? json::value(shown_address(call, *owner)) : kept;
+    const auto address = wallet.issue_address(use);
+    if (!address) return fail(ErrorCode::wallet_keypool_ran_out, to_text(address.error()));
+    const Answer kept = keep_label(wallet, subject_of(wallet, *address), call.arguments.text(0));
+    return kept ? json::value(shown_address(call, *address)) : kept;
 }
 
 awaitable<Answer> get_label_address(const Call& call) {
@@ -62,9 +63,9 @@ awaitable<Answer> get_new_address(const Call& call) {
 Answer set_label(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    const auto owner = owner_named(call.node, call.arguments.text(0));
-    if (!owner) return unexpected{owner.error()};
-    return keep_label(**wallet, {LabelKind::address, owner->bytes}, call.arguments.text(1));
+    const auto address = address_named(call.node, call.arguments.text(0));
+    if (!address) return unexpected{address.error()};
+    return keep_label(**wallet, subject_of(**wallet, *address), call.arguments.text(1));
 }
 
 Answer get_addresses_by_label(const Call& call) {
@@ -74,9 +75,9 @@ Answer get_addresses_by_label(const Call& call) {
     json::object addresses;
     for (const auto& [subject, label] : (*wallet)->records().labels) {
         if (subject.first != LabelKind::address || label != wanted) continue;
-        const PublicKeyHash owner{subject.second};
-        addresses[shown_address(call, owner)] =
-            json::object{{"purpose", (*wallet)->keyring().path_of(owner) ? "receive" : "send"}};
+        const Address address = address_of_record({subject.second}, (*wallet)->keyring());
+        addresses[shown_address(call, address)] = json::object{
+            {"purpose", (*wallet)->keyring().path_of(address.owner) ? "receive" : "send"}};
     }
     if (!addresses.empty()) return addresses;
     return fail(ErrorCode::wallet_invalid_label_name, "no address has this label");
@@ -85,12 +86,12 @@ Answer get_addresses_by_label(const Call& call) {
 Answer get_address_info(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    const auto owner = owner_named(call.node, call.arguments.text(0));
-    if (!owner) return unexpected{owner.error()};
+    const auto address = address_named(call.node, call.arguments.text(0));
+    if (!address) return unexpected{address.error()};
     const keys::Keyring& keyring = (*wallet)->keyring();
-    const auto path = keyring.path_of(*owner);
-    json::object object{{"address", shown_address(call, *owner)},
-                        {"owner", to_hex(owner->view())},
+    const auto path = keyring.path_of(address->owner);
+    json::object object{{"address", shown_address(call, *address)},
+                        {"owner", to_hex(address->owner.view())},
                         {"ismine", path.has_value()},
                         {"solvable", path.has_value()},
                         {"iswatchonly", false},
@@ -101,7 +102,7 @@ Answer get_address_info(const Call& call) {
         object["ischange"] = path->branch == keys::KeyBranch::change;
         object["hdkeypath"] = to_text(keyring.account(), *path);
     }
-    const std::string label = label_of(**wallet, *owner);
+    const std::string label = label_of(**wallet, *address);
     object["labels"] = label.empty() ? json::array{} : json::array(1, json::value(label));
     return object;
 }
@@ -109,12 +110,12 @@ Answer get_address_info(const Call& call) {
 Answer get_received_by_address(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    const auto owner = owner_named(call.node, call.arguments.text(0));
-    if (!owner) return unexpected{owner.error()};
-    if (!(*wallet)->keyring().path_of(*owner))
+    const auto address = address_named(call.node, call.arguments.text(0));
+    if (!address) return unexpected{address.error()};
+    if (!(*wallet)->keyring().path_of(address->owner))
         return fail(ErrorCode::wallet_error, "this address does not belong to the wallet");
     return in_json((*wallet)->books().received_by(
-        *owner, wanted_confirmations(call, **wallet, 1, 3), call.arguments.flag(2)));
+        *address, wanted_confirmations(call, **wallet, 1, 3), call.arguments.flag(2)));
 }
 
 /// What an address has received.
@@ -124,21 +125,22 @@ struct Income {
     std::vector<TransactionId> payments{};  ///< newest first
 };
 
-/// Returns the income of each key that has one, by the arguments of listreceivedbyaddress.
-std::map<PublicKeyHash, Income> incomes_of(const Call& call, const node::NodeWallet& wallet) {
-    std::map<PublicKeyHash, Income> incomes;
+/// Returns the income of each address that has one, by the arguments of listreceivedbyaddress.
+std::map<Address, Income> incomes_of(const Call& call, const node::NodeWallet& wallet) {
+    std::map<Address, Income> incomes;
     const std::uint32_t least = wanted_confirmations(call, wallet, 0, 5);
     wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
         const HistoryItem item = *wallet.books().item_of(payment);
         if (!wallet.books().counts(payment) || item.confirmations < least ||
             (is_immature(call, item) && !call.arguments.flag(4)))
             return true;
-        for (const Output& output : payment->transaction.outputs) {
-            if (!is_ours(output, wallet.keyring())) continue;
+        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const auto address = wallet.books().income_at(payment, i);
+            if (!address) continue;
             Income& income =
-                incomes.try_emplace(output.owner, Income{.confirmations = item.confirmations})
+                incomes.try_emplace(*address, Income{.confirmations = item.confirmations})
                     .first->second;
-            add(income.amount, output.amount);
+            add(income.amount, payment->transaction.outputs[i].amount);
             if (income.payments.empty() || income.payments.back() != payment->id)
                 income.payments.push_back(payment->id);
         }
@@ -147,32 +149,52 @@ std::map<PublicKeyHash, Income> incomes_of(const Call& call, const node::NodeWal
     return incomes;
 }
 
+/// Returns the receiving addresses with an income and, `with_empty`, those that were handed out.
+/// Those with a topic come last, by their labels, and are known only by their income or their
+/// label.
+std::vector<Address> listed_addresses(const node::NodeWallet& wallet,
+                                      const std::map<Address, Income>& incomes, bool with_empty) {
+    const keys::BranchKeys& receiving = wallet.keyring().keys().front();
+    std::vector<Address> listed;
+    for (std::uint32_t i = 0; i < receiving.keys.size(); ++i) {
+        const Address address{public_key_hash(receiving.keys[i])};
+        if (incomes.contains(address) ||
+            (with_empty && i < std::max(receiving.issued, receiving.used)))
+            listed.push_back(address);
+    }
+    std::set<Address> further;
+    for (const auto& [address, income] : incomes) further.insert(address);
+    for (const auto& [subject, label] : wallet.records().labels)
+        if (with_empty && subject.first == LabelKind::address)
+            further.insert(address_of_record({subject.second}, wallet.keyring()));
+    const std::ptrdiff_t without_topic = std::ssize(listed);
+    std::ranges::copy_if(further, std::back_inserter(listed), &Address::has_topic);
+    std::ranges::stable_sort(listed.begin() + without_topic, listed.end(), {},
+                             [&](const Address& each) { return label_of(wallet, each); });
+    return listed;
+}
+
 Answer list_received_by_address(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    std::optional<PublicKeyHash> only;
+    std::optional<Address> only;
     if (call.arguments.has(3) && !call.arguments.text(3).empty()) {
-        const auto owner = owner_named(call.node, call.arguments.text(3));
-        if (!owner) return unexpected{owner.error()};
-        only = *owner;
+        const auto address = address_named(call.node, call.arguments.text(3));
+        if (!address) return unexpected{address.error()};
+        only = *address;
     }
-    std::map<PublicKeyHash, Income> incomes = incomes_of(call, **wallet);
-    const keys::BranchKeys& receiving = (*wallet)->keyring().keys().front();
+    std::map<Address, Income> incomes = incomes_of(call, **wallet);
     json::array list;
-    for (std::uint32_t i = 0; i < receiving.keys.size(); ++i) {
-        const PublicKeyHash owner = public_key_hash(receiving.keys[i]);
-        const bool is_listed =
-            incomes.contains(owner) ||
-            (call.arguments.flag(1) && i < std::max(receiving.issued, receiving.used));
-        if (!is_listed || only.value_or(owner) != owner) continue;
-        const Income& income = incomes[owner];
+    for (const Address& address : listed_addresses(**wallet, incomes, call.arguments.flag(1))) {
+        if (only.value_or(address) != address) continue;
+        const Income& income = incomes[address];
         json::array ids;
         for (const TransactionId& id : std::views::reverse(income.payments))
             ids.emplace_back(shown_hash(id));
-        list.emplace_back(json::object{{"address", shown_address(call, owner)},
+        list.emplace_back(json::object{{"address", shown_address(call, address)},
                                        {"amount", in_json(income.amount)},
                                        {"confirmations", income.confirmations},
-                                       {"label", label_of(**wallet, owner)},
+                                       {"label", label_of(**wallet, address)},
                                        {"txids", std::move(ids)}});
     }
     return list;

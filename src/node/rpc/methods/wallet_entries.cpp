@@ -54,18 +54,21 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
 
 std::vector<json::object> details_of(const Call& call, const node::NodeWallet& wallet,
                                      const HistoryItem& item) {
-    const std::vector<Output>& outputs =
-        wallet.live().graph().find(item.payment.id)->transaction.outputs;
+    const PaymentFacts* const payment = wallet.live().graph().find(item.payment.id);
+    const std::vector<Output>& outputs = payment->transaction.outputs;
     const bool is_paying = item.payment.sent > Amount{};
     std::vector<json::object> sent;
     std::vector<json::object> received;
     for (std::size_t i = 0; i < outputs.size(); ++i) {
         const Output& output = outputs[i];
         const auto path = wallet.keyring().path_of(output.owner);
-        if (is_paying ? path && path->branch == keys::KeyBranch::change : !path) continue;
-        const json::object entry{{"address", shown_address(call, output.owner)},
+        if (is_reference(payment->transaction, i) ||
+            (is_paying ? wallet.books().is_change(payment, i) : !path))
+            continue;
+        const Address address = address_paid_by(payment->transaction, i);
+        const json::object entry{{"address", shown_address(call, address)},
                                  {"vout", i},
-                                 {"label", label_of(wallet, output.owner)},
+                                 {"label", label_of(wallet, address)},
                                  {"abandoned", item.status == PaymentStatus::abandoned}};
         if (is_paying) {
             json::object& added = sent.emplace_back(entry);
@@ -82,7 +85,7 @@ std::vector<json::object> details_of(const Call& call, const node::NodeWallet& w
     }
     // All of a merge is change, but its fee must be in the books.
     if (sent.empty() && item.payment.kind == PaymentKind::ours) {
-        sent.push_back({{"address", shown_address(call, outputs.front().owner)},
+        sent.push_back({{"address", shown_address(call, {outputs.front().owner})},
                         {"vout", 0},
                         {"label", ""},
                         {"abandoned", item.status == PaymentStatus::abandoned},

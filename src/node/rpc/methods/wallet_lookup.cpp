@@ -14,8 +14,8 @@ Result<node::NodeWallet*, RpcError> wallet_of(const Call& call) {
                 "this node has no wallet: start it with --wallet FILE");
 }
 
-std::string shown_address(const Call& call, const PublicKeyHash& owner) {
-    return bezant::address_of(owner, call.node.archive().parameters().address_prefix);
+std::string shown_address(const Call& call, const Address& address) {
+    return bezant::address_of(address, call.node.archive().parameters().address_prefix);
 }
 
 Result<node::NodeWallet*, RpcError> wallet_to_show(const Call& call) {
@@ -73,8 +73,16 @@ Answer keep_label(node::NodeWallet& wallet, const LabelSubject& subject, std::st
     return fail(ErrorCode::wallet_error, to_text(kept.error()));
 }
 
-std::string label_of(const node::NodeWallet& wallet, const PublicKeyHash& owner) {
-    return wallet.label({LabelKind::address, owner.bytes});
+LabelSubject subject_of(const node::NodeWallet& wallet, const Address& address) {
+    return {LabelKind::address, record_key_of(address, wallet.keyring()).bytes};
+}
+
+Address address_of_coin(const node::NodeWallet& wallet, const OutPoint& coin) {
+    return address_paid_by(wallet.live().graph().find(coin.transaction)->transaction, coin.index);
+}
+
+std::string label_of(const node::NodeWallet& wallet, const Address& address) {
+    return wallet.label(subject_of(wallet, address));
 }
 
 std::optional<RpcError> refuse_account(const Call& call) {

@@ -28,11 +28,16 @@ void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string
 [[nodiscard]] Answer keep_label(node::NodeWallet& wallet, const LabelSubject& subject,
                                 std::string text);
 
-/// The owner's address on the node's network.
-[[nodiscard]] std::string shown_address(const Call& call, const PublicKeyHash& owner);
+/// The text of an address on the node's network.
+[[nodiscard]] std::string shown_address(const Call& call, const Address& address);
+
+[[nodiscard]] LabelSubject subject_of(const node::NodeWallet& wallet, const Address& address);
+
+/// The address that a coin of the wallet was paid to.
+[[nodiscard]] Address address_of_coin(const node::NodeWallet& wallet, const OutPoint& coin);
 
 /// The label of an address; empty if it has none.
-[[nodiscard]] std::string label_of(const node::NodeWallet& wallet, const PublicKeyHash& owner);
+[[nodiscard]] std::string label_of(const node::NodeWallet& wallet, const Address& address);
 
 /// Sentences that say why the wallet may own more than it shows, and what to do. Empty if it shows
 /// everything.

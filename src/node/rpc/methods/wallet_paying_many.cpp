@@ -2,6 +2,8 @@
 // One payment to several addresses.
 #include <fmt/format.h>
 
+#include "core/base/hex.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/books/statement.hpp"
 #include "core/ledger/address.hpp"
 #include "core/light/link_epoch.hpp"
@@ -28,11 +30,13 @@ Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::o
 Result<SendOrder, RpcError> order_for_many(const Call& call) {
     if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
     const json::object& amounts = call.arguments.object(1);
-    auto outputs = outputs_of(call, "amounts", amounts);
-    if (!outputs) return unexpected{outputs.error()};
+    SendOrder order;
+    if (auto added = add_payees(order, call, "amounts", amounts); !added)
+        return unexpected{added.error()};
     const auto meaning = meaning_of(call, amounts);
     if (!meaning) return unexpected{meaning.error()};
-    return order_of(call, *std::move(outputs), *meaning);
+    order.meaning = *meaning;
+    return order_of(call, std::move(order));
 }
 
 boost::asio::awaitable<Answer> send_many(const Call& call) {
@@ -84,31 +88,52 @@ boost::asio::awaitable<Answer> check_link(const Call& call) {
     co_return json::object{{"warning", epoch_warning_of(call, *link)}};
 }
 
+/// On a network with a currency, the rows of a run have the ids of the call, or else those that a
+/// whole table of them would have.
+Result<void, RpcError> add_ids_of_rows(SendOrder& order, const Call& call) {
+    const auto wrong = [](std::string_view what) {
+        return fail(ErrorCode::invalid_parameter, fmt::format("parameter 'ids': {}", what));
+    };
+    const std::vector<std::string> given = call.arguments.texts(7);
+    if (!call.node.archive().parameters().currency || order.run.empty()) {
+        if (given.empty()) return {};
+        return wrong("it needs `run`, and a network with a unit of its own");
+    }
+    if (!given.empty() && given.size() != order.outputs.size())
+        return wrong("there must be one for each link");
+    const std::vector<OrderId> usual = ids_of_rows(order.run, order.outputs);
+    for (std::size_t i = 0; i < usual.size(); ++i) {
+        order.purposes[i].id = given.empty() ? usual[i] : fixed_from_hex<OrderId>(given[i]);
+        if (!order.purposes[i].id) return wrong("each has 32 hexadecimal digits");
+    }
+    return {};
+}
+
 Result<SendOrder, RpcError> order_for_links(const Call& call) {
     const Parameters& rules = call.node.archive().parameters();
-    std::vector<Output> outputs;
-    std::vector<std::string> notes;
+    SendOrder payees;
     std::string warning;
     for (const std::string& text : call.arguments.texts(0)) {
         const light::Link link = light::link_from_text(text).value_or(light::Link{});
-        const auto owner = owner_of_address(link.address, rules.address_prefix);
-        if (!owner || !link.amount ||
+        const auto payee = address_on(rules, link.address);
+        if (!payee || !link.amount ||
             (!link.network.empty() && link.network != light::fingerprint_of(rules.genesis_hash)))
             return fail(ErrorCode::invalid_address_or_key,
                         fmt::format("link {} lacks an amount, or an address of this network",
-                                    outputs.size() + 1));
-        outputs.push_back({*link.amount, *owner});
-        notes.push_back(link.note);
+                                    payees.outputs.size() + 1));
+        payees.add_payee(*payee, *link.amount);
+        payees.purposes.back().is_single_request = link.kind == light::Link::Kind::once;
+        payees.notes.push_back(link.note);
         if (warning.empty()) warning = epoch_warning_of(call, link);
     }
     if (!warning.empty()) call.afterwards.warn(warning);
-    if (outputs.empty())
+    if (payees.outputs.empty())
         return fail(ErrorCode::invalid_parameter, "parameter 'links': the list is empty");
-    auto order = order_of(call, std::move(outputs), keys::AmountMeaning::paid);
+    auto order = order_of(call, std::move(payees));
     if (!order) return order;
     if (const auto plain = light::check_note(order->run); !plain)
         return fail(ErrorCode::invalid_parameter, "parameter 'run': " + to_text(plain.error()));
-    order->notes = std::move(notes);
+    if (auto added = add_ids_of_rows(*order, call); !added) return unexpected{added.error()};
     return order;
 }
 
@@ -174,13 +199,21 @@ std::vector<Method> wallet_paying_many_methods() {
          "Wallet",
          "Pays several links by one payment, and keeps the note of each",
          {{"links", ParameterType::texts,
-           "[links](formats.md#links), each with `to` and `amount`; their `kind` is not read"},
+           "[links](formats.md#links), each with `to` and `amount`; only a [network with a "
+           "unit](currency.md) reads their `kind`"},
           fee_rate_parameter,
           max_fee_parameter,
           idempotency_parameter,
           passphrase_parameter,
           verbose_parameter,
-          {"run", ParameterType::text, "a name for the statement's column `run`", "null"}},
+          {"run", ParameterType::text,
+           "a name for the statement's column `run`; on a network with a unit, the ids of the rows "
+           "follow from it",
+           "null"},
+          {"ids", ParameterType::texts,
+           "for a part of a run on such a network: the [id](formats.md#ids-and-topics) of each "
+           "link's row",
+           "[]"}},
          "As sendmany returns it. It pays, and warns, where checklink has a warning.",
          errors_for_many(),
          R"('["#to=tbzt1example&amount=1.5&note=cake"]')",

@@ -19,12 +19,9 @@ boost::asio::awaitable<Answer> quote_payment(const Call& call) {
     co_return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
 }
 
-/// The sum that the unsigned payment pays to this owner.
+/// What the unsigned payment pays to this owner. Change to the same owner comes later.
 Amount paid_to(const PublicKeyHash& owner, const keys::UnsignedPayment& payment) {
-    Amount sum;
-    for (const Output& output : payment.transaction.outputs)
-        if (output.owner == owner) add(sum, output.amount);
-    return sum;
+    return std::ranges::find(payment.transaction.outputs, owner, &Output::owner)->amount;
 }
 
 boost::asio::awaitable<Answer> prepare_payment(const Call& call) {

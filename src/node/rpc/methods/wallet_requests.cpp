@@ -23,7 +23,11 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     const RequestTerms terms{.amount = call.arguments.has(0) ? call.arguments.amount(0) : Amount{},
                              .note = call.arguments.text(1),
                              .is_standing = call.arguments.flag(2),
-                             .may_repeat_last = call.arguments.flag(3)};
+                             .may_repeat_last = call.arguments.flag(3),
+                             .key = call.arguments.text(4)};
+    if (!terms.key.empty() && !call.node.archive().parameters().currency)
+        co_return fail(ErrorCode::invalid_parameter,
+                       "parameter 'key': it needs a network with a unit of its own");
     if (const auto plain = light::check_note(terms.note); !plain)
         co_return fail(ErrorCode::invalid_parameter, "parameter 'note': " + to_text(plain.error()));
     const auto wallet = co_await awaited_wallet(call);
@@ -31,7 +35,7 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
     const auto made = (*wallet)->request(terms);
     if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
-    if (!(*wallet)->knows_its_addresses())
+    if (!(*wallet)->knows_its_addresses() && !made->address().has_topic())
         warn_of_doubt(call, **wallet, "another device may have used this address");
     co_return request_in_json(*made, own_invitation(call), call.node.archive().parameters());
 }
@@ -61,7 +65,11 @@ std::vector<Method> wallet_request_methods() {
           {"standing", boolean, "whether it is to be paid many times", "false"},
           {"repeat_last", boolean,
            "whether to return the last request if that has these terms, and nobody has paid it",
-           "false"}},
+           "false"},
+          {"key", text,
+           "on a [network with a unit](currency.md): the same text gives the same request, on each "
+           "device of the wallet",
+           "\"\""}},
          "The request, as listrequests lists it.",
          {no_wallet,
           {ErrorCode::invalid_parameter, "the note is too long, or has control characters"},

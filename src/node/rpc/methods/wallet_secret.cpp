@@ -59,6 +59,10 @@ Answer get_wallet_info(const Call& call) {
     object["time"] = unix_seconds(decider.now());
     object["requests_left"] = decider.requests_left();
     object["undone_blocks"] = chain != nullptr && chain->epochs().is_forced_from({});
+    if (const auto& currency = decider.currency()) {
+        object["title"] = currency->title;
+        object["unit"] = currency->unit;
+    }
     object["unlocked_until"] = locks_at ? unix_seconds(*locks_at) : 0;
     return object;
 }
@@ -111,7 +115,8 @@ std::vector<Method> wallet_secret_methods() {
          "missing or old at the start), `time` (of its clock, in seconds since 1970), "
          "`requests_left` (that the gap limit allows), `undone_blocks` (whether its chain has a "
          "forced handover), `unlocked_until` (seconds "
-         "since 1970; 0: locked).",
+         "since 1970; 0: locked). On a [network with a unit](currency.md) it also has `title` and "
+         "`unit`.",
          {no_wallet},
          "",
          get_wallet_info},

@@ -69,7 +69,7 @@ void print_block_header(const Fields& fields, const ShownBlock& block, const Par
 }
 
 void print_block_body(const Fields& fields, const ShownBlock& block, const NameOf& name_of,
-                      Detail detail) {
+                      Detail detail, const std::optional<Currency>& currency) {
     const PublicKey& key = block.transactions.front().transaction.inputs.front().public_key;
     const std::string digits = to_hex(key.view());
     fields.text(
@@ -80,8 +80,9 @@ void print_block_body(const Fields& fields, const ShownBlock& block, const NameO
         fields.text(voter == block.signed_by.front() ? "signed by" : "",
                     fmt::format("{}  {}", short_digits(fields.style(), to_hex(voter.view())),
                                 name_of(public_key_hash(voter))));
-    if (block.signed_by.empty()) print_reward(fields, block);
-    print_payment_rows(fields, block.payments(), name_of);
+    if (block.signed_by.empty())
+        if (!currency) print_reward(fields, block);
+    print_payment_rows(fields, block.payments(), name_of, currency);
 }
 
 }  // namespace bezant::report

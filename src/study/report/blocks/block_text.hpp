@@ -36,6 +36,6 @@ void print_block_header(const Fields& fields, const ShownBlock& block, const Par
 
 /// Prints the miner with its public key, the reward, and a line for each payment.
 void print_block_body(const Fields& fields, const ShownBlock& block, const NameOf& name_of,
-                      Detail detail);
+                      Detail detail, const std::optional<Currency>& currency = {});
 
 }  // namespace bezant::report

@@ -7,6 +7,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "study/report/amount_column.hpp"
 #include "study/report/display_width.hpp"
 
@@ -29,13 +30,12 @@ void print_signer(const Fields& fields, const Input& input) {
 }
 
 void print_spent_coins(const Fields& fields, const SpendingTransaction& payment,
-                       const NameOf& name_of) {
+                       const NameOf& name_of, const std::optional<Currency>& currency) {
     for (std::size_t i = 0; i < payment.spent.size(); ++i) {
         const Input& input = payment.transaction.inputs[i];
         const Output& coin = payment.spent[i];
-        fields.text("spends",
-                    fmt::format("a coin of {} with {} BZT: output {} of", name_of(coin.owner),
-                                to_text(coin.amount), input.previous.index));
+        fields.text("spends", fmt::format("a coin of {} with {}: output {} of", name_of(coin.owner),
+                                          money_text(coin.amount, currency), input.previous.index));
         fields.digits("", to_hex_reversed(input.previous.transaction.view()));
         print_signer(fields, input);
     }
@@ -51,6 +51,7 @@ PaymentStory story_of(const SpendingTransaction& payment, const NameOf& name_of)
                        .fee = Amount{total_of(payment.spent).value - out.value}};
     std::vector<std::string> payees;
     for (const Output& output : payment.transaction.outputs) {
+        if (output.amount == Amount{}) continue;
         std::string name = name_of(output.owner);
         if (name == story.payer) continue;
         story.amount.value += output.amount.value;
@@ -65,7 +66,7 @@ PaymentStory story_of(const SpendingTransaction& payment, const NameOf& name_of)
 }
 
 void print_payment_rows(const Fields& fields, std::span<const SpendingTransaction> payments,
-                        const NameOf& name_of) {
+                        const NameOf& name_of, const std::optional<Currency>& currency) {
     if (payments.empty()) return fields.text("payments", "none");
     std::vector<PaymentStory> stories;
     AmountColumn amounts{2};
@@ -81,10 +82,11 @@ void print_payment_rows(const Fields& fields, std::span<const SpendingTransactio
     for (std::size_t i = 0; i < payments.size(); ++i) {
         const PaymentStory& story = stories[i];
         const std::string hash = to_hex_reversed(transaction_id(payments[i].transaction).view());
-        rows.push_back(fmt::format("{}  {} {} {}  {} BZT   fee {}",
-                                   short_digits(fields.style(), hash), padded(story.payer, payers),
-                                   arrow(fields.style()), padded(story.payee, payees),
-                                   amounts.text(story.amount), to_text(story.fee)));
+        rows.push_back(fmt::format("{}  {} {} {}  {} {}{}", short_digits(fields.style(), hash),
+                                   padded(story.payer, payers), arrow(fields.style()),
+                                   padded(story.payee, payees), amounts.text(story.amount),
+                                   unit_of(currency),
+                                   currency ? "" : fmt::format("   fee {}", to_text(story.fee))));
     }
     fields.rows("payments", rows);
 }
@@ -92,23 +94,35 @@ void print_payment_rows(const Fields& fields, std::span<const SpendingTransactio
 void print_transaction(const Fields& fields, const SpendingTransaction& spending,
                        const Parameters& parameters, const NameOf& name_of) {
     const Transaction& transaction = spending.transaction;
+    const std::optional<Currency>& currency = parameters.currency;
     fields.digits("hash", to_hex_reversed(transaction_id(transaction).view()), Tone::strong);
     fields.digits("full hash", to_hex_reversed(full_transaction_id(transaction).view()));
     if (!spending.spent.empty()) {
         const PaymentStory story = story_of(spending, name_of);
-        fields.text("pays", fmt::format("{} → {}, {} BZT, with a fee of {} BZT", story.payer,
-                                        story.payee, to_text(story.amount), to_text(story.fee)));
-        print_spent_coins(fields, spending, name_of);
+        fields.text(
+            "pays",
+            fmt::format("{} → {}, {}{}", story.payer, story.payee,
+                        money_text(story.amount, currency),
+                        currency ? "" : fmt::format(", with a fee of {} BZT", to_text(story.fee))));
+        print_spent_coins(fields, spending, name_of, currency);
     } else if (transaction.lock_height == Height{}) {
         fields.text("spends", "no coin, and is not signed: the network begins with this money");
     } else {
-        fields.text("spends", "no coin: the miner takes new money and the fees");
+        fields.text("spends", currency ? "no coin: it only names the proposer"
+                                       : "no coin: the miner takes new money and the fees");
         print_signer(fields, transaction.inputs.front());
     }
     for (std::size_t i = 0; i < transaction.outputs.size(); ++i) {
         const Output& output = transaction.outputs[i];
-        fields.text("output", fmt::format("{}: {} BZT to {}, at the address", i,
-                                          to_text(output.amount), name_of(output.owner)));
+        if (is_reference(transaction, i)) {
+            const auto [topic, id] = reference_in(output);
+            fields.digits("topic", to_hex(topic.view()));
+            fields.digits("id", to_hex(id.view()));
+            continue;
+        }
+        fields.text("output",
+                    fmt::format("{}: {} to {}, at the address", i,
+                                money_text(output.amount, currency), name_of(output.owner)));
         fields.text("", address_of(output.owner, parameters.address_prefix));
     }
 }

@@ -32,7 +32,7 @@ struct PaymentStory {
 
 /// Prints a line for each payment: the beginning of its hash, who pays whom how much, and the fee.
 void print_payment_rows(const Fields& fields, std::span<const SpendingTransaction> payments,
-                        const NameOf& name_of);
+                        const NameOf& name_of, const std::optional<Currency>& currency);
 
 /// Prints all of a payment or a coinbase: its hashes, each coin that it spends with key and
 /// signature, and its outputs.

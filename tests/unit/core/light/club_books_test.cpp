@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Statement, tables, vouchers and advice of core/books, with a light wallet as their source.
-#include "core/books/dues.hpp"
+#include "core/books/club/dues.hpp"
+#include "core/books/club/voucher_book.hpp"
 #include "core/books/payment_advice.hpp"
-#include "core/books/voucher_book.hpp"
 #include "core/ledger/address.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/core/light/light_world.hpp"
@@ -164,7 +164,7 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
     table[1].payout.amount = bezants(8);
     EXPECT_EQ(rows_to_pay({.may_repeat = true}, 31), std::nullopt);
     EXPECT_EQ(rows_to_pay({"May"}, 1), std::nullopt) << "a correction must not pay the row again";
-    table[0].is_single_request = true;
+    table[0].payout.is_single_request = true;
     EXPECT_EQ(rows_to_pay({"June"}, 31), std::nullopt);
 
     table = {{"1", {treasurer.member(4), bezants(4), "Prize"}}};

@@ -230,6 +230,7 @@ public:
     PublicKeyHash request(const RequestTerms& terms) override {
         return owner_in(ask("/receive", {{"amount", to_text(terms.amount)},
                                          {"note", terms.note},
+                                         {"key", terms.key},
                                          {"isStanding", terms.is_standing}}));
     }
     Shown shown() override {

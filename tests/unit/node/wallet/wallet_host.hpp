@@ -243,7 +243,8 @@ public:
     [[nodiscard]] std::vector<std::string> take_warnings() {
         std::vector<std::string> warnings;
         for (const WalletNotice& notice : std::exchange(notices, {}))
-            if (auto warning = warning_of(notice, "tbzt")) warnings.push_back(*std::move(warning));
+            if (auto warning = warning_of(notice, parameters_))
+                warnings.push_back(*std::move(warning));
         return warnings;
     }
 

@@ -11,7 +11,9 @@ using enum PaymentStatus;
 using testing::ContainsRegex;
 
 std::string warning_for(const HistoryItem& item, std::optional<PaymentStatus> before = {}) {
-    return warning_of({WalletNotice::Kind::changed, item, before}, "tbzt").value_or("");
+    return warning_of({WalletNotice::Kind::changed, item, before},
+                      built_in_parameters("test").value())
+        .value_or("");
 }
 
 TEST(WalletWarning, SaysWhoPaysWhomAndWhyThePaymentIsLost) {

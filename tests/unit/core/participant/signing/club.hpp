@@ -30,8 +30,8 @@ public:
     };
 
     Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults faults,
-         bool has_rounds = false)
-        : world(seed, signers, {0, 1, 2, 3, 4}, has_rounds), faults_(faults) {
+         bool has_rounds = false, const std::vector<Output>& treasury = {})
+        : world(seed, signers, {0, 1, 2, 3, 4}, has_rounds, treasury), faults_(faults) {
         world.names_peers = false;
         world.before_keeping = [this](const Machine& machine, SigningInput& file) {
             inspect(machine, file);

@@ -161,7 +161,7 @@ class FloodedClub : public testing::TestWithParam<std::vector<std::size_t>> {};
 TEST_P(FloodedClub, AHeldPaymentIsNoStopAndBecomesFinalByItself) {
     const Parameters rules =
         network_with_currency({{bezants(2), flooder.owner}}, keys_of_members(GetParam()));
-    Twins club{7, rules, {0, 1, 2, 3, 4}};
+    Twins club{rules, 7, {0, 1, 2, 3, 4}};
     club.heal();
     Spend coin = coin_of(rules.genesis.transactions.front(), 0, flooder);
     Twins::Machine& server = club.machines.back();

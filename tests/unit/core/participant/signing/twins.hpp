@@ -66,21 +66,25 @@ public:
             steps_to_crash;  ///< each write has a step before and one after it
     };
 
-    /// `keys` has the member of each machine.
+    /// `keys` has the member of each machine. With further coins of a `treasury`, the network has a
+    /// currency.
     Twins(std::uint64_t seed, const std::vector<std::size_t>& signers,
-          const std::vector<std::size_t>& keys, bool has_rounds = false)
+          const std::vector<std::size_t>& keys, bool has_rounds = false,
+          const std::vector<Output>& treasury = {})
         : random(seed), rules(built_in_parameters("local").value()) {
         std::vector<Output> coins;
         for (std::size_t each = 0; each < 5; ++each)
             coins.insert(coins.end(), 2, {bezants(10), club_member(each).owner});
         set_signers(rules, keys_of_members(signers));
         if (has_rounds) set_rounds(rules);
+        if (!treasury.empty()) rules.currency = {"Chess Club", "Pawn"};
+        coins.insert(coins.end(), treasury.begin(), treasury.end());
         set_genesis(rules, 0, rules.first_target(), coins);
         for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
     }
 
     /// The same for any signed network of the members.
-    Twins(std::uint64_t seed, Parameters network, const std::vector<std::size_t>& keys)
+    Twins(Parameters network, std::uint64_t seed, const std::vector<std::size_t>& keys)
         : random(seed), rules(std::move(network)) {
         for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
     }
@@ -175,6 +179,7 @@ public:
     }
 
     void pay(Machine& payer) {
+        if (rules.currency) return give(payer, PaymentOrdered{{0, {}, hundredth, {}}});
         give(payer,
              PaymentOrdered{{0, {}, Amount{1'000 + random.below(1'000'000)}, Amount{1'000}}});
     }

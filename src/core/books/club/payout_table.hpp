@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/books/run.hpp"
+#include "core/books/club/run.hpp"
 #include "core/books/statement.hpp"
 
 namespace bezant {
@@ -17,14 +17,15 @@ namespace bezant {
 struct Payout {
     std::string address;  ///< a valid one, in lower case
     Amount amount;
-    std::string note{};  ///< is kept as the label of the output
+    std::string note{};              ///< is kept as the label of the output
+    bool is_single_request = false;  ///< its link asks for one payment, so it is never paid again
+    std::optional<OrderId> id{};     ///< of its row, on a network with a currency
 };
 
 /// A row of a table.
 struct ListedPayout {
     std::string where;  ///< file and line, for messages
     Payout payout;
-    bool is_single_request = false;  ///< its link asks for one payment, so it is never paid again
 };
 
 /// The rows of a table that the statement lacks.
@@ -33,6 +34,7 @@ struct TablePlan {
     /// A text for each that tells it from all other rows of the table, also from equal ones. It
     /// stays the same if rows are reordered or others are paid, and differs between runs.
     std::vector<std::string> identities;
+    std::vector<OrderId> ids;  ///< of each, on a network with a currency
     Amount sum;
     std::string remarks;  ///< lines about rows that are skipped or in the table twice
 
@@ -51,8 +53,10 @@ struct TablePlan {
 /// - with a name, the row is unpaid, and the run has a payout that the table lacks. Or its address
 ///   got the same amount lately outside any run, unless the treasurer `may_repeat`;
 /// - without one, the row is unpaid, and blocks were undone. Or an unmatched payout gave its
-/// address
-///   the same amount or had its note, unless the treasurer `may_repeat`.
+///   address the same amount or had its note, unless the treasurer `may_repeat`.
+///
+/// With a currency a name is required, and the ids of the payouts say which are of that run. Notes
+/// and records do not matter there, so each device gets the same plan.
 [[nodiscard]] Result<TablePlan> plan_table(std::span<const ListedPayout> table,
                                            const WalletStatement& statement, const RunTerms& run,
                                            const RunFacts& facts);

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/crypto/secret.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/transaction.hpp"
 
 namespace bezant {
@@ -20,7 +21,8 @@ struct Voucher {
     friend bool operator==(const Voucher&, const Voucher&) = default;
 };
 
-/// A voucher's coin has so much more than its amount, for the fee of redeeming it.
+/// A voucher's coin has so much more than its amount, for the fee of redeeming it. A network
+/// with a currency has no fees, and no such reserve.
 inline constexpr Amount voucher_reserve{1'000};
 
 /// Derives the secret of the voucher with this number among those of one payment. It follows from
@@ -31,10 +33,10 @@ inline constexpr Amount voucher_reserve{1'000};
 [[nodiscard]] PublicKeyHash voucher_owner(const Voucher::Secret& secret);
 
 /// Signs a voucher's coin over to a payee. A fee above the reserve comes out of the amount, but
-/// takes at most a hundredth of it.
-[[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount,
-                                        const PublicKeyHash& payee, std::uint64_t fee_rate,
-                                        const BlockHash& genesis);
+/// takes at most a hundredth of it. On a network with a currency the payee must have a topic, and
+/// gets exactly the amount.
+[[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
+                                        std::uint64_t fee_rate, const BlockHash& genesis);
 
 // These convert between a voucher and its hexadecimal digits in a link.
 [[nodiscard]] std::string to_text(const Voucher& voucher);

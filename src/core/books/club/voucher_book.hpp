@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/books/payout_table.hpp"
-#include "core/books/voucher.hpp"
+#include "core/books/club/payout_table.hpp"
+#include "core/books/club/voucher.hpp"
 
 namespace bezant {
 
@@ -31,8 +31,9 @@ struct VoucherOrder {
 class VoucherBook {
 public:
     /// `prefix` is that of the network's addresses. The book is empty until `read`.
-    VoucherBook(const SecretBytes<64>& seed, std::string prefix)
-        : seed_(seed), prefix_(std::move(prefix)) {}
+    VoucherBook(const SecretBytes<64>& seed, std::string prefix,
+                std::optional<Currency> currency = {})
+        : seed_(seed), prefix_(std::move(prefix)), currency_(std::move(currency)) {}
 
     /// Replaces the content by that of a complete statement. Fails if a payment for vouchers is
     /// stuck, because it may yet be confirmed.
@@ -45,7 +46,7 @@ public:
     /// with the next block, so nothing may be decided or printed from it.
     [[nodiscard]] bool has_pending() const { return has_pending_; }
 
-    /// Returns the orders whose names have no voucher yet. It refuses an amount below 0.01 BZT,
+    /// Returns the orders whose names have no voucher yet. It refuses an amount below 0.01,
     /// and one that differs from the name's voucher. Unless `may_repeat`, it also refuses if a
     /// member may have a voucher under another spelling, or among those without names.
     [[nodiscard]] Result<std::vector<VoucherOrder>> unfunded(std::span<const VoucherOrder> orders,
@@ -56,15 +57,18 @@ public:
                                                   const PublicKeyHash& salt) const;
     /// Returns the idempotency key for that payment. Two commands that have read the same
     /// statement get the same key, so only one of them pays.
-    [[nodiscard]] std::string next_idempotency_key() const;
+    [[nodiscard]] const std::string& next_idempotency_key() const { return next_key_; }
 
 private:
-    [[nodiscard]] std::string address(const Voucher::Secret& secret) const;
+    [[nodiscard]] Amount reserve() const { return currency_ ? Amount{} : voucher_reserve; }
+    [[nodiscard]] std::string next_free_key(const WalletStatement& statement) const;
 
     SecretBytes<64> seed_;
     std::string prefix_;
+    std::optional<Currency> currency_;
     std::vector<IssuedVoucher> issued_;
     std::size_t payments_ = 0;  ///< for vouchers, with those that have failed
+    std::string next_key_;
     bool has_pending_ = false;
 };
 

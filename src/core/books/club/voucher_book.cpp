@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/books/voucher_book.hpp"
+#include "core/books/club/voucher_book.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 
+#include <set>
+#include "core/base/hex.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/text/table.hpp"
 
 namespace bezant {
@@ -23,21 +27,20 @@ using IncomeByPayer = std::multimap<std::string_view, const StatementRow*>;
 
 /// Returns the row by which a voucher's money has come back, or null. A small return does not
 /// count, because the holder could send a little back, and keep the rest.
-const StatementRow* return_of(const StatementRow& issue, const IncomeByPayer& income) {
-    const Amount least{(issue.amount.value - voucher_reserve.value) / 100 * 99};
-    for (auto [each, end] = income.equal_range(issue.address); each != end; ++each)
+const StatementRow* return_of(std::string_view voucher, Amount amount,
+                              const IncomeByPayer& income) {
+    const Amount least{amount.value / 100 * 99};
+    for (auto [each, end] = income.equal_range(voucher); each != end; ++each)
         if (each->second->is_counted && each->second->amount >= least) return each->second;
     return nullptr;
 }
 
+PublicKeyHash salt_in(const PaymentTopic& topic) { return Address{{}, topic}.key(); }
+
 }  // namespace
 
-std::string VoucherBook::address(const Voucher::Secret& secret) const {
-    return address_of(voucher_owner(secret), prefix_);
-}
-
-// Any payment's first row is tried as a salt. Its vouchers are the further rows that pay the keys
-// of that salt, in their order.
+// The salt of a payment is the owner in its first row or, with a currency, the topic of its rows.
+// Its vouchers are the rows that pay the keys of that salt, in their order.
 Result<void> VoucherBook::read(const WalletStatement& statement) {
     IncomeByPayer income;
     for (const StatementRow& row : statement)
@@ -50,30 +53,34 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
     std::uint32_t index = 0;
     std::uint32_t number = 0;
     for (const StatementRow& row : statement) {
+        const Address paid = address_from_text(row.address, prefix_).value_or(Address{});
         if (std::exchange(payment, row.payment) != row.payment) {
-            salt = owner_of_address(row.address, prefix_).value_or(PublicKeyHash{});
+            salt = currency_ ? salt_in(paid.topic) : paid.owner;
             index = 0;
-            continue;
+            if (!currency_) continue;
         }
-        if (!row.is_outgoing || !row.output || row.amount <= voucher_reserve) continue;
+        if (!row.is_outgoing || !row.output || row.amount <= reserve()) continue;
         const Voucher::Secret secret = voucher_secret(seed_, salt, index);
-        if (row.address != address(secret)) continue;
+        if (paid.owner != voucher_owner(secret)) continue;
         if (++index == 1) ++payments_;
         if (row.is_stuck) return unexpected{error_of_stuck(row)};
         if (row.status == PaymentStatus::waiting) has_pending_ = true;
         if (row.status != PaymentStatus::confirmed) continue;
         ++number;
-        if (const StatementRow* const back = return_of(row, income)) {
+        const Amount amount{row.amount.value - reserve().value};
+        if (const StatementRow* const back =
+                return_of(address_of(paid.owner, prefix_), amount, income)) {
             if (back->status != PaymentStatus::confirmed) has_pending_ = true;
             continue;
         }
         const bool has_name = row.note.starts_with(voucher_note);
         issued_.push_back({.number = number,
                            .voucher = {secret, {row.payment, *row.output}},
-                           .amount = Amount{row.amount.value - voucher_reserve.value},
+                           .amount = amount,
                            .name = has_name ? row.note.substr(voucher_note.size()) : "",
                            .time = row.time});
     }
+    next_key_ = next_free_key(statement);
     return {};
 }
 
@@ -94,12 +101,14 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
             return unexpected{Error{order.where, std::move(what), std::move(advice)}};
         };
         if (order.amount < voucher_amount_min)
-            return refusal("a voucher has at least 0.01 BZT", "raise the amount");
+            return refusal(
+                fmt::format("a voucher has at least {}", money_text(voucher_amount_min, currency_)),
+                "raise the amount");
         if (const IssuedVoucher* const old = named(order.name)) {
             if (old->amount == order.amount) continue;
-            return refusal(
-                fmt::format("{} has got a voucher of {} BZT", order.name, to_text(old->amount)),
-                "take that back, or give the second one another name");
+            return refusal(fmt::format("{} has got a voucher of {}", order.name,
+                                       money_text(old->amount, currency_)),
+                           "take that back, or give the second one another name");
         }
         if (const auto like = unlisted.find(likeness_of(order.name));
             like != unlisted.end() && !may_repeat)
@@ -115,18 +124,30 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
 
 std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> orders,
                                              const PublicKeyHash& salt) const {
-    std::vector<Payout> payouts{{address_of(salt, prefix_), salt_amount, "salt of vouchers"}};
+    const PaymentTopic topic =
+        currency_ ? topic_of(TopicKind::voucher, to_hex(salt.view())) : PaymentTopic{};
+    std::vector<Payout> payouts;
+    if (!currency_) payouts.push_back({address_of(salt, prefix_), salt_amount, "salt of vouchers"});
     for (std::uint32_t index = 0; index < orders.size(); ++index) {
         Amount amount = orders[index].amount;
-        add(amount, voucher_reserve);
-        payouts.push_back({address(voucher_secret(seed_, salt, index)), amount,
+        add(amount, reserve());
+        const auto secret = voucher_secret(seed_, currency_ ? salt_in(topic) : salt, index);
+        payouts.push_back({address_of(Address{voucher_owner(secret), topic}, prefix_), amount,
                            std::string{voucher_note} + orders[index].name});
     }
     return payouts;
 }
 
-std::string VoucherBook::next_idempotency_key() const {
-    return fmt::format("vouchers-{}", payments_);
+/// With a currency it is the first key whose id is free. So the repeat of a failed payment has its
+/// id, also after the wallet was restored, and the ledger confirms only one of the two.
+std::string VoucherBook::next_free_key(const WalletStatement& statement) const {
+    std::set<OrderId> taken;
+    for (const StatementRow& row : statement)
+        if (!has_failed(row.status)) taken.insert(row.ids.begin(), row.ids.end());
+    for (std::size_t number = currency_ ? 0 : payments_;; ++number) {
+        std::string key = fmt::format("vouchers-{}", number);
+        if (!taken.contains(id_of_key(key, 0))) return key;
+    }
 }
 
 }  // namespace bezant

@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <string>
 
+#include <optional>
 #include "core/base/time.hpp"
+#include "core/ledger/parameters.hpp"
 
 namespace bezant {
 
@@ -25,6 +27,8 @@ struct RunFacts {
     bool has_undone_blocks = false;
     std::uint32_t requests_left = UINT32_MAX;  ///< see UserWallet::requests_left
     std::uint32_t gap_limit = 0;
+    /// With a currency, the chain knows what a run has paid, and each run needs a name.
+    std::optional<Currency> currency{};
 };
 
 /// What the treasurer has said about a run.

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/books/run.hpp"
+#include "core/books/club/run.hpp"
 #include "core/books/user_wallet.hpp"
 
 namespace bezant {
@@ -29,7 +29,10 @@ struct KnownRequest {
 };
 
 /// Returns the terms of a member's request, whose note is such as "Dues, June: Mia".
-[[nodiscard]] RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run);
+/// With a currency it has a key, which depends on no amount: the same dues have the same topic on
+/// each device, and the member's wallet pays them once.
+[[nodiscard]] RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run,
+                                    bool has_currency = false);
 
 struct DuesPlan {
     /// For each row the position of the known request that it keeps; nothing if it needs a new one.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/books/voucher.hpp"
+#include "core/books/club/voucher.hpp"
 
 #include <algorithm>
 #include "core/base/hex.hpp"
@@ -30,18 +30,23 @@ PublicKeyHash voucher_owner(const Voucher::Secret& secret) {
     return public_key_hash(voucher_key(secret).public_key());
 }
 
-Transaction redemption_of(const Voucher& voucher, Amount amount, const PublicKeyHash& payee,
+Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
                           std::uint64_t fee_rate, const BlockHash& genesis) {
     const SigningKey key = voucher_key(voucher.secret);
     Output spent{amount, public_key_hash(key.public_key())};
-    add(spent.amount, voucher_reserve);
-    const std::uint64_t fee = std::clamp<std::uint64_t>(
-        std::min(fee_rate, keys::units_per_byte_max) * encoded_size_of_transaction(1, 1),
-        voucher_reserve.value,
-        voucher_reserve.value + std::min(amount.value / 100, keys::fee_max_default.value));
     Transaction payment{.inputs = {{voucher.coin, key.public_key(), {}}},
-                        .outputs = {{Amount{spent.amount.value - fee}, payee}},
+                        .outputs = {{amount, payee.owner}},
                         .lock_height = {}};
+    if (payee.has_topic()) {
+        payment.outputs.push_back(output_of(Reference{payee.topic, {}}));
+    } else {
+        add(spent.amount, voucher_reserve);
+        const std::uint64_t fee = std::clamp<std::uint64_t>(
+            std::min(fee_rate, keys::units_per_byte_max) * encoded_size_of_transaction(1, 1),
+            voucher_reserve.value,
+            voucher_reserve.value + std::min(amount.value / 100, keys::fee_max_default.value));
+        payment.outputs.front().amount.value = spent.amount.value - fee;
+    }
     payment.inputs[0].signature = key.sign(signature_message(payment, {&spent, 1}, genesis).view());
     return payment;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/books/payout_table.hpp"
+#include "core/books/club/payout_table.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,11 @@
 #include <ranges>
 #include <tuple>
 
+#include <set>
 #include "core/base/hex.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/crypto/hash.hpp"
+#include "core/ledger/currency.hpp"
 #include "core/text/table.hpp"
 
 namespace bezant {
@@ -22,35 +25,62 @@ using EarlierPayouts =
 constexpr std::string_view naming_advice =
     "if these are new payments, name their run, such as --run June, which pays all rows";
 
+/// Returns what identifies a payout. No chain has its note.
+EarlierPayouts::key_type key_of(const std::string& address, Amount amount, const std::string& note,
+                                const RunFacts& facts) {
+    return {address, amount, facts.currency ? "" : likeness_of(note)};
+}
+
 /// Returns the payouts of a run, or all if its name is empty. The wallet itself keeps a failed
 /// payment and its repeat from both being confirmed.
-EarlierPayouts earlier_payouts(const WalletStatement& statement, const std::string& run) {
+EarlierPayouts earlier_payouts(const WalletStatement& statement, const std::string& run,
+                               const RunFacts& facts) {
     const std::string name = likeness_of(run);
+    const auto is_in_run = [&](const StatementRow& row) {
+        if (!facts.currency) return likeness_of(row.run) == name;
+        return !row.ids.empty() && is_of_run(row.ids.front(), run);
+    };
     EarlierPayouts earlier;
     // Of equal ones, the newest comes first.
     for (const StatementRow& row : std::views::reverse(statement)) {
-        if (row.is_outgoing && !has_failed(row.status) &&
-            (run.empty() || likeness_of(row.run) == name))
-            earlier.insert({{row.address, row.amount, likeness_of(row.note)}, &row});
+        if (row.is_outgoing && !has_failed(row.status) && (run.empty() || is_in_run(row)))
+            earlier.insert({key_of(row.address, row.amount, row.note, facts), &row});
     }
     return earlier;
 }
 
-EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPayouts& earlier) {
+EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPayouts& earlier,
+                                           const RunFacts& facts) {
     const auto [first, end] =
-        earlier.equal_range({payout.address, payout.amount, likeness_of(payout.note)});
+        earlier.equal_range(key_of(payout.address, payout.amount, payout.note, facts));
     return first == end ? earlier.end() : first;
 }
 
-std::string text_of_payout(const StatementRow& paid) {
-    return fmt::format("{} BZT on {}, with the note {}", to_text(paid.amount), paid.time,
-                       json_text(json::value(paid.note)));
+std::string text_of_payout(const StatementRow& paid, const RunFacts& facts) {
+    return fmt::format("{} on {}, with the note {}", money_text(paid.amount, facts.currency),
+                       paid.time, json_text(json::value(paid.note)));
+}
+
+/// Returns the ids of the unpaid rows: the first ones of their payees that no payout has.
+std::vector<OrderId> ids_of_unpaid(std::span<const ListedPayout> table, const TablePlan& plan,
+                                   const WalletStatement& statement, const std::string& run) {
+    std::set<OrderId> taken;
+    for (const StatementRow& row : statement)
+        if (!has_failed(row.status)) taken.insert(row.ids.begin(), row.ids.end());
+    std::vector<Output> rows;
+    for (const std::size_t position : plan.rows) {
+        const Payout& payout = table[position].payout;
+        const std::string_view prefix = prefix_of_address(payout.address);
+        rows.push_back({payout.amount, address_from_text(payout.address, prefix).value().owner});
+    }
+    return ids_of_rows(run, rows, taken);
 }
 
 /// Refuses an unpaid row that may be an edit of one that was paid. If it `may_repeat`, only a row
 /// for a single request is refused.
 Result<void> check_novelty(std::span<const ListedPayout> table, const TablePlan& plan,
-                           const EarlierPayouts& unmatched, bool may_repeat) {
+                           const EarlierPayouts& unmatched, bool may_repeat,
+                           const RunFacts& facts) {
     EarlierPayouts alike;
     for (const auto& [key, each] : unmatched) {
         const auto& [address, amount, note] = key;
@@ -59,14 +89,15 @@ Result<void> check_novelty(std::span<const ListedPayout> table, const TablePlan&
                       {{address, {}, note}, each}});
     }
     for (const std::size_t position : plan.rows) {
-        const auto& [where, payout, is_single] = table[position];
+        const auto& [where, payout] = table[position];
+        const bool is_single = payout.is_single_request;
         auto like = alike.find({payout.address, is_single ? Amount{} : payout.amount, ""});
         if (like == alike.end() && !payout.note.empty())
             like = alike.find({payout.address, {}, likeness_of(payout.note)});
         if (like == alike.end() || (may_repeat && !is_single)) continue;
         return unexpected{Error{
             .where = where,
-            .what = "this address got " + text_of_payout(*like->second),
+            .what = "this address got " + text_of_payout(*like->second, facts),
             .advice = is_single ? "the link asks for one payment, so remove the row, or name the "
                                   "payee's address in place of the link"
                                 : fmt::format("remove the row, or pay it too with --again; {}",
@@ -91,20 +122,20 @@ Error error_of_old_match(const std::string& where, const StatementRow& paid, con
 /// Refuses an unpaid row whose amount its address got lately outside any known run: by a command
 /// without a name, on another device, or before the wallet was restored.
 Result<void> check_nameless_payouts(std::span<const ListedPayout> table, const TablePlan& plan,
-                                    const EarlierPayouts& all, Time now) {
-    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(now)));
+                                    const EarlierPayouts& all, const RunFacts& facts) {
+    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
     std::map<std::pair<std::string, Amount>, const StatementRow*> nameless;
     for (const auto& [key, each] : all)
         if (each->run.empty() && each->time >= recent)
             nameless.insert({{each->address, each->amount}, each});
     for (const std::size_t position : plan.rows) {
-        const auto& [where, payout, is_single] = table[position];
+        const auto& [where, payout] = table[position];
         const auto like = nameless.find({payout.address, payout.amount});
         if (like == nameless.end()) continue;
         return unexpected{Error{
             .where = where,
             .what = fmt::format("this address got {}, outside any run that this wallet knows",
-                                text_of_payout(*like->second)),
+                                text_of_payout(*like->second, facts)),
             .advice = "remove the rows that were paid or, if all are new payments, add --again"}};
     }
     return {};
@@ -118,18 +149,20 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
         const StatementRow& paid = *unmatched.begin()->second;
         return unexpected{input_error(
             fmt::format("this run has paid {} {}, which the table lacks", paid.address,
-                        text_of_payout(paid)),
+                        text_of_payout(paid, facts)),
             "if it is the same table, put that row back as it was paid, and give a correction a "
             "row of its own; another table or year needs another name")};
     }
-    const EarlierPayouts all = earlier_payouts(statement, {});
-    if (auto novel = check_novelty(table, plan, all, true); !novel || may_repeat) return novel;
-    return check_nameless_payouts(table, plan, all, facts.now);
+    const EarlierPayouts all = earlier_payouts(statement, {}, facts);
+    if (auto novel = check_novelty(table, plan, all, true, facts);
+        !novel || may_repeat || facts.currency)
+        return novel;
+    return check_nameless_payouts(table, plan, all, facts);
 }
 
 Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPayouts& unmatched,
                            bool may_repeat, const RunFacts& facts, const TablePlan& plan) {
-    if (!facts.has_undone_blocks) return check_novelty(table, plan, unmatched, may_repeat);
+    if (!facts.has_undone_blocks) return check_novelty(table, plan, unmatched, may_repeat, facts);
     return unexpected{input_error(
         "a forced handover has undone blocks, so the wallet cannot know whether this table was "
         "paid in them; such a payment comes back when a payee opens her wallet",
@@ -149,7 +182,10 @@ std::string TablePlan::idempotency_key(std::size_t first, std::size_t count) con
 
 Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletStatement& statement,
                              const RunTerms& run, const RunFacts& facts) {
-    EarlierPayouts earlier = earlier_payouts(statement, run.name);
+    if (facts.currency && run.name.empty())
+        return unexpected{usage_error("on this network, each table needs the name of a run",
+                                      "add one, such as --run June")};
+    EarlierPayouts earlier = earlier_payouts(statement, run.name, facts);
     const std::string earliest = statement_time(unix_seconds(run.earliest(facts.now)));
     const std::string of_run = run.name.empty() ? "" : likeness_of(run.name) + '\n';
     TablePlan plan;
@@ -160,7 +196,7 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
         const std::string content = fmt::format("{} {} {}\n", payout.address, payout.amount.value,
                                                 likeness_of(payout.note));
         const std::size_t number = ++times[content];
-        if (const auto found = newest_like(payout, earlier); found != earlier.end()) {
+        if (const auto found = newest_like(payout, earlier, facts); found != earlier.end()) {
             const StatementRow& paid = *found->second;
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
             if (paid.time < earliest) return unexpected{error_of_old_match(where, paid, run)};
@@ -182,13 +218,15 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                              ? check_unnamed(table, earlier, run.may_repeat, facts, plan)
                              : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
-    if (facts.has_undone_blocks)
+    if (facts.currency) plan.ids = ids_of_unpaid(table, plan, statement, run.name);
+    if (facts.has_undone_blocks && !facts.currency)
         plan.remarks +=
             "after a forced handover, a wallet from a backup does not know what it paid in the "
             "undone blocks\n";
     if (plan.sum <= balance_of(statement)) return plan;
-    return unexpected{input_error(fmt::format("the table asks for {} BZT, and the wallet has {}",
-                                              to_text(plan.sum), to_text(balance_of(statement))))};
+    return unexpected{input_error(fmt::format("the table asks for {}, and the wallet has {}",
+                                              money_text(plan.sum, facts.currency),
+                                              to_text(balance_of(statement))))};
 }
 
 }  // namespace bezant

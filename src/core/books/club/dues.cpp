@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/books/dues.hpp"
+#include "core/books/club/dues.hpp"
 
 #include <fmt/format.h>
 
@@ -46,13 +46,21 @@ Error error_of_long_list(std::uint32_t needed, const RunFacts& facts) {
 
 }  // namespace
 
-RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run) {
-    return {due.amount,
-            fmt::format("{}{}{}: {}", note, run.name.empty() ? "" : ", ", run.name, due.member)};
+RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run,
+                      bool has_currency) {
+    RequestTerms terms{due.amount, fmt::format("{}{}{}: {}", note, run.name.empty() ? "" : ", ",
+                                               run.name, due.member)};
+    if (has_currency)
+        terms.key =
+            fmt::format("dues\n{}\n{}\n{}", likeness_of(note), likeness_of(run.name), due.member);
+    return terms;
 }
 
 Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,
                            const std::string& note, const RunTerms& run, const RunFacts& facts) {
+    if (facts.currency && run.name.empty())
+        return unexpected{usage_error("on this network, each list of dues needs the name of a run",
+                                      "add one, such as --run June")};
     std::multimap<std::string, std::size_t> positions;
     for (std::size_t i = known.size(); i > 0; --i)
         positions.emplace(likeness_of(known[i - 1].note), i - 1);

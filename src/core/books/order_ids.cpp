@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/books/order_ids.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+#include "core/crypto/hash.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/text/table.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// A row's id has so many bytes of its run's hash, and then those of its own.
+constexpr std::size_t run_bytes = 8;
+
+/// A standing topic has its price in so many bytes after the first.
+constexpr std::size_t price_bytes = 6;
+
+template <class Short>
+Short short_hash(std::string_view tag, ByteView bytes) {
+    return Short::from(tagged_hash(tag, bytes).view().template first<Short::size_bytes>());
+}
+
+OrderId id_of_run(const std::string& run) {
+    return short_hash<OrderId>("bezant/id/run", as_bytes(likeness_of(run)));
+}
+
+OrderId id_of_row(OrderId of_run, const PublicKeyHash& payee, std::uint32_t number) {
+    Bytes row;
+    Encoder{row}.fields(of_run, payee, number);
+    const auto own = short_hash<OrderId>("bezant/id/row", row);
+    std::ranges::copy_backward(own.view().subspan(run_bytes), of_run.bytes.end());
+    return of_run;
+}
+
+}  // namespace
+
+OrderId id_of_key(std::string_view key, std::uint32_t position) {
+    Bytes bytes;
+    Encoder out{bytes};
+    out.u32(position);
+    out.raw(as_bytes(key));
+    return short_hash<OrderId>("bezant/id/key", bytes);
+}
+
+OrderId id_of_request(const Address& request) {
+    Bytes bytes;
+    Encoder{bytes}.fields(request.owner, request.topic);
+    return short_hash<OrderId>("bezant/id/request", bytes);
+}
+
+std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
+                                 const std::set<OrderId>& taken) {
+    std::vector<std::size_t> by_amount(rows.size());
+    std::iota(by_amount.begin(), by_amount.end(), std::size_t{0});
+    std::ranges::stable_sort(by_amount, {}, [&](std::size_t at) { return rows[at].amount; });
+    const OrderId of_run = id_of_run(run);
+    std::map<PublicKeyHash, std::uint32_t> numbers;
+    std::vector<OrderId> ids(rows.size());
+    for (const std::size_t at : by_amount) {
+        do {
+            ids[at] = id_of_row(of_run, rows[at].owner, numbers[rows[at].owner]++);
+        } while (taken.contains(ids[at]));
+    }
+    return ids;
+}
+
+bool is_of_run(const OrderId& id, const std::string& run) {
+    const OrderId of_run = id_of_run(run);
+    return std::ranges::equal(id.view().first(run_bytes), of_run.view().first(run_bytes));
+}
+
+PaymentTopic topic_of(TopicKind kind, std::string_view text) {
+    auto topic = short_hash<PaymentTopic>("bezant/topic", as_bytes(text));
+    topic.bytes.front() = static_cast<Byte>(kind);
+    return topic;
+}
+
+PaymentTopic standing_topic(Amount price, std::string_view note) {
+    PaymentTopic topic = topic_of(TopicKind::standing, note);
+    for (std::size_t i = 0; i < price_bytes; ++i)
+        topic.bytes.at(1 + i) = static_cast<Byte>(price.value / hundredth.value >> 8 * i);
+    return topic;
+}
+
+}  // namespace bezant

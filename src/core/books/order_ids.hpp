@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/ledger/address.hpp"
+
+namespace bezant {
+
+// How a wallet chooses ids and topics on a network with a currency (docs/formats.md, "Ids and
+// topics"). Chains store the results, and a restored wallet must compute them again. So none of
+// these functions may ever change.
+//
+// An id depends on no amount. A corrected order therefore has the id of the first version, and the
+// ledger confirms at most one of the two.
+
+/// Returns the id of one payee of an order with an idempotency key.
+[[nodiscard]] OrderId id_of_key(std::string_view key, std::uint32_t position);
+
+/// Returns the id that pays a request for one payment.
+[[nodiscard]] OrderId id_of_request(const Address& request);
+
+/// Returns the ids of rows in a run. The rows of each payee get her lowest numbers whose ids are
+/// not `taken`, by rising amount, so the order of a table does not matter.
+[[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
+                                               const std::set<OrderId>& taken = {});
+
+/// Returns whether an id is that of a row in this run. Names of the same `likeness_of` are one.
+[[nodiscard]] bool is_of_run(const OrderId& id, const std::string& run);
+
+/// The first byte of a topic.
+enum class TopicKind : Byte {
+    request = 1,  ///< for one payment or one payer
+    standing,     ///< for many payments; the topic has the price in the clear
+    voucher,      ///< the payment funds a voucher; the topic is the salt of its secret
+    redemption,   ///< the payment redeems a voucher
+};
+
+/// Returns a topic of this kind that follows from a text.
+[[nodiscard]] PaymentTopic topic_of(TopicKind kind, std::string_view text);
+
+/// Returns the topic of a standing request. The price is in whole hundredths, and 0 for any.
+[[nodiscard]] PaymentTopic standing_topic(Amount price, std::string_view note);
+
+[[nodiscard]] inline bool is_kind(const PaymentTopic& topic, TopicKind kind) {
+    return topic.bytes.front() == static_cast<Byte>(kind);
+}
+
+}  // namespace bezant
