@@ -59,19 +59,20 @@ class NewUser(unittest.TestCase):
                           {**os.environ, "TESTS": str(ROOT / "page/test"), "VISITOR": visitor, "ADDRESS": local})
 
     def found_a_club(self) -> None:
-        """Types the three commands of a founder, and lets a member see the payment in a browser."""
-        create, node, send = (command.text for command in sections_of("docs/start-network.md")["Found a club"][:3])
-        creating = self.start(create)
-        creating.answer("New password: ", PASSWORD)
-        creating.answer("Repeat the new password: ", PASSWORD)
-        creating.finish()
-        invitation, below = self.start(node).wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()
+        """Types the commands of a founder, and lets a member see the payment in a browser."""
+        found, send, status = (command.text for command in sections_of("docs/start-network.md")["Found a club"])
+        club = self.start(found)
+        for question, answer in (("press Enter: ", ""), ("Chess Club: ", "Chess Club"), ("Pawn: ", "Pawn"), ("New password: ", PASSWORD),
+                                 ("Repeat the new password: ", PASSWORD), ("words down: ", "")):
+            club.answer(question, answer)
+        invitation, below = club.wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()
         self.assertIn("█", below)
         member = self.visit("member", invitation)
         sending = self.start(send.replace("ADDRESS", member.wait_for(r"to=(\w+)&")[1]))
         sending.answer("Password: ", PASSWORD)
         sending.finish()
         member.finish()
+        self.assertIn("All is well.", self.start(status).finish())
 
 
 class Doors(NewUser):

@@ -26,6 +26,8 @@ Command add_missing(CLI::App& program, const std::string& name) {
 }  // namespace
 
 Command add_up(CLI::App& program) { return add_missing(program, "up"); }
+Command add_club(CLI::App& program) { return add_missing(program, "club"); }
+Command add_status(CLI::App& program) { return add_missing(program, "status"); }
 Command add_network(CLI::App& program) { return add_missing(program, "network"); }
 Command add_node(CLI::App& program) { return add_missing(program, "node"); }
 Command add_replay(CLI::App& program) { return add_missing(program, "replay"); }

@@ -119,6 +119,8 @@ constexpr auto routes = std::to_array<Route>({
     {"/checkLink", check_link},
     {"/quote", quote},
     {"/pay", pay},
+    {"/refund", refund},
+    {"/withdraw", withdraw},
     {"/abandon", abandon},
     {"/seed", show_seed},
     {"/amount", read_amount},

@@ -6,14 +6,12 @@
 #include <string_view>
 #include <utility>
 
+#include "core/books/club/voucher.hpp"
 #include "core/keys/wallet_file.hpp"
 #include "core/light/light_wallet.hpp"
 #include "core/text/json.hpp"
 
 namespace bezant::web::wallet {
-
-/// The stored label of the address that all vouchers pay.
-inline constexpr const char* voucher_label = "Voucher";
 
 // The module of the wallet on a phone. page/src/wallet/protocol.ts has its requests and answers.
 // Amounts travel as text, because a number of JavaScript cannot hold them all.
@@ -73,6 +71,9 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer check_link(const Call& call);
 [[nodiscard]] Answer quote(const Call& call);
 [[nodiscard]] Answer pay(const Call& call);
+/// Gives a sale back, unless that was done. It pays nothing if it answers `needsPassword`.
+[[nodiscard]] Answer refund(const Call& call);
+[[nodiscard]] Answer withdraw(const Call& call);
 [[nodiscard]] Answer abandon(const Call& call);
 [[nodiscard]] Answer read_amount(const Call& call);
 [[nodiscard]] Answer payable(const Call& call);

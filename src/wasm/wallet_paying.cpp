@@ -2,6 +2,7 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
+#include "core/books/club/till.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
@@ -93,26 +94,46 @@ bool needs_password(const Call& call, Amount sum) {
     return sum > amount_from_text(call.text("limit")).value_or(Amount{});
 }
 
-/// Whether the wallet knows another payee under the name that a link claims.
-bool is_name_taken(const Call& call, const PublicKeyHash& payee) {
-    const std::string claimed = likeness_of(call.text("claimedName"));
-    const keys::Keyring& keyring = call.light().keyring();
-    return std::ranges::any_of(call.light().stored().records.labels, [&](const auto& each) {
-        const auto& [kind, owner] = each.first;
-        return kind == LabelKind::address && owner != payee.bytes &&
-               likeness_of(each.second) == claimed &&
-               !keyring.path_of(address_of_record({owner}, keyring).owner);
-    });
+/// Returns the names under which the wallet has paid, by their likeness, each with its payees. A
+/// payee's first name is the label of her address; a further one is that of its payment.
+std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
+    const light::LightWallet& light = call.light();
+    std::multimap<std::string, PublicKeyHash> names;
+    for (const auto& [subject, name] : light.stored().records.labels) {
+        if (subject.first == LabelKind::address) {
+            const Address address = address_of_record({subject.second}, light.keyring());
+            if (!light.keyring().path_of(address.owner))
+                names.emplace(likeness_of(name), address.owner);
+        } else if (subject.first == LabelKind::payee) {
+            const auto item = light.books().item_of(light.books().graph().find({subject.second}));
+            if (item && item->payment.counterparts.size() == 1)
+                names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
+        }
+    }
+    return names;
 }
 
-/// Returns an `Acquaintance`. A name stays with the address that was first paid under it.
+bool was_paid_as(const std::multimap<std::string, PublicKeyHash>& names, const std::string& name,
+                 const PublicKeyHash& payee) {
+    const auto [first, end] = names.equal_range(likeness_of(name));
+    return std::any_of(first, end, [&](const auto& each) { return each.second == payee; });
+}
+
+/// Returns an `Acquaintance`. It warns of a name that the wallet has paid, but never to this payee.
 json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
+    const std::string claimed = call.text("claimedName");
+    const auto names = paid_names(call);
     const bool was_paid = call.decider().has_paid(payee);
-    const std::string name =
-        was_paid ? call.light().stored().records.label({LabelKind::address, payee.bytes}) : "";
+    const bool is_hers = was_paid_as(names, claimed, payee);
+    const std::string first =
+        call.light().stored().records.label({LabelKind::address, payee.bytes});
+    const bool is_further = is_hers && likeness_of(first) != likeness_of(claimed);
     return {{"wasPaid", was_paid},
-            {"name", name},
-            {"isNameTaken", name.empty() && is_name_taken(call, payee)}};
+            {"name", !was_paid    ? ""
+                     : is_further ? claimed
+                                  : first},
+            {"isNameTaken",
+             !is_hers && !likeness_of(claimed).empty() && names.contains(likeness_of(claimed))}};
 }
 
 /// All vouchers go to one address, so that a second try makes the same payment.
@@ -135,13 +156,16 @@ Result<Address> address_for_vouchers(const Call& call) {
     return Address{owner};
 }
 
-void keep_name(const Call& call, const Output& paid) {
+void keep_name(const Call& call, const Output& paid, const TransactionId& payment) {
     const std::string name = call.text("claimedName");
-    const LabelSubject subject{LabelKind::address, paid.owner.bytes};
     light::LightWallet& own = call.light();
-    if (!likeness_of(name).empty() && !is_name_taken(call, paid.owner) && light::check_note(name) &&
-        !is_ours(paid, own.keyring()) && own.stored().records.label(subject).empty())
-        own.apply(ChangeSet{.records = {.labels = {{subject, name}}}});
+    if (likeness_of(name).empty() || !light::check_note(name) || is_ours(paid, own.keyring()))
+        return;
+    LabelSubject subject{LabelKind::address, paid.owner.bytes};
+    const std::string first = own.stored().records.label(subject);
+    if (likeness_of(first) == likeness_of(name)) return;
+    if (!first.empty()) subject = {LabelKind::payee, payment.bytes};
+    own.apply(ChangeSet{.records = {.labels = {{subject, name}}}});
 }
 
 }  // namespace
@@ -292,12 +316,47 @@ Answer pay(const Call& call) {
     if (auto unlocked = unlock(call); !unlocked) return unlocked;
     const auto receipt = call.light().pay(*order, call.now);
     call.light().lock();
-    if (receipt) keep_name(call, order->outputs.front());
+    if (receipt) keep_name(call, order->outputs.front(), receipt->payment);
     if (receipt) return paid_json(call, *receipt, "call");
     if (receipt.error() != SendError::fee_too_high)
         return unexpected{error_of(receipt.error(), call, *order)};
     return unexpected{
         input_error(phrase("the fee has risen, so nothing was paid"), phrase("check the new fee"))};
+}
+
+Answer refund(const Call& call) {
+    light::LightWallet& own = call.light();
+    const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
+    const PaymentFacts* const sale = own.books().graph().find(id.value_or(TransactionId{}));
+    const auto at =
+        static_cast<std::size_t>(number_in(call.request, "output", UINT16_MAX).value_or(0));
+    const auto back = sale == nullptr ? std::nullopt : refund_for(*sale, at);
+    if (!back || own.books().on_chain(sale) == nullptr || !own.books().income_at(sale, at))
+        return unexpected{input_error(phrase("this payment cannot be refunded now"))};
+    SendOrder order;
+    order.add_payee(back->payee, sale->transaction.outputs[at].amount);
+    order.purposes.front().id = back->id;
+    order.label =
+        own.stored().records.label_in(*sale, address_paid_by(sale->transaction, at).key());
+    const bool is_paid = own.books().payment_with(back->id) != nullptr;
+    if (!is_paid && call.text("password").empty() &&
+        needs_password(call, order.outputs.front().amount))
+        return json::value{{"needsPassword", true}};
+    if (!is_paid) {
+        if (auto unlocked = unlock(call); !unlocked) return unlocked;
+        const auto receipt = own.pay(order, call.now);
+        own.lock();
+        if (!receipt) return unexpected{error_of(receipt.error(), call, order)};
+    }
+    return json::value{{"needsPassword", false}};
+}
+
+Answer withdraw(const Call& call) {
+    const auto address = typed_address(call, call.text("address"));
+    auto changes = address ? call.decider().withdraw(*address) : unexpected{address.error()};
+    if (!changes) return unexpected{changes.error()};
+    call.light().apply(*std::move(changes));
+    return {};
 }
 
 Answer abandon(const Call& call) {

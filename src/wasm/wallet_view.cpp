@@ -2,6 +2,7 @@
 // What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
 #include <algorithm>
 
+#include "core/books/club/till.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
@@ -82,33 +83,55 @@ std::string note_of(const light::LightWallet& light, const PaymentFacts& payment
     return note;
 }
 
-/// Whether a till must not show a payment as a sale: it has only crumbs, and the code asks for
-/// more.
-bool is_prank(const Call& call, const PaymentRequest& request, const PaymentFacts& payment) {
-    const bool asks_for_crumb = request.amount > Amount{} && keys::is_crumb(request.amount);
-    return request.is_standing && !asks_for_crumb &&
-           gives_only_crumbs(payment, call.light().keyring());
+json::value total_json(const DayTotal& day) {
+    return {{"count", day.count}, {"sum", to_text(day.sum)}};
 }
 
-/// Returns count and sum of a request's confirmed payments since the day began.
-json::value day_of(const Call& call, const RequestReport& report) {
-    const WalletBooks& books = call.light().books();
-    const std::uint64_t start = number_in(call.request, "dayStart").value_or(0);
-    const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
-    const auto is_of_today = [&](const Sighting& block) { return block.time >= start; };
-    std::size_t count = 0;
-    Amount sum;
-    for (const Income& income : books.incomes_of(report.address())) {
-        const PaymentFacts& payment = *income.payment;
-        if (std::ranges::none_of(payment.sightings, is_of_today) ||
-            books.next_height().value - income.height.value < confirmations_min ||
-            report.request.is_later_than(payment) || is_prank(call, report.request, payment) ||
-            (payment.sightings.size() > 1 && !is_of_today(*books.on_chain(&payment))))
-            continue;
-        ++count;
-        add(sum, income.sum);
+/// Returns a `Till`. Its sales have their own amounts and times.
+json::value till_json(const Call& call, std::size_t count) {
+    const light::LightWallet& light = call.light();
+    const auto start = [&](std::string_view name) {
+        return static_cast<std::int64_t>(number_in(call.request, name).value_or(0));
+    };
+    const Till till = till_of(light.books(), light.keyring(), light.stored().records,
+                              {start("yesterdayStart"), start("dayStart")}, count);
+    json::array sales;
+    for (const Sale& sale : till.newest) {
+        json::object entry = entry_of(call, *sale.payment).as_object();
+        entry["amount"] = to_text(sale.amount);
+        entry["note"] = sale.note;
+        entry["time"] = sale.time;
+        entry["output"] = sale.output;
+        entry["price"] = text_unless_zero(sale.price);
+        entry["isShort"] = sale.amount < sale.price;
+        entry["isRefunded"] = sale.is_refunded;
+        entry["canRefund"] = !sale.is_refunded && light.books().on_chain(sale.payment) != nullptr &&
+                             refund_for(*sale.payment, sale.output).has_value();
+        sales.push_back(std::move(entry));
     }
-    return {{"count", count}, {"sum", to_text(sum)}};
+    return {{"sales", std::move(sales)},
+            {"today", total_json(till.today)},
+            {"yesterday", total_json(till.yesterday)},
+            {"clockErrorMinutes", till.clock_error.value_or(Duration{}).microseconds / 60'000'000}};
+}
+
+/// Returns the purchase that a payment refunds, if there is one.
+const PaymentFacts* purchase_of(const light::LightWallet& light, const PaymentFacts& payment) {
+    for (std::size_t i = 0; i < payment.transaction.outputs.size(); ++i)
+        if (light.books().income_at(&payment, i))
+            return purchase_refunded_by(payment, i, light.books());
+    return nullptr;
+}
+
+/// Returns the name under which the one payee of a payment was paid.
+std::string payee_name_of(const light::LightWallet& light, const PaymentFacts& payment) {
+    const WalletPayment meaning = light.books().item_of(&payment).value().payment;
+    if (meaning.sent <= meaning.received || meaning.counterparts.size() != 1) return {};
+    const WalletRecords& records = light.stored().records;
+    const std::string claimed = records.label({LabelKind::payee, payment.id.bytes});
+    return claimed.empty()
+               ? records.label({LabelKind::address, meaning.counterparts[0].owner.bytes})
+               : claimed;
 }
 
 json::value handover_json(const Call& call) {
@@ -161,8 +184,7 @@ std::pair<json::array, bool> requests_json(const Call& call, const History& hist
     json::array requests;
     for (RequestReport& each : call.decider().requests(count)) {
         std::erase_if(each.payments, [&](const TransactionId& id) {
-            return !std::ranges::binary_search(listed, id) ||
-                   is_prank(call, each.request, *call.light().books().graph().find(id));
+            return !std::ranges::binary_search(listed, id);
         });
         requests.push_back(request_of(call, each));
     }
@@ -185,7 +207,6 @@ json::value request_of(const Call& call, const RequestReport& report) {
             {"note", link.note},
             {"claimedName", link.name},
             {"epoch", link.epoch},
-            {"today", day_of(call, report)},
             {"kind", to_text(link.kind)},
             {"time", report.request.time},
             {"state", to_text(report.state)},
@@ -202,7 +223,12 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
     const bool is_outgoing = meaning.sent > meaning.received;
     const Amount amount = is_outgoing ? Amount{meaning.sent.value - meaning.received.value}
                                       : Amount{meaning.received.value - meaning.sent.value};
-    const std::string note = note_of(light, payment);
+    const PaymentFacts* const purchase = is_outgoing ? nullptr : purchase_of(light, payment);
+    const PaymentFacts& named = purchase == nullptr ? payment : *purchase;
+    const std::string note = note_of(light, named);
+    const bool is_refund =
+        purchase != nullptr ||
+        (is_outgoing && is_kind(address_paid_by(payment.transaction, 0).topic, TopicKind::refund));
     return {{"id", to_hex_reversed(payment.id.view())},
             {"isOutgoing", is_outgoing},
             {"isReward", meaning.kind == PaymentKind::coinbase},
@@ -217,10 +243,8 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
             {"address", paid_address(light, payment, is_outgoing)},
             {"note", note},
             {"isVoucher", !is_outgoing && note == voucher_label},
-            {"name", is_outgoing && meaning.counterparts.size() == 1
-                         ? light.stored().records.label(
-                               {LabelKind::address, meaning.counterparts[0].owner.bytes})
-                         : ""},
+            {"isRefund", is_refund},
+            {"name", payee_name_of(light, named)},
             {"time", item->time},
             {"confirmations", item->confirmations},
             {"weighedConfirmations", item->weighed_confirmations},
@@ -257,6 +281,7 @@ Answer view(const Call& call) {
                        {"handover", handover_json(call)},
                        {"proof", proof ? to_hex(file_with(*proof)) : ""},
                        {"requests", std::move(requests)},
+                       {"till", till_json(call, entries)},
                        {"hasOlderRequests", has_older_requests},
                        {"needsKeys", call.decider().needs_keys_to_request()}};
 }

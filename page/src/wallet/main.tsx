@@ -18,6 +18,7 @@ import { Receive, Request, Requests } from "./screens/receive";
 import { Scan, Voucher } from "./screens/scan";
 import { Invite, Limit, Remove, Settings } from "./screens/settings";
 import { Create, Restore, Welcome } from "./screens/start";
+import { TillPage } from "./screens/till";
 import { ShowWords, WriteWords } from "./screens/words";
 import { ask, useStanding, wakeWithPage } from "./wallet";
 
@@ -55,6 +56,8 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
       return <Requests view={view} />;
     case "request":
       return <Request address={screen.address} server={server} view={view} />;
+    case "till":
+      return <TillPage view={view} />;
     case "settings":
       return <Settings view={view} />;
     case "limit":

@@ -6,7 +6,7 @@ import { recall, remember } from "../storage";
 import type { Order, Payee } from "./protocol";
 
 export type Screen =
-  | { name: "home" | "create" | "restore" | "receive" | "requests" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" }
+  | { name: "home" | "create" | "restore" | "receive" | "requests" | "till" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" }
   | { name: "voucher"; link: string }
   | { name: "request"; address: string }
   | { name: "pay"; payee?: Payee }

@@ -10,6 +10,8 @@ export interface Entry {
   isReward: boolean;
   /** It redeems a voucher. The stored note is then English. */
   isVoucher: boolean;
+  /** It gives a sale back. Name and note are those of the purchase. */
+  isRefund: boolean;
   status: "confirmed" | "waiting" | "lost" | "abandoned";
   /** A server has it in its mempool, or has proved it. */
   isDelivered: boolean;
@@ -26,13 +28,39 @@ export interface Entry {
   /** Of the payee; empty if the wallet pays only itself. */
   address: string;
   note: string;
-  /** Under which the payee was first paid. */
+  /** Under which the payee was paid. */
   name: string;
   /** Seconds since 1970. */
   time: number;
   confirmations: number;
   weighedConfirmations: number;
   height: number | null;
+}
+
+/** A payment to a standing code. Amount and note are those of this output. */
+export interface Sale extends Entry {
+  output: number;
+  /** Empty if the payer chooses. */
+  price: string;
+  isShort: boolean;
+  isRefunded: boolean;
+  canRefund: boolean;
+}
+
+/** The confirmed sales of a day that begins at `dayStartHour`, without those that were refunded. */
+export interface DayTotal {
+  count: number;
+  sum: string;
+}
+
+/** The sales of all standing codes. */
+export interface Till {
+  /** Newest first, by the order of the chain. */
+  sales: Sale[];
+  today: DayTotal;
+  yesterday: DayTotal;
+  /** By how much the newest sale's block differs from this phone's clock; 0 if that is little. */
+  clockErrorMinutes: number;
 }
 
 export interface View {
@@ -66,6 +94,7 @@ export interface View {
   /** All standing ones and the newest others, newest first. */
   requests: PaymentRequest[];
   hasOlderRequests: boolean;
+  till: Till;
   /** The next request needs the password. */
   needsKeys: boolean;
 }
@@ -87,14 +116,12 @@ export interface PaymentRequest extends Payee {
   fragment: string;
   /** Seconds since 1970. */
   time: number;
-  state: "open" | "paid_in_part" | "paid" | "paid_more_than_once";
+  state: "open" | "paid_in_part" | "paid" | "paid_more_than_once" | "withdrawn";
   /** With and without a confirmation; empty if they are 0. */
   received: string;
   waiting: string;
   /** The ids of its payments that the history lists. */
   payments: string[];
-  /** Those that were confirmed since `dayStartHour`. */
-  today: { count: number; sum: string };
 }
 
 /** An order is paid once for its key. Without `mayRepeat`, any equal payment counts as its payment. */
@@ -103,9 +130,9 @@ export type Order = Payee & { key: string; mayRepeat: boolean };
 /** What the wallet knows of a payee. */
 export interface Acquaintance {
   wasPaid: boolean;
-  /** Under which the address was first paid. */
+  /** Under which the payee was paid: the claimed name if it is one of them, or the first. */
   name: string;
-  /** The claimed name is that of another address. */
+  /** The wallet has paid the claimed name, but never to this payee. */
   isNameTaken: boolean;
 }
 
@@ -169,6 +196,9 @@ export interface Requests {
   checkLink: [{ link: string }, Failure | null];
   quote: [Order, Quote | Paid];
   pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
+  /** It pays nothing if it needs the password. A repeat pays nothing either. */
+  refund: [{ id: string; output: number; password: string }, { needsPassword: boolean }];
+  withdraw: [{ address: string }, null];
   abandon: [{ id: string }, null];
   /** Gives the one or two amounts that a text may mean. */
   amount: [{ text: string }, string[]];

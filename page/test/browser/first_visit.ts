@@ -28,9 +28,10 @@ const visitors: Record<string, (browser: Browser) => Promise<Page>> = {
     await zoe.sees("You are in");
     return zoe.page;
   },
-  /** Prints her address, and waits for a payment of 20 BZT. */
+  /** Prints her address, and waits for a payment of 20 Pawn. */
   async member(browser) {
     const mia = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "member");
+    mia.unit = "Pawn";
     await mia.join(address);
     await mia.seesBalance("0.00");
     console.log(await mia.request("", "Welcome"));

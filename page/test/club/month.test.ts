@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A club's month, by the commands of docs/club.md.
+// A month of a club with BZT, by the commands of docs/club.md.
 import assert from "node:assert/strict";
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,27 +9,7 @@ import { statementOf } from "../samples/samples";
 import { freePort } from "../site/webkit";
 import { Club, drinkBeer, firstEvening, payByPasting } from "../wallet/bar";
 import { password } from "../wallet/phone";
-
-const units = (amount: string | number): number => Math.round(1e8 * Number(amount));
-/** No note of these tests has a comma. */
-const rowsOf = (statement: string): string[][] => statement.trim().split("\n").slice(1).map((line) => line.split(","));
-
-/** Each row must be an output of the chain, and all wallets together must have all money. */
-async function assertRecount({ founder }: Club, statements: string[]): Promise<void> {
-  const outputs = new Map<string, { value: number; address: string }[]>();
-  for (let hash: string | undefined = (await founder.run(["rpc", "getbestblockhash"])).trim(); hash; ) {
-    const block = JSON.parse(await founder.run(["rpc", "getblock", hash, "2"])) as { previousblockhash?: string; tx: { txid: string; vout: never }[] };
-    for (const { txid, vout } of block.tx) outputs.set(txid, vout);
-    hash = block.previousblockhash;
-  }
-  let sum = 0;
-  for (const [, , amount, fee, , , , address, , txid, output] of statements.flatMap(rowsOf).filter((row) => row[2])) {
-    const paid = outputs.get(txid)?.[Number(output)];
-    assert.deepEqual([units(paid?.value ?? 0), paid?.address], [Math.abs(units(amount)), address]);
-    sum += units(amount) - units(fee);
-  }
-  assert.equal(sum, units(1000 - 0.0001), "all but the salt of the vouchers");
-}
+import { assertRecount } from "./recount";
 
 void test("a club with signers lives a month", async (context) => {
   const club = await Club.start(context, "signed");
@@ -72,9 +52,9 @@ void test("a club with signers lives a month", async (context) => {
     await mia.press("Pay 5.00 BZT");
     await mia.sees(/✓ 5\.00/);
     await mia.press("Done");
-    assert.deepEqual((await club.type("wallet requests")).match(/paid.*/g), ['paid, 5.00 received  "Dues, May: Mia"']);
-    writeFileSync(join(founder.folder, "refunds.csv"), `address;amount;note\n${await mia.request("", "=1+1")};2,50;Cake\n`);
-    await club.type("wallet send --table refunds.csv");
+    assert.deepEqual((await founder.run(["wallet", "requests", "--wallet", "ada.bzw"])).match(/paid.*/g), ['paid, 5.00 received  "Dues, May: Mia"']);
+    writeFileSync(join(founder.folder, "expenses.csv"), `address;amount;note\n${await mia.request("", "=1+1")};2,50;Cake\n`);
+    await club.type("wallet send --table expenses.csv");
     await mia.sees(/2\.50 received/);
     await mia.press("Close");
     assert.match(await statementOf(mia), /,-1\.50,[\d.]+,,The bar,Beer,.*,2\.50,,,,'=1\+1,/s);
@@ -128,6 +108,7 @@ void test("a club with signers lives a month", async (context) => {
   await context.test("unused vouchers come back, and the statements equal a recount", async () => {
     assert.match(await club.type("wallet take-back Mia"), /used +Mia\n0\.00 BZT/);
     assert.match(await club.type("wallet take-back --all"), /^560\.00 BZT came back/m);
-    await assertRecount(club, [await club.type("wallet statement"), await statementOf(mia), await statementOf(bar)]);
+    const statements = [await club.type("wallet statement"), await statementOf(mia), await statementOf(bar)];
+    await assertRecount(founder, statements, 1000 - 0.0001); // all but the salt of the vouchers
   });
 });

@@ -11,6 +11,13 @@ import { freePort } from "../site/webkit";
 import { Founder } from "./founder";
 import { ChromiumPhone, password, phoneSize, type Phone } from "./phone";
 
+/** Gives the words after `bezant` of the command in the manual that begins so. */
+export function commandOfManual(beginning: string, page = "club"): string[] {
+  const line = readFileSync(`../docs/${page}.md`, "utf8").split("\n").find((each) => each.startsWith(`bezant ${beginning}`));
+  assert.ok(line, beginning);
+  return Array.from(line.split(" > ")[0].matchAll(/["'](.*?)["']|\S+/g), ([word, quoted]) => quoted ?? word).slice(1);
+}
+
 export class Club {
   readonly founder: Founder;
   readonly browser: Browser;
@@ -44,9 +51,7 @@ export class Club {
 
   /** Runs the manual's command that begins with these words, and gives what it prints. */
   type(beginning: string): Promise<string> {
-    const line = readFileSync("../docs/club.md", "utf8").split("\n").find((each) => each.startsWith(`bezant ${beginning}`));
-    const words = Array.from(line?.split(" > ")[0].matchAll(/"(.*?)"|\S+/g) ?? [], ([word, quoted]) => quoted ?? word);
-    return this.founder.run([...words.slice(1), "--password-file", "password"]);
+    return this.founder.run([...commandOfManual(beginning), "--wallet", "ada.bzw", "--password-file", "password"]);
   }
 
   /** Runs such a command, and gives what a camera reads from its sheet at 192 dpi, in the sheet's order. */

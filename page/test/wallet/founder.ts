@@ -82,8 +82,17 @@ export class Founder {
   async serve(host: string, ...flags: string[]): Promise<void> {
     const address = `${host}:${this.port ?? (await freePort())}`;
     const ports = [...(this.peerPort ? ["--listen", `127.0.0.1:${this.peerPort}`] : ["--no-listen"]), "--rpc-listen", "127.0.0.1:0"];
-    const words = [resolve(programPath()), "node", ...flags, "--index", "--serve-wallets", address, ...ports];
-    const node = spawn("setpriv", ["--pdeathsig", "TERM", ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
+    await this.launch(["node", ...flags, "--index", "--serve-wallets", address, ...ports], address);
+  }
+
+  /** Runs `bezant club` with these words, on ports of this machine that stay the same. */
+  async runClub(words: string[]): Promise<void> {
+    const [address, peers] = [`127.0.0.1:${(this.port ??= await freePort())}`, `127.0.0.1:${(this.peerPort ??= await freePort())}`];
+    await this.launch([...words, ...password, "--", "--serve-wallets", address, "--listen", peers, "--rpc-listen", "127.0.0.1:0"], address);
+  }
+
+  private async launch(words: string[], address: string): Promise<void> {
+    const node = spawn("setpriv", ["--pdeathsig", "TERM", resolve(programPath()), ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
     this.log = "";
     node.stderr.on("data", (text: Buffer) => (this.log += text.toString()));
     const ended = once(node, "close");

@@ -67,6 +67,7 @@ export class Phone {
   /** Is called with the name of each screen that a test names. */
   inspect: (screen: string) => Promise<void>;
   words = "";
+  unit = "BZT";
 
   constructor(tab: Tab, name: string) {
     this.tab = tab;
@@ -99,7 +100,7 @@ export class Phone {
   }
 
   async seesBalance(amount: string, screen?: string): Promise<void> {
-    await this.sees(new RegExp(`✓ up to date\\s+${amount.replace(".", "\\.")} BZT`), screen);
+    await this.sees(new RegExp(`✓ up to date\\s+${amount.replace(".", "\\.")} ${this.unit}`), screen);
   }
 
   async choosePassword(button: string, chosen = password): Promise<void> {

@@ -2,7 +2,7 @@
 // The wallet's module gets each request of wallet/protocol.ts, without a browser. All answers must have its types.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { ProgramError } from "../../src/channel/channel";
 import type { Entry, ModuleName, Paid, View } from "../../src/wallet/protocol";
 import { Module, randomHex, toHex } from "../../src/wallet/worker/module";
@@ -17,6 +17,7 @@ const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
+  refund: [], withdraw: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -69,6 +70,37 @@ async function acceptHandover(module: Module, founder: Founder): Promise<void> {
   module.ask("consider", { link });
   await syncUntil(module, ({ handover }) => handover !== null);
   module.ask("accept", { undone: 0 });
+}
+
+/** A bar sells twice while its clock and the signer's differ by a day, and gives one sale back. */
+async function sellAndRefund(module: Module, founder: Founder, context: TestContext): Promise<void> {
+  await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
+  module.load();
+  module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
+  await syncUntil(module, ({ state }) => state === "up_to_date");
+  module.ask("withdraw", module.ask("receive", { amount: "9", note: "Bill", key: "1" }));
+  const { fragment } = module.ask("receive", { amount: "2", note: "Beer", isStanding: true });
+  const sell = async (count: number): Promise<void> => {
+    await founder.pay(fragment, "--again");
+    await syncUntil(module, ({ till }) => till.sales.filter(({ isFinal }) => isFinal).length === count);
+  };
+  await sell(1);
+  const [now, day] = [Date.now.bind(Date), 86_400];
+  const clock = context.mock.method(Date, "now", () => now() + 1000 * day);
+  await syncUntil(module, ({ state }) => state === "up_to_date");
+  await sell(2);
+  const dayStart = Math.floor(Date.now() / 1000 - day / 2);
+  const view = (): View => module.ask("view", { entries: 30, dayStart, yesterdayStart: dayStart - day });
+  const { till, requests } = view();
+  assert.deepEqual([till.today, till.yesterday], [{ count: 1, sum: "2.00" }, { count: 1, sum: "2.00" }]);
+  assert.ok(Math.abs(till.clockErrorMinutes - day / 60) < 5);
+  assert.equal(requests.find(({ note }) => note === "Bill")?.state, "withdrawn");
+
+  assert.deepEqual(module.ask("refund", till.sales[0]), { needsPassword: true });
+  for (const typed of [password, password, ""]) assert.deepEqual(module.ask("refund", { ...till.sales[0], password: typed }), { needsPassword: false });
+  await syncUntil(module, ({ history }) => history.length === 3 && history.every(({ isFinal }) => isFinal));
+  assert.deepEqual([view().balance.own, view().till.today.count], ["2.00", 0]);
+  clock.mock.restore();
 }
 
 async function joiningBy(module: Module, link: string): Promise<object> {
@@ -125,6 +157,9 @@ void test("the wallet's module answers each request with the members and kinds o
   const signer = new Founder();
   context.after(() => signer.end());
   await acceptHandover(module, signer);
+  const club = new Founder();
+  context.after(() => club.end());
+  await sellAndRefund(module, club, context);
 
   const failures: unknown[] = [];
   for (const { arguments: [name], result, error } of asked.mock.calls) {

@@ -10,6 +10,7 @@
 
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/network/club_folder.hpp"
 #include "cli/network/known_network.hpp"
 #include "core/base/check.hpp"
 #include "core/text/shell_word.hpp"
@@ -67,6 +68,10 @@ unexpected<Error> environment(std::string what, std::string advice) {
 
 Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwork& network) {
     const auto cookie = rpc::read_cookie(data_folder(location, network));
+    if (const std::filesystem::path folder = data_folder(location, network);
+        system::is_taken(folder / club_wallet_name) && !rpc::AddressFile::read(folder))
+        return environment("the club's node does not run",
+                           "start it: bezant club " + shell_word(folder.string()));
     if (!cookie) {
         return environment(
             cookie.error().what,
@@ -117,6 +122,7 @@ void point_to_other_nodes(Error& failure, const ChosenNetwork& local) {
 Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
     const auto network = network_named(location.network.empty() ? "local" : location.network);
     if (!network) return unexpected{network.error()};
+    if (names_no_node(location)) location.data = usual_club_folder().string();
     if (names_no_node(location)) location.data = folder_of_only_node(location, *network);
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
     auto node = connect(location, *network);

@@ -16,8 +16,9 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
            "Network of the node: main, test, local, classroom, or its file (default: local or, if "
            "that was never used, the only one that runs, except main)")
         ->check(no_such_network);
-    option("--data", location.data, "FOLDER",
-           "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
+    option(
+        "--data", location.data, "FOLDER",
+        "Folder of the node (default: $BEZANT_DATA, that of 'bezant club', or ~/.bezant/NETWORK)")
         ->envname(data_variable);
     option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
     option("--port", location.port, "PORT", "Port for calls (default: read from its folder)")

@@ -131,14 +131,19 @@ Result<SecretBuffer> new_password_from(const std::string& file) {
     return password;
 }
 
-bool confirm(std::string_view question) {
+std::optional<std::string> ask_line(std::string_view question) {
     std::string answer;
     const auto take = [&](Byte byte) {
         if (byte != '\n') answer.push_back(static_cast<char>(byte));
         return byte != '\n' && answer.size() <= secret_bytes_max;
     };
-    return system::ask_at_terminal(question, system::Typing::shown, take) &&
-           (answer == "y" || answer == "yes");
+    if (!system::ask_at_terminal(question, system::Typing::shown, take)) return std::nullopt;
+    return answer;
+}
+
+bool confirm(std::string_view question) {
+    const auto answer = ask_line(question);
+    return answer == "y" || answer == "yes";
 }
 
 bool print_secret(ByteView text) {

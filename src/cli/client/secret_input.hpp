@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include <optional>
 #include "cli/common/failure.hpp"
 #include "core/crypto/secret.hpp"
 
@@ -31,6 +32,9 @@ namespace bezant::cli {
 [[nodiscard]] Result<std::vector<SecretBuffer>> passwords_from(const std::string& file);
 /// Reads a new password from the file or, without a file name, asks for it twice. It is not empty.
 [[nodiscard]] Result<SecretBuffer> new_password_from(const std::string& file);
+
+/// Asks for a line on the terminal. Returns nothing without a terminal.
+[[nodiscard]] std::optional<std::string> ask_line(std::string_view question);
 
 /// Asks a question on the terminal, and returns whether the answer is yes. False without a
 /// terminal.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <span>
+#include "cli/common/exit_code.hpp"
 
 // The main functions need only this declaration of CLI11. Including its header would add 10 seconds
 // to their compilation.
@@ -25,6 +26,8 @@ using AddCommand = Command (*)(CLI::App& program);
 [[nodiscard]] Command add_verify(CLI::App& program);
 [[nodiscard]] Command add_show(CLI::App& program);
 [[nodiscard]] Command add_up(CLI::App& program);
+[[nodiscard]] Command add_club(CLI::App& program);
+[[nodiscard]] Command add_status(CLI::App& program);
 [[nodiscard]] Command add_network(CLI::App& program);
 [[nodiscard]] Command add_signers(CLI::App& program);
 [[nodiscard]] Command add_node(CLI::App& program);
@@ -36,8 +39,11 @@ using AddCommand = Command (*)(CLI::App& program);
 [[nodiscard]] Command add_completions(CLI::App& program);
 [[nodiscard]] Command add_config(CLI::App& program);
 
-/// Parses the command line, runs the subcommand that it names, and returns the exit code. A wrong
-/// command line is explained on standard error.
+/// Parses a command line, and runs the subcommand that it names. A wrong command line is explained
+/// on standard error.
+[[nodiscard]] ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known);
+
+/// Does that as the whole program, and returns the exit code.
 [[nodiscard]] int run_program(int argc, char** argv, std::span<const AddCommand> commands);
 
 }  // namespace bezant::cli

@@ -192,6 +192,17 @@ void check_switches(CLI::App& app) {
     for (CLI::App* command : app.get_subcommands({})) check_switches(*command);
 }
 
+/// Turns success into a failure if a file has not taken all output. A pipe's reader may leave
+/// early.
+ExitCode with_output_checked(ExitCode code) {
+    const bool has_failed = std::fflush(stdout) != 0 || std::ferror(stdout) != 0;
+    if (code != ExitCode::good || !has_failed || !system::is_output_file()) return code;
+    print_error("the output could not be written", "make room on the disk, or write it elsewhere");
+    return ExitCode::environment;
+}
+
+}  // namespace
+
 ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     CLI::App program{"Bezant: a blockchain and cryptocurrency, simulated or on a real network",
                      "bezant"};
@@ -219,17 +230,6 @@ ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     }
     return ExitCode::usage;
 }
-
-/// Turns success into a failure if a file has not taken all output. A pipe's reader may leave
-/// early.
-ExitCode with_output_checked(ExitCode code) {
-    const bool has_failed = std::fflush(stdout) != 0 || std::ferror(stdout) != 0;
-    if (code != ExitCode::good || !has_failed || !system::is_output_file()) return code;
-    print_error("the output could not be written", "make room on the disk, or write it elsewhere");
-    return ExitCode::environment;
-}
-
-}  // namespace
 
 void print_error(std::string_view what, std::string_view advice) {
     std::fflush(stdout);

@@ -12,6 +12,8 @@
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/network/club_folder.hpp"
+#include "cli/network/network_command.hpp"
 #include "cli/network/signers/signer_list.hpp"
 #include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
@@ -32,6 +34,10 @@
 namespace bezant::cli {
 
 namespace {
+
+constexpr std::string_view privacy_of_members =
+    "Tell the members: each has one lasting address, so a payee can see a payer's\n"
+    "balance and all her purchases.\n";
 
 struct FoundingFlags {
     std::string path;
@@ -207,7 +213,7 @@ Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
     file.schedule = schedule_named(flags.schedule).value();
     file.subsidy = amount_from_text(flags.subsidy).value();
     for (const std::string& text : flags.owners) {
-        const std::size_t sign = text.find('=');
+        const std::size_t sign = text.rfind('=');
         if (sign == text.npos)
             return unexpected{
                 usage_error("--owner " + text + " has no amount", "write ADDRESS=AMOUNT")};
@@ -261,7 +267,8 @@ void warn_of_high_floor(double hash_rate) {
                         processors, own)));
 }
 
-Result<void> found_network(const FoundingFlags& flags) {
+/// Writes the network's file and the wallets of its owners, and returns its rules.
+Result<Parameters> write_network(const FoundingFlags& flags) {
     if (system::is_taken(flags.path) || built_in_parameters(flags.path) ||
         flags.path.ends_with(".bzt")) {
         return unexpected{
@@ -274,17 +281,21 @@ Result<void> found_network(const FoundingFlags& flags) {
     const auto rules = parameters_of(*file);
     if (!rules) return unexpected{as_kind(ErrorKind::usage, rules.error())};
     if (auto written = system::write_file(flags.path, as_bytes(text_of(*file, *rules))); !written)
-        return written;
-    if (auto written = write_wallets(flags, wallets, *rules); !written) return written;
+        return unexpected{written.error()};
+    if (auto written = write_wallets(flags, wallets, *rules); !written)
+        return unexpected{written.error()};
+    return rules;
+}
+
+Result<void> found_network(const FoundingFlags& flags) {
+    const auto rules = write_network(flags);
+    if (!rules) return unexpected{rules.error()};
     if (auto explained = explain_network(flags.path); !explained) return explained;
     fmt::print("\nWhoever has {0} can join: bezant node --network {0}{1}\n", flags.path,
                flags.peers.empty() ? " --connect HOST" : "");
     if (rules->is_signed())
         fmt::print("Each signer runs such a node, with --sign and the file of her key.\n");
-    if (rules->currency)
-        fmt::print(
-            "Tell the members: each has one lasting address, so a payee can see a payer's balance\n"
-            "and all her purchases.\n");
+    if (rules->currency) fmt::print("{}", privacy_of_members);
     if (rules->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }
@@ -339,6 +350,20 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
 }
 
 }  // namespace
+
+Result<void> found_club(const std::filesystem::path& folder, const Currency& currency,
+                        const std::string& money, const std::string& password_file) {
+    FoundingFlags flags;
+    flags.path = (folder / club_network_name).string();
+    flags.file.name = currency.title;
+    flags.unit = currency.unit;
+    flags.owners = {(folder / club_wallet_name).string() + '=' + money};
+    flags.signers = {(folder / club_key_name).string()};
+    flags.password_file = password_file;
+    if (const auto rules = write_network(flags); !rules) return unexpected{rules.error()};
+    fmt::print("{}", privacy_of_members);
+    return {};
+}
 
 Command add_network(CLI::App& program) {
     CLI::App* app =

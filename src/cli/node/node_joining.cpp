@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "cli/network/club_folder.hpp"
 #include "cli/network/known_network.hpp"
 #include "cli/network/served_network.hpp"
 #include "cli/wallet/light/joining.hpp"
@@ -21,8 +22,6 @@ namespace bezant::cli {
 namespace {
 
 // Both are beside the store, which an operator may have to move away.
-constexpr const char* joined_file_name = "network.toml";
-constexpr const char* joined_key_name = "signer.key";
 
 /// A node that has joined does not need the server, and must not be held up by it.
 constexpr WebClient::Patience patience_at_restart{std::chrono::seconds{1}, std::chrono::seconds{3}};
@@ -61,7 +60,7 @@ std::vector<std::string> servers_to_ask(const light::Link& invitation) {
 /// Refuses a folder that has the file or the store of another network. A store whose network is
 /// not noted is checked when the node opens it.
 Result<void> check_folder(const std::filesystem::path& folder, const light::Fingerprint& invited) {
-    std::vector<std::string> names{(folder / joined_file_name).string()};
+    std::vector<std::string> names{(folder / club_network_name).string()};
     if (system::is_taken(folder / "store") && system::is_taken(folder / "network"))
         names.push_back(known_network(folder, {}).value_or(""));
     for (const std::string& name : names) {
@@ -81,7 +80,7 @@ Result<void> check_folder(const std::filesystem::path& folder, const light::Fing
 std::optional<JoinedNetwork> saved_network(const std::filesystem::path& given,
                                            const light::Fingerprint& invited) {
     for (const auto& folder : given.empty() ? default_folders() : std::vector{given}) {
-        const auto file = read_network_file((folder / joined_file_name).string());
+        const auto file = read_network_file((folder / club_network_name).string());
         if (file && fingerprint_of(*file) == invited) return JoinedNetwork{folder, *file};
     }
     return std::nullopt;
@@ -92,7 +91,7 @@ Result<JoinedNetwork> save(JoinedNetwork joined) {
         return unexpected{made.error()};
     const std::string text = text_of(joined.file, parameters_of(joined.file).value());
     const auto written =
-        system::write_private_file(joined.folder / joined_file_name, as_bytes(text));
+        system::write_private_file(joined.folder / club_network_name, as_bytes(text));
     if (!written) return unexpected{written.error()};
     return joined;
 }
@@ -164,7 +163,7 @@ Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags) {
     const auto joined = join_network(flags, *invitation);
     if (!joined) return failure_to_join(joined.error());
     flags.folder = joined->folder.string();
-    flags.network = (joined->folder / joined_file_name).string();
+    flags.network = (joined->folder / club_network_name).string();
     if (app.count("--index") == 0) flags.index = true;
     if (app.count("--serve-wallets") == 0 && flags.index) flags.serve_wallets = "0.0.0.0:7434";
     // The members' phones keep their wallets with the page that has invited them.
@@ -174,7 +173,7 @@ Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags) {
         !joined->file.signers.empty())
         flags.wallets_page = invitation->server;
     if (!joined->file.signers.empty() && app.count("--sign") == 0) {
-        flags.signing_key = (joined->folder / joined_key_name).string();
+        flags.signing_key = (joined->folder / club_key_name).string();
         if (const auto key = node::load_or_make_signing_key(flags.signing_key); !key)
             return failure_to_join(key.error());
     }
@@ -195,7 +194,7 @@ void print_signing_key(const node::RunningNode& node) {
 }
 
 bool has_joined_key(const std::filesystem::path& folder) {
-    return system::is_taken(folder / joined_key_name);
+    return system::is_taken(folder / club_key_name);
 }
 
 void admit_joining_nodes(serving::WalletServer& server, const node::RunningNode& node,

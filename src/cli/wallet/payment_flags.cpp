@@ -65,7 +65,8 @@ void add_fee_flags(CLI::App& app, FeeFlags& flags) {
 
 void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
     app.add_option("address", flags.address,
-                   "Address to pay to; or, in quotes, a link that asks for a payment")
+                   "Address to pay to, or the name of a member; or, in quotes, a link that asks "
+                   "for a payment")
         ->required();
     app.add_option("amount", flags.amount,
                    "Amount, such as 1.5; or 'all', for everything that can be spent now");
@@ -84,6 +85,11 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
                         ? "amount is required"
                         : fmt::format("'{}' is not an amount that can be paid", payee->amount),
                     "write a number with at most eight decimals, such as 1.5, or 'all'")};
+}
+
+std::string address_or_link(const std::string& text) {
+    const auto link = text.contains('#') ? light::link_from_text(text) : light::Link{};
+    return link && !link->address.empty() ? link->address : text;
 }
 
 Result<void> check_network(const light::Fingerprint& network, const BlockHash& genesis) {

@@ -46,6 +46,9 @@ struct Payee {
     light::Fingerprint epoch{};
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
+/// Returns the address in a link, or else the text itself.
+[[nodiscard]] std::string address_or_link(const std::string& text);
+
 /// Refuses a link whose fingerprint is that of another network. An empty one fits all.
 [[nodiscard]] Result<void> check_network(const light::Fingerprint& network,
                                          const BlockHash& genesis);

@@ -14,19 +14,20 @@ Command add_wallet(CLI::App& program) {
     app->footer(
         "Name the wallet with --wallet FILE. A command that needs the chain uses the running node\n"
         "that has this wallet, or else the wallet's servers. Name one of those once with "
-        "--server.\n"
+        "--server.\nWithout these flags, commands use the wallet of this machine's 'bezant club'.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
-        add_wallet_create(*app),        add_wallet_restore(*app),  add_wallet_show(*app),
-        add_wallet_address(*app),       add_wallet_request(*app),  add_wallet_requests(*app),
-        add_wallet_balance(*app),       add_wallet_send(*app),     add_wallet_bump(*app),
-        add_wallet_merge(*app),         add_wallet_prepare(*app),  add_wallet_submit(*app),
-        add_wallet_abandon(*app),       add_wallet_servers(*app),  add_wallet_history(*app),
-        add_wallet_statement(*app),     add_wallet_vouchers(*app), add_wallet_take_back(*app),
-        add_wallet_comment(*app),       add_wallet_rescan(*app),   add_wallet_backup(*app),
-        add_wallet_recover(*app),       add_wallet_export(*app),   add_wallet_gap_limit(*app),
-        add_wallet_password(*app),      add_wallet_sign(*app),     add_wallet_sign_message(*app),
-        add_wallet_verify_message(*app)};
+        add_wallet_create(*app),    add_wallet_restore(*app),      add_wallet_show(*app),
+        add_wallet_address(*app),   add_wallet_request(*app),      add_wallet_requests(*app),
+        add_wallet_withdraw(*app),  add_wallet_balance(*app),      add_wallet_send(*app),
+        add_wallet_bump(*app),      add_wallet_merge(*app),        add_wallet_prepare(*app),
+        add_wallet_submit(*app),    add_wallet_abandon(*app),      add_wallet_servers(*app),
+        add_wallet_history(*app),   add_wallet_statement(*app),    add_wallet_vouchers(*app),
+        add_wallet_take_back(*app), add_wallet_redeem(*app),       add_wallet_members(*app),
+        add_wallet_name(*app),      add_wallet_refund(*app),       add_wallet_comment(*app),
+        add_wallet_rescan(*app),    add_wallet_backup(*app),       add_wallet_recover(*app),
+        add_wallet_export(*app),    add_wallet_gap_limit(*app),    add_wallet_password(*app),
+        add_wallet_sign(*app),      add_wallet_sign_message(*app), add_wallet_verify_message(*app)};
     return {app, [commands] {
                 if (const auto forbidden = system::forbid_core_files(); !forbidden)
                     return print_failure(forbidden.error());

@@ -41,6 +41,11 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_statement(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_vouchers(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_take_back(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_redeem(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_members(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_name(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_refund(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_withdraw(CLI::App& wallet);
 
 // This one is for light wallets only.
 [[nodiscard]] Command add_wallet_servers(CLI::App& wallet);

@@ -17,7 +17,7 @@ struct PrepareOptions {
 
 Result<void> prepare(const PrepareOptions& options) {
     const PaymentFlags& flags = options.payment;
-    const auto payee = payee_of(flags);
+    auto payee = payee_of(flags);
     if (!payee) return unexpected{payee.error()};
     const auto wallet = open_to_pay(flags.location, WalletUse::write, *payee);
     if (!wallet) return unexpected{wallet.error()};

@@ -7,6 +7,7 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
@@ -95,7 +96,8 @@ void print_requests(const json::value& requests, const std::optional<Currency>& 
         const auto amount = [&](std::string_view name) {
             return amount_in(each, name).value_or(Amount{});
         };
-        std::string state = text_in(each, "kind") == "standing" ? "open" : text_in(each, "state");
+        std::string state = text_in(each, "state");
+        if (text_in(each, "kind") == "standing" && state != "withdrawn") state = "open";
         std::ranges::replace(state, '_', ' ');
         text += fmt::format(
             "{:%Y-%m-%d %H:%M}  {:>14}  {:<8}  {}",
@@ -137,6 +139,18 @@ Result<std::vector<Due>> read_dues(const ReceivingFlags& flags,
     return dues;
 }
 
+/// Refuses a name that the wallet does not know, unless it knows none, as after a restoration.
+Result<void> check_members(const std::vector<Due>& dues, WalletBackend& wallet) {
+    if (!wallet.currency()) return {};
+    const auto members = Members::of(wallet);
+    if (!members) return unexpected{members.error()};
+    for (const Due& due : dues) {
+        if (auto known = members->check(due.member); !known && !members->all().empty())
+            return unexpected{Error{due.where, known.error().what, known.error().advice}};
+    }
+    return {};
+}
+
 /// The whole list is checked before the first request is made.
 Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<Due>& dues,
                                 WalletBackend& wallet, bool is_second_look = false) {
@@ -164,7 +178,12 @@ Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<D
         if (!made) return unexpected{made.error()};
         has_found_money =
             has_found_money || (!kept && !items_of(member_of(*made, "txids")).empty());
-        requests.push_back(*made);
+        if (text_in(*made, "state") == "withdrawn") {
+            fmt::print(stderr, "{}: that request was withdrawn, and is left out\n",
+                       dues[row].where);
+        } else {
+            requests.push_back(*made);
+        }
     }
     // A restored wallet has just learned that it made these requests before, perhaps last year.
     if (has_found_money && !is_second_look) return request_of_members(flags, dues, wallet, true);
@@ -181,7 +200,10 @@ Result<void> make_request(const ReceivingFlags& flags) {
     if (!members) return unexpected{members.error()};
     if (!wallet) return unexpected{wallet.error()};
     if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
-    if (!flags.table.empty()) return request_of_members(flags, *members, **wallet);
+    if (!flags.table.empty()) {
+        if (auto known = check_members(*members, **wallet); !known) return known;
+        return request_of_members(flags, *members, **wallet);
+    }
     const auto made = (*wallet)->request(flags.terms());
     if (!made) return unexpected{made.error()};
     return hand_out_requests(flags, json::array(1, *made), **wallet);
@@ -220,7 +242,18 @@ Result<std::string> new_address(const WalletLocation& location, const keys::Wall
     return address_of(*owner, prefix);
 }
 
-Result<void> hand_out(const ReceivingFlags& flags) {
+Result<void> withdraw_request(const WalletLocation& location, const std::string& request) {
+    const auto wallet = open_backend(location, WalletUse::write);
+    if (!wallet) return unexpected{wallet.error()};
+    const std::string address = address_or_link(request);
+    if (auto done = (*wallet)->withdraw(address); !done) return done;
+    print_result(location.is_json, json::object{{"address", address}},
+                 "the request is withdrawn; a payer who has its link can still pay it\n");
+    return {};
+}
+
+Result<void> hand_out(ReceivingFlags& flags) {
+    if (auto found = flags.location.find_file(); !found) return found;
     if (flags.is_link) return make_request(flags);
     const auto file = node::read_wallet_file(flags.location.wallet);
     if (!file) return unexpected{file.error()};
@@ -250,7 +283,7 @@ std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
 Command add_wallet_address(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("address", "Print an address to receive a payment");
     const auto flags = std::make_shared<ReceivingFlags>();
-    add_wallet_file(*app, flags->location.wallet)->required();
+    add_wallet_file(*app, flags->location.wallet);
     app->add_flag("--list", flags->lists, "List the addresses given out so far instead");
     add_json_flag(*app, flags->location.is_json);
     add_password_file(*app, flags->location.password_file);
@@ -283,6 +316,17 @@ Command add_wallet_request(CLI::App& wallet) {
     app->footer(
         "Example: bezant wallet request --wallet my.bzw --amount 20 --note \"dues of Mia\"");
     return {app, [flags] { return exit_code_of(make_request(*flags)); }};
+}
+
+Command add_wallet_withdraw(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand("withdraw", "Withdraw a request for money");
+    const auto location = std::make_shared<WalletLocation>();
+    const auto request = std::make_shared<std::string>();
+    app->add_option("request", *request, "Its address or, in quotes, its link")->required();
+    add_wallet_location(*app, *location);
+    app->footer("Example: bezant wallet withdraw tbzt1example --wallet my.bzw");
+    return {app,
+            [location, request] { return exit_code_of(withdraw_request(*location, *request)); }};
 }
 
 Command add_wallet_requests(CLI::App& wallet) {

@@ -164,9 +164,9 @@ Command add_wallet_send(CLI::App& wallet) {
                     "A text to keep with the payment in the wallet (default: the note of the link)")
         ->option_text("TEXT");
     app->get_option("address")->required(false);
-    app->add_option(
-           "--table", options->table,
-           "Pay each row of a CSV file once; its columns are address (or a link), amount and note")
+    app->add_option("--table", options->table,
+                    "Pay each row of a CSV file once; its columns are address (or a link, or the "
+                    "name of a member), amount and note")
         ->option_text("FILE")
         ->excludes("address", "--idempotency-key", "--comment", "--fee-included");
     add_run_flag(*app, options->run,

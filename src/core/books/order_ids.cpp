@@ -36,14 +36,22 @@ OrderId id_of_row(OrderId of_run, const PublicKeyHash& payee, std::uint32_t numb
     return of_run;
 }
 
+OrderId numbered_id(std::string_view tag, std::uint32_t number, std::string_view text) {
+    Bytes bytes;
+    Encoder out{bytes};
+    out.u32(number);
+    out.raw(as_bytes(text));
+    return short_hash<OrderId>(tag, bytes);
+}
+
 }  // namespace
 
 OrderId id_of_key(std::string_view key, std::uint32_t position) {
-    Bytes bytes;
-    Encoder out{bytes};
-    out.u32(position);
-    out.raw(as_bytes(key));
-    return short_hash<OrderId>("bezant/id/key", bytes);
+    return numbered_id("bezant/id/key", position, key);
+}
+
+OrderId id_of_voucher(std::string_view member, std::uint32_t number) {
+    return numbered_id("bezant/id/voucher", number, member);
 }
 
 OrderId id_of_request(const Address& request) {
@@ -76,6 +84,28 @@ bool is_of_run(const OrderId& id, const std::string& run) {
 PaymentTopic topic_of(TopicKind kind, std::string_view text) {
     auto topic = short_hash<PaymentTopic>("bezant/topic", as_bytes(text));
     topic.bytes.front() = static_cast<Byte>(kind);
+    return topic;
+}
+
+std::optional<Amount> price_in(const PaymentTopic& topic) {
+    if (!is_kind(topic, TopicKind::standing)) return std::nullopt;
+    std::uint64_t hundredths = 0;
+    for (std::size_t i = price_bytes; i > 0; --i) hundredths = hundredths << 8U | topic.bytes.at(i);
+    return Amount{std::min(hundredths, UINT64_MAX / hundredth.value) * hundredth.value};
+}
+
+std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale) {
+    if (sale.id == OrderId{} || is_kind(sale.topic, TopicKind::refund)) return std::nullopt;
+    Bytes bytes;
+    Encoder{bytes}.fields(payer, sale.id);
+    return Refund{{payer, refund_topic(sale.id)}, short_hash<OrderId>("bezant/id/refund", bytes)};
+}
+
+PaymentTopic new_topic(Time now, std::string_view random) {
+    constexpr std::size_t time_bytes = 7;
+    PaymentTopic topic = topic_of(TopicKind::request, random);
+    for (std::size_t i = 0; i < time_bytes; ++i)
+        topic.bytes.at(time_bytes - i) = static_cast<Byte>(now.microseconds >> 8 * i);
     return topic;
 }
 

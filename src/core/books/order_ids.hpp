@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include <optional>
+#include "core/base/time.hpp"
 #include "core/ledger/address.hpp"
 
 namespace bezant {
@@ -24,6 +26,9 @@ namespace bezant {
 /// Returns the id that pays a request for one payment.
 [[nodiscard]] OrderId id_of_request(const Address& request);
 
+/// Returns the id that funds a member's voucher. Her first one has the number 0.
+[[nodiscard]] OrderId id_of_voucher(std::string_view member, std::uint32_t number);
+
 /// Returns the ids of rows in a run. The rows of each payee get her lowest numbers whose ids are
 /// not `taken`, by rising amount, so the order of a table does not matter.
 [[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
@@ -38,13 +43,38 @@ enum class TopicKind : Byte {
     standing,     ///< for many payments; the topic has the price in the clear
     voucher,      ///< the payment funds a voucher; the topic is the salt of its secret
     redemption,   ///< the payment redeems a voucher
+    refund,       ///< the payment gives a sale back; the rest of the topic is that of the sale's id
 };
 
 /// Returns a topic of this kind that follows from a text.
 [[nodiscard]] PaymentTopic topic_of(TopicKind kind, std::string_view text);
 
+/// Returns the topic of a new address, from a random text. Later ones compare greater.
+[[nodiscard]] PaymentTopic new_topic(Time now, std::string_view random);
+
 /// Returns the topic of a standing request. The price is in whole hundredths, and 0 for any.
 [[nodiscard]] PaymentTopic standing_topic(Amount price, std::string_view note);
+
+/// Returns the price in the topic of a standing request; nothing for another topic.
+[[nodiscard]] std::optional<Amount> price_in(const PaymentTopic& topic);
+
+/// Where the money of a sale goes back to, and the id under which that happens once.
+struct Refund {
+    Address payee;
+    OrderId id;
+};
+
+/// Returns the topic by which a payer recognises the refund of her order with this id.
+[[nodiscard]] inline PaymentTopic refund_topic(const OrderId& sale) {
+    PaymentTopic topic{sale.bytes};
+    topic.bytes.front() = static_cast<Byte>(TopicKind::refund);
+    return topic;
+}
+
+/// Returns the refund of an output with this first reference, whose payment's first input is of
+/// `payer`. It depends on no transaction id, so a sale that was undone and repeated is refunded
+/// once. There is none for a refund, and none for a voucher's key, whose id is zeros.
+[[nodiscard]] std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale);
 
 [[nodiscard]] inline bool is_kind(const PaymentTopic& topic, TopicKind kind) {
     return topic.bytes.front() == static_cast<Byte>(kind);

@@ -28,18 +28,18 @@ bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const Wal
     });
 }
 
-/// Whether it takes a coin to keep an order and a failed payment from both being confirmed, on a
-/// network with a currency. An order with a name is a repeat only if it has the same id, and the
-/// ledger sees to that. A payment that a person types again has a new id, and so may have one that
-/// she made to the address of a request.
-bool may_repeat_under_new_id(const SendOrder& order, const PaymentFacts& failed,
-                             const WalletBooks& books) {
-    const auto has_lost_id = [&](const OutPoint& claim) {
+/// Whether a confirmed payment uses an id of a failed one, which therefore cannot come back.
+bool has_lost_id(const PaymentFacts& failed, const WalletBooks& books) {
+    return std::ranges::any_of(claims_of(failed.transaction), [&](const OutPoint& claim) {
         return is_id_coin(claim) && books.confirmed_spender(claim) != nullptr;
-    };
-    if (std::ranges::any_of(claims_of(failed.transaction), has_lost_id)) return false;
-    if (order.requested > Amount{}) return repeats(order, failed);
-    return !order.has_named_key() && !order.purpose_at(0).id;
+    });
+}
+
+/// Whether an order with a key or a row's id is, by its own word, no repeat of payments with other
+/// ids. That holds only on a network with a currency.
+bool is_named(const SendOrder& order, const WalletBooks& books) {
+    return books.ledger().parameters().currency && order.requested == Amount{} &&
+           (order.has_named_key() || order.purpose_at(0).id);
 }
 
 /// Adds old and large coins until a payment of them is due, so that no flood holds it. They are at
@@ -84,7 +84,9 @@ bool has_payees_of(const SendOrder& order, const Transaction& payment) {
         if (!is_reference(payment, i) && !ids.empty())
             paid.insert(row(address_paid_by(payment, i), payment.outputs[i].amount, ids.front()));
     }
-    return paid == wanted;
+    // A payment of all has no change, which would come last.
+    return paid == wanted && (order.meaning != keys::AmountMeaning::all ||
+                              is_reference(payment, payment.outputs.size() - 1));
 }
 
 /// Visits the ids of an order, and says of each whether it is that of a request. An order without
@@ -99,7 +101,7 @@ void each_id(const SendOrder& order, const std::function<void(const OrderId&, bo
 }
 
 /// An order repeats each failed payment of its idempotency key, and each of the same amount to one
-/// of its payees.
+/// of its payees. The ledger itself excludes those that have an id of the order.
 Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     const SendOrder& order, const WalletBooks& books, const std::set<TransactionId>& of_key,
     WalletState state, bool of_any_amount) {
@@ -108,11 +110,10 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     std::vector<keys::SpentCoin> coins;
     for (const PaymentFacts* failed : books.failed()) {
         const bool has_key = of_key.contains(failed->id);
-        if (books.ledger().parameters().currency &&
-            (has_key || !may_repeat_under_new_id(order, *failed, books)))
+        if (books.ledger().parameters().currency && (has_key || has_lost_id(*failed, books)))
             continue;
         if (!has_key && !pays_any(*failed, payees)) continue;
-        const bool is_repeated = has_key || repeats(order, *failed);
+        const bool is_repeated = has_key || (repeats(order, *failed) && !is_named(order, books));
         if (!is_repeated && !of_any_amount) continue;
         const Exclusion exclusion = exclusion_of(*failed, books);
         if (exclusion.coin) {

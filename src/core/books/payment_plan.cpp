@@ -213,6 +213,10 @@ std::string_view to_text(SendError error) {
             return phrase_id(
                 "the amount is too small: it is dust, which costs more to spend than it is "
                 "worth");
+        case SendError::voucher_address:
+            return phrase_id(
+                "this is the address of a voucher, which no wallet watches, so the money would "
+                "reach nobody; ask the payee for her own address");
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
         case SendError::key_of_another:

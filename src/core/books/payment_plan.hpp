@@ -31,7 +31,7 @@ inline constexpr std::string_view random_key_prefix = "random-";
 struct Purpose {
     PaymentTopic topic{};
     std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
-    bool is_single_request = false;  ///< as if SendOrder::requested were its amount
+    bool is_single_request = false;  ///< it is refused if its address has got anything
 };
 
 /// An order to pay.
@@ -107,7 +107,8 @@ enum class SendError : std::uint8_t {
     may_be_paid,       ///< see UserWallet::may_have_paid
     database_locked,
     dust,
-    // Only on a network with a currency.
+    voucher_address,  ///< see pays_voucher_address
+                      // Only on a network with a currency.
     fractional_amount,
     request_is_paid,  ///< with another amount, or as one of several payees
     needs_sweep,      ///< a payment to sign elsewhere would have no coin of the lasting key

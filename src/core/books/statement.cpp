@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
+#include "core/books/club/till.hpp"
 #include "core/ledger/address.hpp"
 
 namespace bezant {
@@ -33,7 +34,30 @@ std::string comment_on(const PaymentFacts& payment, const WalletRecords& records
     return payment.transaction.lock_height == Height{0} ? "as a first owner" : "for making a block";
 }
 
+/// Completes the row of an output that others have paid.
+void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t output,
+               const WalletBooks& books, const WalletRecords& records) {
+    const Parameters& rules = books.ledger().parameters();
+    const Input& first = payment.transaction.inputs.front();
+    const PublicKeyHash payer = public_key_hash(first.public_key);
+    row.payer = address_of(payer, rules.address_prefix);
+    row.coin = coin_text(first.previous);
+    if (!rules.currency) return;
+    row.name = records.label({LabelKind::address, payer.bytes});
+    if (const PaymentFacts* const purchase = purchase_refunded_by(payment, output, books);
+        purchase != nullptr && row.note.empty())
+        row.note = refund_note(comment_on(*purchase, records));
+}
+
 }  // namespace
+
+std::string refund_note(const std::string& purchase) {
+    return purchase.empty() ? "refund" : "refund of " + purchase;
+}
+
+std::string coin_text(const OutPoint& coin) {
+    return fmt::format("{}:{}", to_hex_reversed(coin.transaction.view()), coin.index);
+}
 
 WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
                              const keys::Keyring& keyring, const WalletRecords& records) {
@@ -71,15 +95,15 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         row.output = payment.coin_at(i).index;
         const Address address = address_paid_by(payment.transaction, i);
         row.address = address_of(address, prefix);
-        if (is_outgoing) row.ids = ids_after(payment.transaction, i);
+        row.ids = ids_after(payment.transaction, i);
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing)
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
         if (!note.empty()) row.note = note;
-        if (item.payment.kind == PaymentKind::others)
-            row.payer =
-                address_of(public_key_hash(payment.transaction.inputs.front().public_key), prefix);
+        if (is_outgoing && row.note.empty() && is_kind(address.topic, TopicKind::refund))
+            row.note = refund_note({});
+        if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);
     }
     if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
     if (rows.empty()) add_row(Amount{}, false);
@@ -106,6 +130,13 @@ Amount balance_of(const WalletStatement& statement) {
         units -= row.fee.value_or(Amount{}).value;
     }
     return Amount{units};
+}
+
+std::set<OrderId> used_ids(const WalletStatement& statement) {
+    std::set<OrderId> used;
+    for (const StatementRow& row : statement)
+        if (row.is_outgoing && !has_failed(row.status)) used.insert(row.ids.begin(), row.ids.end());
+    return used;
 }
 
 std::string_view status_text(const StatementRow& row) {

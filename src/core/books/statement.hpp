@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "core/books/wallet_books.hpp"
 #include "core/books/wallet_records.hpp"
 #include "core/text/json.hpp"
@@ -30,9 +31,10 @@ struct StatementRow {
     /// made together with others, or stands for a payment to itself. It has none of the rest.
     std::optional<std::uint32_t> output{};
     std::string address{};       ///< that the output pays
-    std::string name{};          ///< of the payee, if the row is outgoing
+    std::string name{};          ///< of the payee, or of the payer
     std::string payer{};         ///< the address of the first input, if others have paid
-    std::vector<OrderId> ids{};  ///< of the references of an outgoing row
+    std::vector<OrderId> ids{};  ///< of its references
+    std::string coin{};  ///< that the first input spends, as TXID:OUTPUT, if others have paid
 
     friend bool operator==(const StatementRow&, const StatementRow&) = default;
 };
@@ -43,6 +45,12 @@ using WalletStatement = std::vector<StatementRow>;
 
 /// Returns a time in seconds since 1970 as a row has it. Such texts compare as their times do.
 [[nodiscard]] std::string statement_time(std::int64_t time);
+
+/// Returns the note of a refund, from that of its sale or purchase.
+[[nodiscard]] std::string refund_note(const std::string& purchase);
+
+/// Returns a coin as StatementRow::coin has it.
+[[nodiscard]] std::string coin_text(const OutPoint& coin);
 
 /// Returns the rows of one payment of the history.
 [[nodiscard]] WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
@@ -56,6 +64,9 @@ using WalletStatement = std::vector<StatementRow>;
 /// Returns the counted income, less the counted expenses and fees. That is the wallet's balance,
 /// with pending and immature coins.
 [[nodiscard]] Amount balance_of(const WalletStatement& statement);
+
+/// Returns the ids that the wallet's payments use, unless those have failed.
+[[nodiscard]] std::set<OrderId> used_ids(const WalletStatement& statement);
 
 /// Returns the status as the statement's formats name it: "stuck", or the text of a PaymentStatus.
 [[nodiscard]] std::string_view status_text(const StatementRow& row);

@@ -24,8 +24,9 @@ json::object statement_row_json(const StatementRow& row) {
     if (!row.output) return cells;
     cells["address"] = row.address;
     cells["output"] = std::to_string(*row.output);
-    if (row.is_outgoing) cells["name"] = row.name;
+    if (row.is_outgoing || !row.name.empty()) cells["name"] = row.name;
     if (!row.payer.empty()) cells["from"] = row.payer;
+    if (!row.coin.empty()) cells["coin"] = row.coin;
     std::string ids;
     for (const OrderId& id : row.ids) ids.append(ids.empty() ? "" : " ").append(to_hex(id.view()));
     if (!ids.empty()) cells["ids"] = ids;
@@ -74,7 +75,8 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
                         .address = text_in(cells, "address"),
                         .name = text_in(cells, "name"),
                         .payer = text_in(cells, "from"),
-                        .ids = ids_from_text(text_in(cells, "ids"))};
+                        .ids = ids_from_text(text_in(cells, "ids")),
+                        .coin = text_in(cells, "coin")};
 }
 
 }  // namespace

@@ -34,9 +34,13 @@ struct RequestTerms {
     /// same key gives the same request on each device. It must not be empty there: a caller who has
     /// no name for the request draws one, and begins it with `random_key_prefix`.
     std::string key{};
+    // Of dues on such a network.
+    std::string run{};
+    std::string member{};
 };
 
-enum class RequestState : std::uint8_t { open, paid_in_part, paid, paid_more_than_once };
+/// A single request that is paid after its withdrawal counts as paid.
+enum class RequestState : std::uint8_t { open, paid_in_part, paid, paid_more_than_once, withdrawn };
 [[nodiscard]] std::string_view to_text(RequestState state);
 
 /// A request, and what the present chain has paid for it.
@@ -49,6 +53,8 @@ struct RequestReport {
     Amount waiting{};                       ///< with none, also if it is undone
     std::vector<TransactionId> payments{};  ///< of both sums, newest first
     PaymentTopic topic{};
+    std::string run{};
+    std::string member{};
 
     [[nodiscard]] Address address() const { return {owner, topic}; }
 };
@@ -143,6 +149,10 @@ public:
     [[nodiscard]] std::uint32_t requests_left() const;
     /// Makes a request. A standing one is made only once with the same terms.
     [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
+    /// Withdraws a request: it no longer counts as owed. A payer who has its link can still pay it.
+    /// Making a standing request again takes that back.
+    [[nodiscard]] Result<ChangeSet> withdraw(const Address& request) const;
+
     /// Returns all standing requests and the newest `single_max` single ones, newest first. The
     /// cost is linear in all requests, and in the payments to the returned requests.
     [[nodiscard]] std::vector<RequestReport> requests(std::size_t single_max = SIZE_MAX) const;
@@ -154,6 +164,8 @@ private:
         const SendOrder& order) const;
     [[nodiscard]] Result<std::optional<Receipt>, SendError> chained_before(
         const SendOrder& order) const;
+    [[nodiscard]] std::optional<SendError> refusal_of_payees(const SendOrder& order) const;
+    [[nodiscard]] bool counts_earlier_payments(const SendOrder& order) const;
     [[nodiscard]] bool needs_sweep(const keys::CoinChoice& choice) const;
     [[nodiscard]] std::vector<Output> outputs_with_references(const keys::CoinChoice& choice,
                                                               SendOrder order) const;

@@ -2,6 +2,7 @@
 // Whether and how an order is paid.
 #include <algorithm>
 
+#include "core/books/club/voucher_addresses.hpp"
 #include "core/books/node_policy.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/crypto/hash.hpp"
@@ -69,10 +70,16 @@ Result<std::optional<Receipt>, SendError> UserWallet::chained_before(const SendO
     return receipt;
 }
 
+/// Whether all payments to the order's address are for its request. Those to a lasting address
+/// without a topic are for anything.
+bool UserWallet::counts_earlier_payments(const SendOrder& order) const {
+    return order.requested > Amount{} && (!currency() || order.payee_at(0).has_topic());
+}
+
 Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
     auto known = currency() ? chained_before(order) : recorded_before(order);
     if (known ? known->has_value() : known.error() != SendError::request_is_paid) return known;
-    if (order.requested > Amount{}) {
+    if (counts_earlier_payments(order)) {
         const auto [sum, newest] = paid_to(order.payee_at(0));
         if (sum >= order.requested && (known || sum == order.outputs.front().amount)) return newest;
     }
@@ -191,21 +198,29 @@ Random UserWallet::random_for(const SendOrder& order) const {
     return Random{Decoder{hash.view()}.u64("seed") + books_.free_coins().sum().value};
 }
 
+/// Returns why the payees of an order must not be paid, whatever coins the wallet has.
+std::optional<SendError> UserWallet::refusal_of_payees(const SendOrder& order) const {
+    for (std::size_t i = 0; i < order.outputs.size(); ++i) {
+        if (is_fractional(order.outputs[i].amount, currency())) return SendError::fractional_amount;
+        if (order.purpose_at(i).is_single_request && order.payee_at(i).has_topic() &&
+            paid_to(order.payee_at(i)).newest)
+            return SendError::request_is_paid;
+    }
+    if (const auto known = currency() ? payment_by_ids(order, books_) : nullptr; !known)
+        return known.error();
+    if (pays_voucher_address(order, books_, keyring_, records_)) return SendError::voucher_address;
+    return std::nullopt;
+}
+
 PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     const auto may_be_paid = [&](const Output& output) {
         return source_.unverified_payees.contains(output.owner);
     };
     if (has_unread_blocks(source_.state) || std::ranges::any_of(order.outputs, may_be_paid))
         return unexpected{SendError::scanning};
-    const auto has_fraction = [&](const Output& each) {
-        return is_fractional(each.amount, currency());
-    };
-    if (std::ranges::any_of(order.outputs, has_fraction))
-        return unexpected{SendError::fractional_amount};
-    if (const auto known = currency() ? payment_by_ids(order, books_) : nullptr; !known)
-        return unexpected{known.error()};
+    if (const auto refusal = refusal_of_payees(order)) return unexpected{*refusal};
     std::optional<Amount> rest;
-    if (order.requested > Amount{}) {
+    if (counts_earlier_payments(order)) {
         const Amount paid = paid_to(order.payee_at(0)).sum;
         if (paid >= order.requested) return unexpected{SendError::above_request};
         if (paid > Amount{}) rest = Amount{order.requested.value - paid.value};

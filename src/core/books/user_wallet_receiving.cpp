@@ -53,10 +53,20 @@ void add_confirmed(RequestReport& report, const WalletBooks& books,
     report.state = state_of(report, smallest);
 }
 
+/// Returns a known request, and takes its withdrawal back.
+Decided<RequestReport> in_force(RequestReport report) {
+    ChangeSet changes;
+    if (report.state == RequestState::withdrawn) {
+        changes.records.labels[subject_of(report.address().key(), RequestFact::withdrawn)] = "";
+        report.state = RequestState::open;
+    }
+    return {std::move(report), std::move(changes)};
+}
+
 }  // namespace
 
 std::string_view to_text(RequestState state) {
-    constexpr std::array names{"open", "paid_in_part", "paid", "paid_more_than_once"};
+    constexpr std::array names{"open", "paid_in_part", "paid", "paid_more_than_once", "withdrawn"};
     return names.at(static_cast<std::size_t>(state));
 }
 
@@ -125,12 +135,13 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
         return unexpected{
             input_error(phrase(to_text(SendError::dust)),
                         phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
-    if (terms.is_standing || terms.may_repeat_last) {
+    const bool is_named = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
+    if (terms.is_standing || (terms.may_repeat_last && !is_named)) {
         for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
             if (each.request.is_standing == terms.is_standing &&
                 each.request.amount == terms.amount && each.note == terms.note &&
-                (terms.is_standing || each.payments.empty()))
-                return Decided<RequestReport>{std::move(each)};
+                (terms.is_standing || (each.payments.empty() && each.state == RequestState::open)))
+                return in_force(std::move(each));
             if (!terms.is_standing) break;
         }
     }
@@ -165,10 +176,20 @@ Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& 
                                       "use a new key for each request")};
     }
     auto time = static_cast<std::uint32_t>(unix_seconds(source_.now));
-    if (const auto incomes = books_.incomes_of(address); !incomes.empty())
+    if (const auto incomes = books_.incomes_of(address); !incomes.empty()) {
         time = std::min(time, books_.on_chain(incomes.front().payment)->time);
+        if (!terms.is_standing && terms.amount > Amount{} && incomes.front().sum != terms.amount) {
+            return unexpected{input_error(
+                "\"" + terms.note + "\" was asked for before, and has got " +
+                    money_text(incomes.front().sum, currency()),
+                "ask for that amount or leave it out; a difference needs another note or key")};
+        }
+    }
     changes.records.requests[key] = {terms.amount, terms.is_standing, time, Height{0}};
     if (!terms.note.empty()) changes.records.labels[{LabelKind::address, key.bytes}] = terms.note;
+    if (!terms.run.empty()) changes.records.labels[subject_of(key, RequestFact::run)] = terms.run;
+    if (!terms.member.empty())
+        changes.records.labels[subject_of(key, RequestFact::member)] = terms.member;
     const UserWallet afterwards{books_, keyring_, changes.records, source_};
     return Decided<RequestReport>{afterwards.reports_on({&key, 1}).front(), changes};
 }
@@ -181,13 +202,31 @@ std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash>
         reports.push_back({.owner = address.owner,
                            .request = records_.requests.at(key),
                            .note = records_.label({LabelKind::address, key.bytes}),
-                           .topic = address.topic});
+                           .topic = address.topic,
+                           .run = records_.label(subject_of(key, RequestFact::run)),
+                           .member = records_.label(subject_of(key, RequestFact::member))});
     }
     if (reports.empty()) return reports;
     add_waiting(reports, books_);
     const std::uint32_t confirmations_min = books_.confirmations_to_weigh(1);
-    for (RequestReport& report : reports) add_confirmed(report, books_, confirmations_min);
+    for (RequestReport& report : reports) {
+        add_confirmed(report, books_, confirmations_min);
+        if ((report.request.is_standing || report.state < RequestState::paid) &&
+            !records_.label(subject_of(report.address().key(), RequestFact::withdrawn)).empty())
+            report.state = RequestState::withdrawn;
+    }
     return reports;
+}
+
+Result<ChangeSet> UserWallet::withdraw(const Address& request) const {
+    const PublicKeyHash key = request.key();
+    if (!records_.requests.contains(key))
+        return unexpected{input_error(phrase("this wallet has no such request"))};
+    const RequestReport report = reports_on({&key, 1}).front();
+    if (!report.request.is_standing &&
+        (report.state == RequestState::paid || report.state == RequestState::paid_more_than_once))
+        return unexpected{input_error(phrase("this request is paid, so it cannot be withdrawn"))};
+    return ChangeSet{.records = {.labels = {{subject_of(key, RequestFact::withdrawn), "yes"}}}};
 }
 
 // Addresses are handed out in order. Topics have none, so there the time decides, and then the

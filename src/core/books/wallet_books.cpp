@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include "core/base/prefetch.hpp"
+#include "core/books/club/voucher.hpp"
+#include "core/books/order_ids.hpp"
 
 namespace bezant {
 
@@ -66,6 +68,7 @@ void WalletBooks::forget_unconfirmed() {
     for (const Payment payment : std::exchange(unconfirmed_, {})) {
         changed_.erase(payment);
         own_payments_.erase(payment);
+        voucher_payments_.erase(payment);
     }
     other_pending_owners_.clear();
     verdicts_.clear();
@@ -175,7 +178,13 @@ void WalletBooks::note_owners(Payment payment) {
             }
         }
     }
-    if (concerns({}, payment->spent, keyring_)) own_payments_.insert(payment);
+    if (!concerns({}, payment->spent, keyring_)) return;
+    own_payments_.insert(payment);
+    const Transaction& own = payment->transaction;
+    if (!own.outputs.empty() &&
+        (std::ranges::count(own.outputs, voucher_salt_amount, &Output::amount) > 0 ||
+         is_kind(address_paid_by(own, 0).topic, TopicKind::voucher)))
+        voucher_payments_.insert(payment);
 }
 
 bool WalletBooks::is_change(Payment payment, std::size_t output) const {

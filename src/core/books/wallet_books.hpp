@@ -120,6 +120,9 @@ public:
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
     /// Nobody else can add to them.
     [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
+    /// Returns those of them that may fund vouchers, by a topic or by the amount of a salt.
+    [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
+
     /// Sorts payments as `visit_history` does.
     void sort_newest_first(std::vector<Payment>& payments) const;
     /// Returns for how many confirmations so many of the newest blocks count, by their work.
@@ -265,6 +268,7 @@ private:
     /// It is made for the first question, so a miner with many rewards and no request has none.
     mutable std::optional<IncomeIndex> incomes_;
     std::set<Payment> own_payments_;
+    std::set<Payment> voucher_payments_;
     std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
     mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least
     // Each coin that is unspent on the chain is in one of these.

@@ -32,6 +32,15 @@ using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
     return subject_of({payment, UINT32_MAX});
 }
 
+/// What the records know of a request besides its terms and its note. Each is a label.
+enum class RequestFact : std::uint8_t { run, member, withdrawn };
+
+/// `request` is the key of its address (Address::key).
+[[nodiscard]] inline LabelSubject subject_of(const PublicKeyHash& request, RequestFact fact) {
+    return subject_of(
+        OutPoint{TransactionId{request.bytes}, UINT32_MAX - 1 - static_cast<std::uint32_t>(fact)});
+}
+
 /// A request for money. It has an address of its own, whose label is its note.
 struct PaymentRequest {
     Amount amount;  ///< 0 if the payer chooses

@@ -2,6 +2,7 @@
 // How a light wallet checks the replies of its servers.
 #include <algorithm>
 
+#include "core/books/club/till.hpp"
 #include "core/light/synchronizer.hpp"
 #include "core/rules/transaction_format.hpp"
 
@@ -22,6 +23,19 @@ bool is_proved(const ProvenPayment& payment) {
     return payment.transaction.is_coinbase() == (payment.proof.position == 0) &&
            proves(payment.proof, full_transaction_id(payment.transaction),
                   payment.header.merkle_root);
+}
+
+/// Returns when a proved payment was made. That is its block's time. But nothing checks that time
+/// on a signed network, and a small computer may start with a wrong clock. A block that is new
+/// since the server's last answer was made between then and now.
+Time time_of(const ProvenPayment& payment, const Session& session, const Parameters& rules,
+             Time now) {
+    const Time of_block = from_unix_seconds(payment.header.time);
+    if (!rules.is_signed() || !session.synced || payment.height <= session.synced->height)
+        return of_block;
+    const bool is_possible = of_block >= session.synced->asked_at - sale_clock_error_max &&
+                             of_block <= now + sale_clock_error_max;
+    return is_possible ? of_block : now;
 }
 
 Result<void, Rejection> check_format(const Transaction& transaction, const Parameters& rules) {
@@ -234,7 +248,7 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
         if (*hash != block_hash(payment.header))
             return blame(server.known, ProblemKind::stale_proof);
         PaymentFacts facts = facts_of(payment.transaction, {}, payment.height,
-                                      from_unix_seconds(payment.header.time));
+                                      time_of(payment, server.session, stored_.parameters, now_));
         facts.sightings.insert(
             {payment.height, payment.proof.position, *hash, payment.header.time});
         const TransactionId id = facts.id;

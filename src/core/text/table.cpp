@@ -81,13 +81,20 @@ struct RowReader {
     }
 };
 
-/// "Amount (BZT)" names the column "amount".
-std::string column_name(std::string cell) {
-    for (char& letter : cell)
+std::string in_small_letters(std::string text) {
+    for (char& letter : text)
         if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-    for (const std::string_view unit : {" (bzt)", " [bzt]", " in bzt"})
-        if (cell.ends_with(unit)) cell.resize(cell.size() - unit.size());
-    return cell;
+    return text;
+}
+
+/// "Amount (BZT)" names the column "amount".
+std::string column_name(const std::string& cell, std::string_view unit) {
+    std::string name = in_small_letters(cell);
+    const std::string own = in_small_letters(std::string{unit});
+    for (const auto& ending :
+         {fmt::format(" ({})", own), fmt::format(" [{}]", own), fmt::format(" in {}", own)})
+        if (name.ends_with(ending)) name.resize(name.size() - ending.size());
+    return name;
 }
 
 /// Whether a comma has divided an amount such as 2,50 between two cells.
@@ -166,7 +173,8 @@ std::optional<Amount> amount_with_mark(const std::string& text, char mark) {
 
 }  // namespace
 
-Result<Table> read_table(std::string_view file, const std::vector<std::string>& columns) {
+Result<Table> read_table(std::string_view file, const std::vector<std::string>& columns,
+                         std::string_view unit) {
     constexpr std::size_t title_lines_max = 20;
     if (file.starts_with("PK\3\4") || file.starts_with("\xd0\xcf\x11\xe0"))
         return unexpected{error_in_line(1, "this is a spreadsheet's own format", "save it as CSV")};
@@ -180,7 +188,7 @@ Result<Table> read_table(std::string_view file, const std::vector<std::string>& 
         for (RowReader reader{text, separator};
              !reader.rest.empty() && reader.line <= title_lines_max;) {
             TableRow row = reader.next();
-            std::ranges::transform(row.cells, row.cells.begin(), column_name);
+            for (std::string& cell : row.cells) cell = column_name(cell, unit);
             const auto is_named = [&](const std::string& column) {
                 return std::ranges::count(row.cells, column) > 0;
             };

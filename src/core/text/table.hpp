@@ -28,7 +28,8 @@ struct Table {
 /// header is the first row that names the first of these columns; the others may be missing. Errors
 /// have a `line`.
 [[nodiscard]] Result<Table> read_table(std::string_view file,
-                                       const std::vector<std::string>& columns);
+                                       const std::vector<std::string>& columns,
+                                       std::string_view unit = "BZT");
 
 /// Returns the amounts above 0 that a text may mean: one for "2,50" or "1,000.5", and two for
 /// "1,000".

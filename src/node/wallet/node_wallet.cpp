@@ -276,7 +276,7 @@ void NodeWallet::share_keys() {
 }
 
 Result<Address> NodeWallet::issue_address(UserWallet::AddressUse use) {
-    if (now().currency()) return now().address_for(topic_of(TopicKind::request, key_or_random({})));
+    if (now().currency()) return now().address_for(new_topic(options_.clock(), key_or_random({})));
     has_new_changes_ = true;
     CHECK(!has_unread_blocks(state()), "the wallet knows which keys the chain has used");
     auto owner = node::issue_address(path_, &*database_, keyring_, [&] {
@@ -307,8 +307,15 @@ Result<RequestReport> NodeWallet::request(RequestTerms terms) {
     return made.value;
 }
 
+Result<void> NodeWallet::withdraw(const Address& request) {
+    const auto changes = now().withdraw(request);
+    if (!changes) return unexpected{changes.error()};
+    has_new_changes_ = true;
+    return live_->add(*changes);
+}
+
 std::optional<Address> NodeWallet::address_with(std::string_view label) const {
-    std::map<std::uint32_t, Address> found;
+    std::map<std::uint32_t, Address> found;  // of one key's topics, the oldest comes first
     for (const auto& [subject, text] : live_->content().records.labels) {
         if (subject.first != LabelKind::address || text != label) continue;
         const Address address = address_of_record({subject.second}, keyring_);

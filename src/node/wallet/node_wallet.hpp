@@ -102,6 +102,7 @@ public:
     [[nodiscard]] Result<Address> issue_address(
         UserWallet::AddressUse use = UserWallet::AddressUse::any);
     [[nodiscard]] Result<RequestReport> request(RequestTerms terms);
+    [[nodiscard]] Result<void> withdraw(const Address& request);
     [[nodiscard]] const WalletRecords& records() const { return live_->content().records; }
     [[nodiscard]] std::string label(const LabelSubject& subject) const {
         return records().label(subject);

@@ -105,6 +105,31 @@ class Currency(OwnMoneyTest):
         self.assertEqual(self.listed("again", *TABLE, "--run", "May")["amount"], Decimal("0.5"))
         self.assertEqual(self.balance("mia"), Decimal("21.5"))
 
+    def test_no_second_way_to_an_order_pays_it_again_or_drops_it(self):
+        mia = self.member("mia", 20)
+        self.write("address,amount,note", f"{mia},5,Refund")
+        self.wallet(ADA, *TABLE, "--run", "June")
+        self.write("address,amount,note", f"{mia},5,Prize")
+        self.assertIn("which the table lacks", self.wallet(ADA, *TABLE, "--run", "June", code=INPUT).stderr)
+        link = self.request("mia", "--amount", 6)
+        call = ("rpc", "--data", "ada/data", "--named")
+        self.assert_refused(INPUT, "leave that out", *call, "sendlinks", f'links=["{link}"]', "run=R", "idempotency_key=k")
+        self.rpc("--named", "sendtoaddress", f"address={address_in(link)}", "amount=6", "idempotency_key=k")
+        self.assert_refused(INPUT, "only once", *call, "sendlinks", f'links=["{link}"]')
+        self.assert_refused(INPUT, "use a new key", *call, "sendtoaddress", f"address={address_in(link)}", "amount=all", "idempotency_key=k")
+        self.assertIn(address_in(link), self.wallet(ADA, "history").stdout)
+        self.assertEqual(len({self.rpc("createrequest", 3, "x", "false", "true", key)["address"] for key in ("a", "b")}), 2)
+        first = self.rpc("getlabeladdress", "bob")
+        for _ in range(8):
+            self.rpc("getnewaddress", "bob")
+        self.assertEqual(self.rpc("getlabeladdress", "bob"), first)
+        self.write("name", "Mia")
+        dues = ("request", "--table", "t.csv", "--note", "Dues", "--run", "May", "--amount")
+        self.wallet("mia", "send", self.wallet(ADA, *dues, 5).stdout.strip())
+        self.settle()
+        self.restore("again", ADA)
+        self.assertIn("has got 5.00 Pawn", self.wallet("again", *dues, 7, code=INPUT).stderr)
+
     def test_ids_and_topics_are_those_of_the_specification(self):
         def short(tag, data):
             return tagged_hash(f"bezant/{tag}".encode(), data)[:16]

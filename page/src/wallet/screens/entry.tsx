@@ -33,9 +33,11 @@ export function stateText({ status, isDelivered, isUndone, isFinal, confirmation
   return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: given up");
 }
 
-function titleOf({ name, note, isReward, isVoucher, isOutgoing, address }: Entry): ReactNode {
+function titleOf({ name, note, isReward, isVoucher, isRefund, isOutgoing, address }: Entry): ReactNode {
+  const subject = [name, note].filter(Boolean).join(": ");
+  if (isRefund) return subject ? rich("Refund for {purchase}", { purchase: <Note text={subject} /> }) : t("Refund");
   if (isVoucher) return t("Voucher");
-  if (name || note) return <Note text={[name, note].filter(Boolean).join(": ")} />;
+  if (subject) return <Note text={subject} />;
   if (isOutgoing) return address ? t("Payment") : t("Payment to yourself");
   return isReward ? t("New money") : t("Received");
 }

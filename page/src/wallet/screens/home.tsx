@@ -90,6 +90,11 @@ export function Home({ view, storageFailure }: { view: View; storageFailure: Fai
           {t("Receive")}
         </button>
       </div>
+      {view.till.sales.length > 0 && (
+        <button type="button" onClick={() => go({ name: "till" })}>
+          {t("Till")}
+        </button>
+      )}
       <NewServers view={view} />
       <footer>
         <p className="soft small">{t("Your keys are on this phone only.")}</p>

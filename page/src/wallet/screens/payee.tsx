@@ -30,11 +30,11 @@ export function Who({ payee: { address, claimedName }, known }: { payee: Payee; 
   );
 }
 
-/** It is green only when this phone has seen the payment in a block. The mark is the same for payer and payee. */
-export function Receipt({ entry, children }: { entry: Entry; children?: ReactNode }): ReactNode {
-  const isSafe = entry.weighedConfirmations > 0;
+/** It is green only when this phone has seen the payment in a block, and nothing is wrong with it. The mark is the same for payer and payee. */
+export function Receipt({ entry, isWrong = false, children }: { entry: Entry; isWrong?: boolean; children?: ReactNode }): ReactNode {
+  const isSafe = entry.weighedConfirmations > 0 && !isWrong;
   return (
-    <div className={`card receipt ${isSafe ? "safe" : ""}`}>
+    <div className={`card receipt ${isSafe ? "safe" : ""} ${isWrong ? "wrong" : ""}`}>
       {children}
       <p className="sum">
         {isSafe && "✓ "}

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asking for money.
-import { useEffect, useState, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
-import { richPlural } from "../../language/rich";
 import { QrCode } from "../../qr_code";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
 import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import { dayStartHour, entriesStep, type PaymentRequest, type View } from "../protocol";
+import { entriesStep, type PaymentRequest, type View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard, When } from "./entry";
-import { Picture, Receipt } from "./payee";
+import { Picture } from "./payee";
 import { Problems } from "./state";
+import { Till } from "./till";
 
 export function Receive({ view, ownName }: { view: View; ownName: string }): ReactNode {
   const { unit } = useUnit();
@@ -41,7 +41,7 @@ export function Receive({ view, ownName }: { view: View; ownName: string }): Rea
 }
 
 function stateText({ kind, state, received, waiting }: PaymentRequest): string {
-  const states = { open: t("open"), paid_in_part: t("paid in part"), paid: t("paid"), paid_more_than_once: t("paid more than once") };
+  const states = { open: t("open"), paid_in_part: t("paid in part"), paid: t("paid"), paid_more_than_once: t("paid more than once"), withdrawn: t("withdrawn") };
   const parts = [
     kind === "standing" ? t("standing") : states[state],
     received && t("{amount} received", { amount: localAmount(received) }),
@@ -77,44 +77,22 @@ export function Requests({ view }: { view: View }): ReactNode {
   );
 }
 
-/** The newest payment of a standing code, which flashes when it comes, and the day's total. */
-function Till({ request: { payments, today }, view }: { request: PaymentRequest; view: View }): ReactNode {
-  const { unit } = useUnit();
-  // The history begins with all that wait, however old they are.
-  const newest = view.history.filter(({ id, isUndone }) => payments.includes(id) && !isUndone).sort((one, other) => other.time - one.time).at(0);
-  const [before] = useState(payments);
-  const news = before.includes(newest?.id ?? "") ? undefined : newest?.id;
-  useEffect(() => {
-    if (news && "vibrate" in navigator && navigator.userActivation?.hasBeenActive) navigator.vibrate(200);
-  }, [news]);
-  return (
-    <section className={`stack till ${news ? "news" : ""}`} aria-live="polite">
-      {newest && <Receipt key={newest.id} entry={newest} />}
-      <p>
-        {richPlural("Since {hour}:00: <b>{amount} {unit}</b> in {count} payment", "Since {hour}:00: <b>{amount} {unit}</b> in {count} payments", today.count, {
-          hour: dayStartHour,
-          unit,
-          amount: <Money amount={today.sum} />,
-        })}
-      </p>
-    </section>
-  );
-}
-
 export function Request({ address, server, view }: { address: string; server: string; view: View }): ReactNode {
   const { unit } = useUnit();
   const request = view.requests.find((each) => each.address === address);
   if (!request) return <Requests view={view} />;
   const { fragment, amount, note, payments, claimedName, kind } = request;
   const link = `${server}/${fragment}`;
+  const isOpen = !isPaid(request) && request.state !== "withdrawn";
+  const closedTitle = isPaid(request) ? t("Received") : t("Request");
   return (
-    <Page title={isPaid(request) ? t("Received") : t("Scan to pay")}>
+    <Page title={isOpen ? t("Scan to pay") : closedTitle}>
       <section className={`card code ${kind}`}>
         <p className="who">
           <Picture address={address} />
           <Note text={claimedName} />
         </p>
-        {!isPaid(request) && <QrCode text={link} name={t("the link below")} />}
+        {isOpen && <QrCode text={link} name={t("the link below")} />}
         {amount && (
           <p className="lead">
             <Money amount={amount} /> <span className="unit">{unit}</span>
@@ -130,15 +108,17 @@ export function Request({ address, server, view }: { address: string; server: st
         </p>
       </section>
       <Problems view={view} />
-      {kind === "standing" && <Till request={request} view={view} />}
-      <div className="stack">
-        {view.history.map((entry) => payments.includes(entry.id) && <EntryCard key={entry.id} entry={entry} view={view} />)}
-      </div>
+      {kind === "standing" ? (
+        <Till view={view} />
+      ) : (
+        <div className="stack">{view.history.map((entry) => payments.includes(entry.id) && <EntryCard key={entry.id} entry={entry} view={view} />)}</div>
+      )}
       <button type="button" onClick={() => print()}>
         {t("Print the code")}
       </button>
       <Copyable label={t("Link")} action={t("Copy the link")} text={link} />
       <Copyable label={t("Address")} action={t("Copy the address")} text={address} />
+      {kind === "once" && isOpen && <Form action={t("Withdraw the request")} look="secondary" submit={() => ask("withdraw", { address })} />}
     </Page>
   );
 }

@@ -16,9 +16,9 @@ import { readRecord, swapRecord, type WalletRecord } from "./records";
 const idleMilliseconds = 20_000;
 
 /** In seconds since 1970. */
-function dayStart(): number {
+function dayStart(daysAgo: number): number {
   const start = new Date();
-  if (start.getHours() < dayStartHour) start.setDate(start.getDate() - 1);
+  start.setDate(start.getDate() - daysAgo - (start.getHours() < dayStartHour ? 1 : 0));
   return start.setHours(dayStartHour, 0, 0, 0) / 1000;
 }
 
@@ -200,7 +200,7 @@ export class Keeper {
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
     const { server: page, furtherServers } = this.link;
-    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, dayStart: dayStart() });
+    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, dayStart: dayStart(0), yesterdayStart: dayStart(1) });
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });

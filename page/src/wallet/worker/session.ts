@@ -102,6 +102,8 @@ function answersOf(module: Module, keeper: Keeper, page: string, joining: () => 
     acknowledgeServers: acting("acknowledgeServers"),
     receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page, key: randomHex(16) }), { needsServer: true, changes: { ownName: request.ownName } }),
     pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.record?.oneTap }), { needsServer: true }),
+    refund: (request) => keeper.act(() => keeper.ask("refund", { ...request, ...keeper.record?.oneTap }), { needsServer: true }),
+    withdraw: acting("withdraw"),
     abandon: acting("abandon", true),
   };
 }

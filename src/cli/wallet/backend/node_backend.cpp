@@ -165,12 +165,36 @@ public:
                             fmt::format("standing={}", terms.is_standing),
                             fmt::format("repeat_last={}", terms.may_repeat_last)};
         if (terms.amount > Amount{}) arguments.push_back("amount=" + to_text(terms.amount));
-        if (!terms.key.empty()) arguments.push_back(text_argument("key", terms.key));
+        for (const auto& [name, text] :
+             {std::pair{"key", terms.key}, {"run", terms.run}, {"member", terms.member}})
+            if (!text.empty()) arguments.push_back(text_argument(name, text));
         auto made = ask("createrequest", arguments);
         if (!made) return made;
         const auto link = light::link_from_text(text_in(*made, "link"));
         if (!link || link->address.empty()) return not_understood("createrequest");
         return made;
+    }
+
+    Result<void> withdraw(const std::string& address) override {
+        return order("withdrawrequest", {address});
+    }
+
+    Result<json::value> payees() override { return ask("listpayees"); }
+
+    Result<void> name_payee(const std::string& address, const std::string& name) override {
+        return order("setlabel", {address, json_text(json::value(name))});
+    }
+
+    Result<light::BlockName> known_block_from(Height height) override {
+        const auto chain = ask("getblockchaininfo");
+        if (!chain) return unexpected{chain.error()};
+        height = std::min(height, Height{static_cast<std::uint32_t>(count_in(*chain, "blocks"))});
+        const auto answer =
+            call(connection(), "getblockhash", Arguments{std::to_string(height.value)});
+        if (!answer) return unexpected{answer.error()};
+        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer))
+            return light::BlockName{height, *hash};
+        return not_understood("getblockhash");
     }
 
     Result<void> comment(const TransactionId& id, const std::string& text) override {
@@ -261,8 +285,8 @@ public:
             if (each.id) ids.emplace_back(to_hex(each.id->view()));
         }
         Arguments arguments = arguments_of(fee);
-        arguments.insert(arguments.end(), {"links=" + json_text(links), "idempotency_key=" + key});
-        if (!ids.empty()) arguments.push_back("ids=" + json_text(ids));
+        arguments.push_back("links=" + json_text(links));
+        arguments.push_back(ids.empty() ? "idempotency_key=" + key : "ids=" + json_text(ids));
         if (!run.empty()) arguments.push_back(text_argument("run", run));
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
         const auto answer = pay("sendlinks", std::move(arguments));

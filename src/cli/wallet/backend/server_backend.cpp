@@ -147,6 +147,33 @@ public:
         return rpc::request_in_json(*made, invitation_of(wallet_), rules());
     }
 
+    Result<void> withdraw(const std::string& address) override {
+        const auto read = address_named(address);
+        if (!read) return unexpected{read.error()};
+        auto changes = decider().withdraw(*read);
+        if (!changes) return unexpected{changes.error()};
+        wallet_.apply(*std::move(changes));
+        return driver_->save();
+    }
+
+    Result<json::value> payees() override {
+        return rpc::payees_in_json(wallet_.stored().records, wallet_.keyring(), rules());
+    }
+
+    Result<void> name_payee(const std::string& address, const std::string& name) override {
+        const auto read = address_named(address);
+        if (!read) return unexpected{read.error()};
+        if (auto plain = light::check_note(name); !plain) return plain;
+        wallet_.apply({.records = {.labels = {{{LabelKind::address, read->owner.bytes}, name}}}});
+        return driver_->save();
+    }
+
+    Result<light::BlockName> known_block_from(Height height) override {
+        const light::HeaderChain& chain = wallet_.stored().chain;
+        height = chain.next_known(std::min(height, chain.tip().height()));
+        return light::BlockName{height, chain.hash_at(height).value()};
+    }
+
     Result<void> comment(const TransactionId& id, const std::string& text) override {
         if (auto plain = light::check_note(text); !plain) return plain;
         if (wallet_.books().graph().find(id) == nullptr)
@@ -269,8 +296,7 @@ private:
     /// Hands out an address, even if no server has said whether it is still unused.
     Result<Address> issue(UserWallet::AddressUse use, const std::string& label) {
         ChangeSet changes;
-        Address address =
-            decider().address_for(topic_of(TopicKind::request, node::key_or_random({})));
+        Address address = decider().address_for(new_topic(time_of_day(), node::key_or_random({})));
         if (!rules().currency) {
             const auto path = decider().next_address(use);
             if (!path) return unexpected{input_error(std::string{to_text(path.error())})};

@@ -80,6 +80,20 @@ public:
     [[nodiscard]] virtual Result<std::string> new_address(const std::string& label) = 0;
     /// Makes a request for money, and returns the result of createrequest.
     [[nodiscard]] virtual Result<json::value> request(const RequestTerms& terms) = 0;
+    /// Withdraws the request with this address (UserWallet::withdraw).
+    [[nodiscard]] virtual Result<void> withdraw(const std::string& address) = 0;
+
+    /// Returns the result of listpayees.
+    [[nodiscard]] virtual Result<json::value> payees() = 0;
+
+    /// Replaces the label of a payee's address.
+    [[nodiscard]] virtual Result<void> name_payee(const std::string& address,
+                                                  const std::string& name) = 0;
+
+    /// Returns the first block of the wallet's chain from this height on whose hash it knows, or
+    /// else its tip.
+    [[nodiscard]] virtual Result<light::BlockName> known_block_from(Height height) = 0;
+
     /// Replaces the comment of a payment that the wallet knows.
     [[nodiscard]] virtual Result<void> comment(const TransactionId& id,
                                                const std::string& text) = 0;
@@ -101,8 +115,9 @@ public:
     [[nodiscard]] virtual Result<void> send(const PaymentFlags& flags, const Payee& payee,
                                             const std::string& key,
                                             const PaymentReport& report) = 0;
-    /// Pays all payouts by one payment, unless this idempotency key has one. Returns its id. The
-    /// statement has the name of the `run`, unless that is empty.
+    /// Pays all payouts by one payment, unless this idempotency key has one; if the payouts have
+    /// ids, those replace the key. Returns its id. The statement has the name of the `run`, unless
+    /// that is empty.
     [[nodiscard]] virtual Result<TransactionId> send_many(std::span<const Payout> payouts,
                                                           const FeeFlags& fee,
                                                           const std::string& key,
@@ -124,8 +139,9 @@ using Backend = std::unique_ptr<WalletBackend>;
 /// succeeds even if none answers.
 [[nodiscard]] Result<Backend> server_backend(const WalletLocation& location, WalletUse use);
 
-/// Opens the wallet that is to pay a payee, and refuses a link for another network.
+/// Opens the wallet that is to pay a payee, and refuses a link for another network. If the payee is
+/// a member's name, it puts her address there.
 [[nodiscard]] Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use,
-                                          const Payee& payee);
+                                          Payee& payee);
 
 }  // namespace bezant::cli

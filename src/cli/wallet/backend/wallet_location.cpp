@@ -5,13 +5,16 @@
 #include <thread>
 
 #include "cli/common/flag_values.hpp"
+#include "cli/network/club_folder.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
+#include "system/files.hpp"
 
 namespace bezant::cli {
 
@@ -65,6 +68,17 @@ Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) 
     }
 }
 
+Result<void> WalletLocation::find_file() {
+    if (!wallet.empty()) return {};
+    const std::filesystem::path folder = node.data.empty() && node.network.empty()
+                                             ? usual_club_folder()
+                                             : std::filesystem::path{node.data};
+    if (folder.empty() || !system::is_taken(folder / club_wallet_name))
+        return unexpected{usage_error("--wallet is required", "name the wallet's file")};
+    wallet = (folder / club_wallet_name).string();
+    return {};
+}
+
 Result<Backend> open_backend(const WalletLocation& location, WalletUse use) {
     auto node = location.find_node(use);
     if (!node) return unexpected{node.error()};
@@ -72,8 +86,15 @@ Result<Backend> open_backend(const WalletLocation& location, WalletUse use) {
     return node_backend(**std::move(node), location);
 }
 
-Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, const Payee& payee) {
+Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee& payee) {
     auto wallet = open_backend(location, use);
+    if (wallet && is_name(payee.address) && (*wallet)->currency()) {
+        const auto members = Members::of(**wallet);
+        const auto address =
+            members ? members->address_of(payee.address) : unexpected{members.error()};
+        if (!address) return unexpected{address.error()};
+        payee.address = *address;
+    }
     if (!wallet || payee.network.empty()) return wallet;
     const auto genesis = (*wallet)->genesis();
     if (!genesis) return unexpected{genesis.error()};

@@ -30,6 +30,9 @@ struct WalletLocation {
     /// Returns a connection to the running node that has the wallet; nothing if the wallet must
     /// ask its servers.
     [[nodiscard]] Result<std::optional<rpc::HttpClient>> find_node(WalletUse use) const;
+
+    /// For a command that needs the wallet's file: without --wallet, takes that of a club's folder.
+    [[nodiscard]] Result<void> find_file();
 };
 
 /// Adds all flags, also --password-file and --json. If the command has no arguments so far, it

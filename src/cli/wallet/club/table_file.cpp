@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 #include <set>
+#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/books/payment_plan.hpp"
 #include "core/ledger/currency.hpp"
@@ -30,7 +31,13 @@ Result<std::vector<ListedRow>> read_rows(
     const auto row_at = [&](std::size_t line) {
         return ListedRow{fmt::format("{}:{}", path, line), {}};
     };
-    const auto table = read_table(std::string{file->begin(), file->end()}, columns);
+    const std::string text{file->begin(), file->end()};
+    auto table = read_table(text, columns, unit_of(currency));
+    if (!table && currency && columns.front() == "address") {
+        // Members may stand in a column of names. An error there counts only if it has that column.
+        auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency));
+        if (by_name || by_name.error().line > table.error().line) table = std::move(by_name);
+    }
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
@@ -46,6 +53,7 @@ Result<std::vector<ListedRow>> read_rows(
             return row.refusal(std::string{to_text(SendError::fractional_amount)},
                                fmt::format("round {}", to_text(*link->amount)));
         row.link = *link;
+        if (link->address.empty()) row.member = link->name;
     }
     return rows;
 }
@@ -73,6 +81,8 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
     if (!link) return link;
     if (link->address.empty())
         return unexpected{input_error("this row has no address", "add one, or remove the row")};
+    if (currency && !is_link && is_name(link->address))
+        link->name = std::exchange(link->address, {});
     link->address = in_lower_case(link->address);
     if (!cells[2].empty()) link->note = cells[2];
     if (auto plain = light::check_note(link->note); !plain) return unexpected{plain.error()};

@@ -9,6 +9,7 @@ namespace bezant::cli {
 struct ListedRow {
     std::string where;  ///< file and line
     light::Link link;
+    std::string member{};  ///< if the row has her name in place of an address
 
     [[nodiscard]] unexpected<Error> refusal(std::string what, std::string advice) const {
         return unexpected{
@@ -20,6 +21,7 @@ struct ListedRow {
 inline constexpr std::size_t payees_max = 1'000;
 
 /// Reads the columns address, amount and note. Addresses are in lower case, and not yet checked.
+/// With a currency, a row may have the `name` of a member in place of an address.
 [[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path,
                                                          const std::optional<Currency>& currency);
 /// Reads the columns name and amount, for at most `payees_max` different names. `amount` replaces

@@ -6,13 +6,34 @@
 #include <map>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
 #include "core/text/table.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+PublicKeyHash owner_in(const std::string& address) {
+    return address_from_text(address, prefix_of_address(address)).value().owner;
+}
+
+/// Gives each row that has only a member's name her address.
+Result<void> find_members(std::vector<ListedRow>& rows, WalletBackend& wallet) {
+    const auto is_by_name = [](const ListedRow& row) { return !row.member.empty(); };
+    if (std::ranges::none_of(rows, is_by_name)) return {};
+    const auto members = Members::of(wallet);
+    if (!members) return unexpected{members.error()};
+    for (ListedRow& row : rows) {
+        if (!is_by_name(row)) continue;
+        const auto address = members->address_of(row.member);
+        if (!address) return row.refusal(address.error().what, address.error().advice);
+        row.link.address = *address;
+    }
+    return {};
+}
 
 /// Returns the rows that pay others. Their addresses and networks are then checked.
 Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
@@ -37,9 +58,14 @@ Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
             print_warning(row.where + ": this is the wallet's own address, so the money stays");
         if (!*is_own) foreign.push_back(row);
     }
-    // If any row is dust, the first payment must be the one that is refused.
-    if (foreign.size() > payees_max)
+    // A payee's rows with ids belong together. If any row is dust, the first payment must be the
+    // one that is refused.
+    if (wallet.currency() && foreign.size() > payees_max / 2) {
+        std::ranges::stable_sort(foreign, {},
+                                 [](const ListedRow& row) { return owner_in(row.link.address); });
+    } else if (foreign.size() > payees_max) {
         std::ranges::stable_sort(foreign, {}, [](const ListedRow& row) { return row.link.amount; });
+    }
     return foreign;
 }
 
@@ -63,14 +89,23 @@ Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& w
     return plan_table(table, *statement, run, *facts);
 }
 
+/// With its references, a row takes up to three times the room. The rows of one payee then stay in
+/// one payment if they fit: their ids follow from each other, so a part of them must not be
+/// confirmed beside an undone payment of an earlier version of the table.
+std::size_t rows_in_next_payment(std::span<const Payout> rest) {
+    const std::size_t most = rest.front().id ? payees_max / 2 : payees_max;
+    if (rest.size() <= most || !rest.front().id) return std::min(most, rest.size());
+    std::size_t count = most;
+    while (count > 0 && owner_in(rest[count - 1].address) == owner_in(rest[most].address)) --count;
+    return count == 0 ? most : count;
+}
+
 Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePlan& plan,
                                  WalletBackend& wallet, const PaymentFlags& flags,
                                  const RunTerms& run) {
-    // With its references, a row takes up to three times the room.
-    const std::size_t part = plan.ids.empty() ? payees_max : payees_max / 2;
     json::array ids;
-    for (std::size_t at = 0; at < payouts.size(); at += part) {
-        const std::size_t count = std::min(part, payouts.size() - at);
+    for (std::size_t at = 0, count = 0; at < payouts.size(); at += count) {
+        count = rows_in_next_payment(payouts.subspan(at));
         auto id = wallet.send_many(payouts.subspan(at, count), flags.fee,
                                    plan.idempotency_key(at, count), run.name);
         if (!id) {
@@ -100,10 +135,11 @@ CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help)
 Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
     const auto opened = open_backend(flags.location, WalletUse::pay);
     const auto currency = opened ? (*opened)->currency() : std::nullopt;
-    const auto all = read_payees(path, currency);
+    auto all = read_payees(path, currency);
     if (!all) return unexpected{all.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
+    if (auto found = find_members(*all, wallet); !found) return found;
     const auto rows = foreign_rows(*all, wallet);
     if (!rows) return unexpected{rows.error()};
     const auto plan = plan_rows(*rows, wallet, run);
@@ -112,10 +148,11 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     bool is_epoch_unknown = false;
     for (const std::size_t position : plan->rows) {
         if (wallet.warn_of_epoch((*rows)[position].link.epoch)) is_epoch_unknown = true;
-        Payout& payout = payouts.emplace_back(payout_of((*rows)[position]));
+        const ListedRow& row = (*rows)[position];
+        Payout& payout = payouts.emplace_back(payout_of(row));
         if (!plan->ids.empty()) payout.id = plan->ids[payouts.size() - 1];
         fmt::print(stderr, "{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
-                   payout.address, payout.note);
+                   row.member.empty() ? payout.address : row.member, payout.note);
     }
     const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
                                             payouts.size(), all->size());

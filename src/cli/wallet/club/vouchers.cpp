@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet vouchers` and `take-back` (docs/design/light.md, "Vouchers and tables").
+// `bezant wallet vouchers`, `take-back` and `redeem` (docs/design/light.md, "Vouchers and tables").
 #include <fmt/format.h>
 #include <thread>
-#include "cli/client/web_client.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
-#include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/club/voucher_server.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
+#include "core/base/hex.hpp"
 #include "core/books/club/voucher_book.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
-#include "core/light/redemption.hpp"
 #include "system/entropy.hpp"
 
 namespace bezant::cli {
@@ -26,6 +26,7 @@ struct VoucherFlags {
     std::string sheet = "vouchers.html";
     std::vector<std::string> chosen;
     bool is_all = false;
+    bool is_only_misdirected = false;
     bool may_repeat = false;
 };
 
@@ -127,7 +128,8 @@ Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
 
 /// Checks the sheet before it pays. A failure after the payment loses nothing: the links follow
 /// from the seed and the chain, and a repeat without new names writes all of them.
-Result<void> issue_vouchers(const VoucherFlags& flags) {
+Result<void> issue_vouchers(VoucherFlags& flags) {
+    if (auto found = flags.location.find_file(); !found) return found;
     const auto file = node::read_wallet_file(flags.location.wallet);
     const auto rows = read_members(
         flags.list, {}, file ? network_of(flags.location.wallet, *file).currency : std::nullopt);
@@ -155,15 +157,39 @@ Result<void> issue_vouchers(const VoucherFlags& flags) {
     return {};
 }
 
-/// Offers the payment that redeems a voucher to a server, as a member's phone would.
-Result<light::Redeemed> redeem_at_server(const std::string& server, const Transaction& redemption,
-                                         const BlockHash& genesis) {
-    WebClient client{light::reply_bytes_max};
-    client.post(0, server + std::string{light::request_path},
-                encoded(light::Request{genesis, light::Submit{redemption}}));
-    std::vector<WebClient::Ended> ended;
-    while (ended.empty()) ended = client.wait(patience_with_only_server);
-    return light::redeemed_in(ended[0].reply.value_or(Bytes{}), server);
+/// Takes back all other coins at the addresses of the wallet's vouchers: somebody has mistaken
+/// those for a member's. Returns their sum. Each payment is signed for the coin that the server
+/// reports, so a false report only makes it invalid.
+Result<Amount> take_misdirected(const VoucherBook& book, const VoucherServer& server,
+                                const std::function<Transaction(const Voucher&, Amount)>& taking) {
+    std::map<PublicKeyHash, Voucher> by_owner;
+    std::vector<PublicKeyHash> owners;
+    for (const IssuedVoucher& each : book.all())
+        by_owner[owners.emplace_back(voucher_owner(each.voucher.secret))] = each.voucher;
+    const auto payments = server.payments_of(owners);
+    if (!payments) return unexpected{payments.error()};
+    std::map<OutPoint, Output> coins;
+    for (const light::ProvenPayment& each : *payments) {
+        const std::vector<Output>& outputs = each.transaction.outputs;
+        for (OutPoint coin{transaction_id(each.transaction), 0}; coin.index < outputs.size();
+             ++coin.index) {
+            const auto voucher = by_owner.find(outputs[coin.index].owner);
+            if (voucher != by_owner.end() && voucher->second.coin != coin &&
+                outputs[coin.index].amount.value > 2 * book.reserve().value)
+                coins[coin] = outputs[coin.index];
+        }
+    }
+    for (const light::ProvenPayment& each : *payments)
+        for (const Input& input : each.transaction.inputs) coins.erase(input.previous);
+    Amount sum;
+    for (const auto& [coin, output] : coins) {
+        const auto outcome =
+            server.redeem(taking({by_owner.at(output.owner).secret, coin},
+                                 Amount{output.amount.value - book.reserve().value}));
+        if (!outcome) return unexpected{outcome.error()};
+        if (*outcome == light::Redeemed::now) add(sum, output.amount);
+    }
+    return sum;
 }
 
 void print_taken_back(const std::vector<IssuedVoucher>& chosen, const Issuer& issuer,
@@ -204,16 +230,19 @@ Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
     return chosen;
 }
 
-Result<void> take_vouchers_back(const VoucherFlags& flags) {
-    if (flags.chosen.empty() == !flags.is_all)
+Result<void> take_vouchers_back(VoucherFlags& flags) {
+    if (auto found = flags.location.find_file(); !found) return found;
+    if (flags.chosen.empty() == !flags.is_all && !flags.is_only_misdirected)
         return unexpected{
             usage_error("which vouchers are meant?", "give either names and numbers, or --all")};
     auto issuer = open_issuer(flags.location);
     if (!issuer) return unexpected{issuer.error()};
     const auto chosen = chosen_vouchers(flags, issuer->book);
     if (!chosen) return unexpected{chosen.error()};
-    if (auto agreed = ask_to_go_on(
-            fmt::format("Vouchers: {}. Take back those that are unused?", chosen->size()));
+    if (auto agreed = chosen->empty()
+                          ? Result<void>{}
+                          : ask_to_go_on(fmt::format(
+                                "Vouchers: {}. Take back those that are unused?", chosen->size()));
         !agreed)
         return agreed;
     const auto genesis = issuer->wallet->genesis();
@@ -221,16 +250,63 @@ Result<void> take_vouchers_back(const VoucherFlags& flags) {
     const auto address = issuer->wallet->new_address("voucher taken back");
     if (!address) return unexpected{address.error()};
     const Address payee = address_from_text(*address, issuer->prefix).value();
-    for (const IssuedVoucher& each : *chosen) {
-        const auto outcome =
-            redeem_at_server(issuer->invitation.server,
-                             redemption_of(each.voucher, each.amount, payee,
-                                           flags.fee.fee_rate.value_or(0), *genesis),
-                             *genesis);
-        if (!outcome) return unexpected{outcome.error()};
-    }
+    const VoucherServer server{issuer->invitation.server, *genesis, *issuer->wallet};
+    const auto taking = [&](const Voucher& voucher, Amount amount) {
+        return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis);
+    };
+    for (const IssuedVoucher& each : *chosen)
+        if (const auto outcome = server.redeem(taking(each.voucher, each.amount)); !outcome)
+            return unexpected{outcome.error()};
+    const auto misdirected = take_misdirected(issuer->book, server, taking);
+    if (!misdirected) return unexpected{misdirected.error()};
+    if (*misdirected > Amount{} || flags.is_only_misdirected)
+        fmt::print(stderr,
+                   "{} that was sent to the addresses of vouchers is on its way to this wallet\n",
+                   money_text(*misdirected, issuer->currency));
     if (auto known = issuer->settle(); !known) return known;
-    print_taken_back(*chosen, *issuer, flags.location.is_json);
+    if (!flags.is_only_misdirected || flags.location.is_json)
+        print_taken_back(*chosen, *issuer, flags.location.is_json);
+    return {};
+}
+
+/// Returns the address to which a wallet redeems a voucher, so that it shows the money as one.
+Result<Address> redeeming_address(WalletBackend& wallet) {
+    const auto text = wallet.new_address(wallet.currency() ? "" : voucher_label);
+    if (!text) return unexpected{text.error()};
+    Address address = address_from_text(*text, prefix_of_address(*text)).value();
+    if (address.has_topic()) address.topic = topic_of(TopicKind::redemption, {});
+    return address;
+}
+
+Result<void> redeem_voucher(const WalletLocation& location, const std::string& text) {
+    const auto link = light::link_from_text(text);
+    if (!link || !link->voucher || !link->amount || link->network.empty())
+        return unexpected{
+            input_error("this is no whole voucher", "copy its link again, in quotes")};
+    const auto wallet = open_backend(location, WalletUse::write);
+    const auto genesis = wallet ? (*wallet)->genesis() : unexpected{wallet.error()};
+    if (!genesis) return unexpected{genesis.error()};
+    if (link->network != light::fingerprint_of(*genesis))
+        return unexpected{
+            input_error("the voucher is for another network",
+                        "make a wallet for it: bezant wallet create FILE --server 'LINK'")};
+    (*wallet)->warn_of_epoch(link->epoch);
+    const auto payee = redeeming_address(**wallet);
+    if (!payee) return unexpected{payee.error()};
+    const std::string own_server = (*wallet)->invitation().value_or(light::Link{}).server;
+    const VoucherServer server{own_server.empty() ? link->server : own_server, *genesis, **wallet};
+    const Transaction payment = redemption_of(*link->voucher, *link->amount, *payee, 0, *genesis);
+    const auto outcome = server.redeem(payment);
+    if (!outcome) return unexpected{outcome.error()};
+    if (*outcome == light::Redeemed::coin_is_gone)
+        return unexpected{
+            input_error("the server says that this voucher was used or taken back",
+                        "if it is not in your history, show it to the person who gave it to you")};
+    const std::string id = to_hex_reversed(transaction_id(payment).view());
+    print_result(
+        location.is_json, {{"txid", id}, {"amount", in_json(*link->amount)}},
+        fmt::format("{} for this wallet; keep the voucher until the balance has it\npayment {}\n",
+                    money_text(*link->amount, (*wallet)->currency()), id));
     return {};
 }
 
@@ -248,11 +324,20 @@ Command add_wallet_vouchers(CLI::App& wallet) {
         "Go on although the wallet has lost the names of earlier vouchers, or one is similar");
     add_fee_flags(*app, flags->fee);
     add_wallet_location(*app, flags->location);
-    app->get_option("--wallet")->required();
     app->footer(
         "A name gets one voucher, however often this is repeated.\nExample: bezant wallet vouchers "
         "members.csv --wallet ada.bzw");
     return {app, [flags] { return exit_code_of(issue_vouchers(*flags)); }};
+}
+
+Command add_wallet_redeem(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand("redeem", "Put the money of a voucher into a wallet");
+    const auto location = std::make_shared<WalletLocation>();
+    const auto link = std::make_shared<std::string>();
+    app->add_option("link", *link, "The link in the voucher's code, in quotes")->required();
+    add_wallet_location(*app, *location);
+    app->footer("Example: bezant wallet redeem 'http://ada:7434/#network=…' --wallet mia.bzw");
+    return {app, [location, link] { return exit_code_of(redeem_voucher(*location, *link)); }};
 }
 
 Command add_wallet_take_back(CLI::App& wallet) {
@@ -260,12 +345,14 @@ Command add_wallet_take_back(CLI::App& wallet) {
     const auto flags = std::make_shared<VoucherFlags>();
     app->add_option("voucher", flags->chosen, "Name or number on a voucher");
     app->add_flag("--all", flags->is_all, "Take back all that are unused");
+    app->add_flag("--misdirected", flags->is_only_misdirected,
+                  "Take back only money that was sent to the addresses of vouchers by mistake")
+        ->excludes("voucher", "--all");
     app->add_option("--fee-rate", flags->fee.fee_rate,
                     "Fee for each byte, if the server asks for more than 5 units")
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, UINT32_MAX));
     add_wallet_location(*app, flags->location);
-    app->get_option("--wallet")->required();
     app->footer("Example: bezant wallet take-back Mia --wallet ada.bzw");
     return {app, [flags] { return exit_code_of(take_vouchers_back(*flags)); }};
 }

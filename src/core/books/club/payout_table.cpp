@@ -53,7 +53,14 @@ EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPa
                                            const RunFacts& facts) {
     const auto [first, end] =
         earlier.equal_range(key_of(payout.address, payout.amount, payout.note, facts));
-    return first == end ? earlier.end() : first;
+    // With a currency, a payout whose note this device lacks may be that of any row.
+    for (const std::string& note : {likeness_of(payout.note), std::string{}}) {
+        const auto found = std::find_if(first, end, [&](const auto& each) {
+            return !facts.currency || likeness_of(each.second->note) == note;
+        });
+        if (found != end) return found;
+    }
+    return earlier.end();
 }
 
 std::string text_of_payout(const StatementRow& paid, const RunFacts& facts) {
@@ -64,16 +71,13 @@ std::string text_of_payout(const StatementRow& paid, const RunFacts& facts) {
 /// Returns the ids of the unpaid rows: the first ones of their payees that no payout has.
 std::vector<OrderId> ids_of_unpaid(std::span<const ListedPayout> table, const TablePlan& plan,
                                    const WalletStatement& statement, const std::string& run) {
-    std::set<OrderId> taken;
-    for (const StatementRow& row : statement)
-        if (!has_failed(row.status)) taken.insert(row.ids.begin(), row.ids.end());
     std::vector<Output> rows;
     for (const std::size_t position : plan.rows) {
         const Payout& payout = table[position].payout;
         const std::string_view prefix = prefix_of_address(payout.address);
         rows.push_back({payout.amount, address_from_text(payout.address, prefix).value().owner});
     }
-    return ids_of_rows(run, rows, taken);
+    return ids_of_rows(run, rows, used_ids(statement));
 }
 
 /// Refuses an unpaid row that may be an edit of one that was paid. If it `may_repeat`, only a row

@@ -55,8 +55,8 @@ struct TablePlan {
 /// - without one, the row is unpaid, and blocks were undone. Or an unmatched payout gave its
 ///   address the same amount or had its note, unless the treasurer `may_repeat`.
 ///
-/// With a currency a name is required, and the ids of the payouts say which are of that run. Notes
-/// and records do not matter there, so each device gets the same plan.
+/// With a currency a name is required, and the ids of the payouts say which are of that run. A
+/// payout whose note the device does not know matches a row with any note.
 [[nodiscard]] Result<TablePlan> plan_table(std::span<const ListedPayout> table,
                                            const WalletStatement& statement, const RunTerms& run,
                                            const RunFacts& facts);

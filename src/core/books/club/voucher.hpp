@@ -25,6 +25,16 @@ struct Voucher {
 /// with a currency has no fees, and no such reserve.
 inline constexpr Amount voucher_reserve{1'000};
 
+/// On a network without a currency, a payment for vouchers first pays so much to a random owner,
+/// the salt of their secrets.
+inline constexpr Amount voucher_salt_amount{10'000};
+
+/// The issuer's label of a voucher's output is this text and the member's name.
+inline constexpr std::string_view voucher_note = "voucher for ";
+
+/// The member's label of her address for vouchers, on a network without a currency.
+inline constexpr const char* voucher_label = "Voucher";
+
 /// Derives the secret of the voucher with this number among those of one payment. It follows from
 /// the issuer's seed and a salt in the chain, and tells nothing about the seed or other vouchers.
 [[nodiscard]] Voucher::Secret voucher_secret(const SecretBytes<64>& seed, const PublicKeyHash& salt,

@@ -17,21 +17,22 @@ namespace bezant {
 
 namespace {
 
-/// The label of a voucher's output is this text and the member's name.
-constexpr std::string_view voucher_note = "voucher for ";
-/// A payment for vouchers first pays so much to a random owner, the salt of their secrets.
-constexpr Amount salt_amount{10'000};
 constexpr Amount voucher_amount_min{units_per_bezant / 100};
 
 using IncomeByPayer = std::multimap<std::string_view, const StatementRow*>;
 
 /// Returns the row by which a voucher's money has come back, or null. A small return does not
-/// count, because the holder could send a little back, and keep the rest.
-const StatementRow* return_of(std::string_view voucher, Amount amount,
+/// count, because the holder could send a little back, and keep the rest. Neither does other money
+/// that was sent to its address; a released node does not tell that apart.
+const StatementRow* return_of(const IssuedVoucher& issued, std::string_view address,
                               const IncomeByPayer& income) {
-    const Amount least{amount.value / 100 * 99};
-    for (auto [each, end] = income.equal_range(voucher); each != end; ++each)
-        if (each->second->is_counted && each->second->amount >= least) return each->second;
+    const Amount least{issued.amount.value / 100 * 99};
+    for (auto [each, end] = income.equal_range(address); each != end; ++each) {
+        const StatementRow& row = *each->second;
+        if (row.is_counted && row.amount >= least &&
+            (row.coin.empty() || row.coin == coin_text(issued.voucher.coin)))
+            return &row;
+    }
     return nullptr;
 }
 
@@ -45,6 +46,7 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
     IncomeByPayer income;
     for (const StatementRow& row : statement)
         if (!row.payer.empty()) income.emplace(row.payer, &row);
+    all_.clear();
     issued_.clear();
     payments_ = 0;
     has_pending_ = false;
@@ -66,21 +68,17 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
         if (row.is_stuck) return unexpected{error_of_stuck(row)};
         if (row.status == PaymentStatus::waiting) has_pending_ = true;
         if (row.status != PaymentStatus::confirmed) continue;
-        ++number;
-        const Amount amount{row.amount.value - reserve().value};
-        if (const StatementRow* const back =
-                return_of(address_of(paid.owner, prefix_), amount, income)) {
-            if (back->status != PaymentStatus::confirmed) has_pending_ = true;
-            continue;
-        }
         const bool has_name = row.note.starts_with(voucher_note);
-        issued_.push_back({.number = number,
-                           .voucher = {secret, {row.payment, *row.output}},
-                           .amount = amount,
-                           .name = has_name ? row.note.substr(voucher_note.size()) : "",
-                           .time = row.time});
+        all_.push_back({.number = ++number,
+                        .voucher = {secret, {row.payment, *row.output}},
+                        .amount = Amount{row.amount.value - reserve().value},
+                        .name = has_name ? row.note.substr(voucher_note.size()) : "",
+                        .time = row.time});
+        const auto* const back = return_of(all_.back(), address_of(paid.owner, prefix_), income);
+        if (back == nullptr) issued_.push_back(all_.back());
+        if (back != nullptr && back->status != PaymentStatus::confirmed) has_pending_ = true;
     }
-    next_key_ = next_free_key(statement);
+    used_ids_ = used_ids(statement);
     return {};
 }
 
@@ -127,27 +125,23 @@ std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> order
     const PaymentTopic topic =
         currency_ ? topic_of(TopicKind::voucher, to_hex(salt.view())) : PaymentTopic{};
     std::vector<Payout> payouts;
-    if (!currency_) payouts.push_back({address_of(salt, prefix_), salt_amount, "salt of vouchers"});
+    if (!currency_)
+        payouts.push_back({address_of(salt, prefix_), voucher_salt_amount, "salt of vouchers"});
     for (std::uint32_t index = 0; index < orders.size(); ++index) {
         Amount amount = orders[index].amount;
         add(amount, reserve());
         const auto secret = voucher_secret(seed_, currency_ ? salt_in(topic) : salt, index);
         payouts.push_back({address_of(Address{voucher_owner(secret), topic}, prefix_), amount,
                            std::string{voucher_note} + orders[index].name});
+        std::optional<OrderId>& id = payouts.back().id;
+        for (std::uint32_t number = 0; currency_ && (!id || used_ids_.contains(*id)); ++number)
+            id = id_of_voucher(orders[index].name, number);
     }
     return payouts;
 }
 
-/// With a currency it is the first key whose id is free. So the repeat of a failed payment has its
-/// id, also after the wallet was restored, and the ledger confirms only one of the two.
-std::string VoucherBook::next_free_key(const WalletStatement& statement) const {
-    std::set<OrderId> taken;
-    for (const StatementRow& row : statement)
-        if (!has_failed(row.status)) taken.insert(row.ids.begin(), row.ids.end());
-    for (std::size_t number = currency_ ? 0 : payments_;; ++number) {
-        std::string key = fmt::format("vouchers-{}", number);
-        if (!taken.contains(id_of_key(key, 0))) return key;
-    }
+std::string VoucherBook::next_idempotency_key() const {
+    return fmt::format("vouchers-{}", payments_);
 }
 
 }  // namespace bezant

@@ -35,11 +35,17 @@ public:
                 std::optional<Currency> currency = {})
         : seed_(seed), prefix_(std::move(prefix)), currency_(std::move(currency)) {}
 
+    /// Returns how much more a voucher's coin has than its holder gets.
+    [[nodiscard]] Amount reserve() const { return currency_ ? Amount{} : voucher_reserve; }
+
     /// Replaces the content by that of a complete statement. Fails if a payment for vouchers is
     /// stuck, because it may yet be confirmed.
     [[nodiscard]] Result<void> read(const WalletStatement& statement);
 
     [[nodiscard]] const std::vector<IssuedVoucher>& issued() const { return issued_; }
+    /// Returns those, and the ones that were taken back.
+    [[nodiscard]] const std::vector<IssuedVoucher>& all() const { return all_; }
+
     /// Returns the first voucher of this name, or null. It is valid until the next `read`.
     [[nodiscard]] const IssuedVoucher* named(std::string_view name) const;
     /// Whether a payment for a voucher, or back from one, is pending. The list may then change
@@ -53,22 +59,22 @@ public:
                                                              bool may_repeat) const;
     /// Returns the outputs of one payment that funds these orders, which must keep their order.
     /// The salt must be drawn at random for each payment, or two members would get the same key.
+    /// With a currency, each has the first id of its name that is free. So an undone voucher and
+    /// its repeat are never both funded.
     [[nodiscard]] std::vector<Payout> payouts_for(std::span<const VoucherOrder> orders,
                                                   const PublicKeyHash& salt) const;
     /// Returns the idempotency key for that payment. Two commands that have read the same
     /// statement get the same key, so only one of them pays.
-    [[nodiscard]] const std::string& next_idempotency_key() const { return next_key_; }
+    [[nodiscard]] std::string next_idempotency_key() const;
 
 private:
-    [[nodiscard]] Amount reserve() const { return currency_ ? Amount{} : voucher_reserve; }
-    [[nodiscard]] std::string next_free_key(const WalletStatement& statement) const;
-
     SecretBytes<64> seed_;
     std::string prefix_;
     std::optional<Currency> currency_;
+    std::vector<IssuedVoucher> all_;
     std::vector<IssuedVoucher> issued_;
     std::size_t payments_ = 0;  ///< for vouchers, with those that have failed
-    std::string next_key_;
+    std::set<OrderId> used_ids_;
     bool has_pending_ = false;
 };
 

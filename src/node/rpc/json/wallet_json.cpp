@@ -42,8 +42,16 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
                         {"sent", in_json(payment.sent)}};
     if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
     json::array others;
-    for (const Output& output : payment.counterparts)
-        others.emplace_back(labelled({output.owner}, output.amount));
+    const std::vector<Output>& outputs = facts.transaction.outputs;
+    for (auto next = outputs.begin(); const Output& output : payment.counterparts) {
+        Address address{output.owner};
+        if (payment.sent > Amount{}) {
+            next = std::find(next, outputs.end(), output);
+            address = address_paid_by(facts.transaction,
+                                      static_cast<std::size_t>(next++ - outputs.begin()));
+        }
+        others.emplace_back(labelled(address, output.amount));
+    }
     object["counterparts"] = std::move(others);
     json::array own;
     for (std::size_t i = 0; i < facts.transaction.outputs.size(); ++i) {
@@ -68,16 +76,32 @@ json::object request_in_json(const RequestReport& report, const light::Link& inv
     const light::Link link = light::link_to(report, invitation, parameters);
     json::array ids;
     for (const TransactionId& id : report.payments) ids.emplace_back(shown_hash(id));
-    return {{"address", link.address},
-            {"link", to_text(link)},
-            {"kind", to_text(link.kind)},
-            {"amount", link.amount ? in_json(*link.amount) : json::value()},
-            {"note", report.note},
-            {"time", report.request.time},
-            {"state", to_text(report.state)},
-            {"received", in_json(report.received)},
-            {"waiting", in_json(report.waiting)},
-            {"txids", std::move(ids)}};
+    json::object object{{"address", link.address},
+                        {"link", to_text(link)},
+                        {"kind", to_text(link.kind)},
+                        {"amount", link.amount ? in_json(*link.amount) : json::value()},
+                        {"note", report.note},
+                        {"time", report.request.time},
+                        {"state", to_text(report.state)},
+                        {"received", in_json(report.received)},
+                        {"waiting", in_json(report.waiting)},
+                        {"txids", std::move(ids)}};
+    if (!report.run.empty()) object["run"] = report.run;
+    if (!report.member.empty()) object["member"] = report.member;
+    return object;
+}
+
+json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
+                           const Parameters& parameters) {
+    json::array payees;
+    for (const auto& [subject, label] : records.labels) {
+        if (subject.first != LabelKind::address) break;
+        const Address address = address_of_record({subject.second}, keyring);
+        if (!label.empty() && !keyring.path_of(address.owner))
+            payees.push_back({{"address", bezant::address_of(address, parameters.address_prefix)},
+                              {"label", label}});
+    }
+    return payees;
 }
 
 json::object balances_in_json(const WalletBooks& books) {

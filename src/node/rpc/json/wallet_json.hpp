@@ -28,4 +28,8 @@ namespace bezant::rpc {
 /// Returns the ids of a payment's rivals.
 [[nodiscard]] json::array conflicts_of(const HistoryItem& item);
 
+/// Returns the result of listpayees.
+[[nodiscard]] json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
+                                         const Parameters& parameters);
+
 }  // namespace bezant::rpc

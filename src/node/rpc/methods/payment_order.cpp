@@ -32,6 +32,7 @@ ErrorCode code_of(SendError error) {
         case fractional_amount:
             return ErrorCode::invalid_parameter;
         case not_held:
+        case voucher_address:
             return ErrorCode::invalid_address_or_key;
         case locked:
             return ErrorCode::wallet_unlock_needed;

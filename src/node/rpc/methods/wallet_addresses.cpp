@@ -12,6 +12,7 @@
 #include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_entries.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -65,6 +66,10 @@ Answer set_label(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto address = address_named(call.node, call.arguments.text(0));
     if (!address) return unexpected{address.error()};
+    if (address->has_topic() && !(*wallet)->keyring().path_of(address->owner))
+        return fail(ErrorCode::invalid_address_or_key,
+                    "a payee's label belongs to her lasting address, " +
+                        shown_address(call, {address->owner}));
     return keep_label(**wallet, subject_of(**wallet, *address), call.arguments.text(1));
 }
 
@@ -81,6 +86,13 @@ Answer get_addresses_by_label(const Call& call) {
     }
     if (!addresses.empty()) return addresses;
     return fail(ErrorCode::wallet_invalid_label_name, "no address has this label");
+}
+
+Answer list_payees(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    return payees_in_json((*wallet)->records(), (*wallet)->keyring(),
+                          call.node.archive().parameters());
 }
 
 Answer get_address_info(const Call& call) {
@@ -150,7 +162,7 @@ std::map<Address, Income> incomes_of(const Call& call, const node::NodeWallet& w
 }
 
 /// Returns the receiving addresses with an income and, `with_empty`, those that were handed out.
-/// Those with a topic come last, by their labels, and are known only by their income or their
+/// Those with a topic come last, and are known only by their income or their
 /// label.
 std::vector<Address> listed_addresses(const node::NodeWallet& wallet,
                                       const std::map<Address, Income>& incomes, bool with_empty) {
@@ -167,10 +179,7 @@ std::vector<Address> listed_addresses(const node::NodeWallet& wallet,
     for (const auto& [subject, label] : wallet.records().labels)
         if (with_empty && subject.first == LabelKind::address)
             further.insert(address_of_record({subject.second}, wallet.keyring()));
-    const std::ptrdiff_t without_topic = std::ssize(listed);
     std::ranges::copy_if(further, std::back_inserter(listed), &Address::has_topic);
-    std::ranges::stable_sort(listed.begin() + without_topic, listed.end(), {},
-                             [&](const Address& each) { return label_of(wallet, each); });
     return listed;
 }
 
@@ -306,6 +315,14 @@ std::vector<Method> wallet_label_methods() {
            "`address_filter` is not an address of this network"}},
          "0 true",
          list_received_by_address},
+        {"listpayees",
+         group,
+         "Lists the addresses of others that have a label, such as the members of a club",
+         {},
+         "A list of objects: `address`, `label`.",
+         {no_wallet},
+         "",
+         list_payees},
         {"setlabel",
          group,
          "Keeps a label with an address, of the wallet or of a payee",

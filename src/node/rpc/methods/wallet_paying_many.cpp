@@ -95,10 +95,16 @@ Result<void, RpcError> add_ids_of_rows(SendOrder& order, const Call& call) {
         return fail(ErrorCode::invalid_parameter, fmt::format("parameter 'ids': {}", what));
     };
     const std::vector<std::string> given = call.arguments.texts(7);
-    if (!call.node.archive().parameters().currency || order.run.empty()) {
+    if (!call.node.archive().parameters().currency) {
         if (given.empty()) return {};
-        return wrong("it needs `run`, and a network with a unit of its own");
+        return wrong("it needs a network with a unit of its own");
     }
+    if (given.empty() && order.run.empty()) return {};
+    if (!order.idempotency_key.empty())
+        return fail(
+            ErrorCode::invalid_parameter,
+            "on this network, `run` and `ids` name the order in place of `idempotency_key`; "
+            "leave that out");
     if (!given.empty() && given.size() != order.outputs.size())
         return wrong("there must be one for each link");
     const std::vector<OrderId> usual = ids_of_rows(order.run, order.outputs);
@@ -211,8 +217,8 @@ std::vector<Method> wallet_paying_many_methods() {
            "follow from it",
            "null"},
           {"ids", ParameterType::texts,
-           "for a part of a run on such a network: the [id](formats.md#ids-and-topics) of each "
-           "link's row",
+           "on such a network, the [id](formats.md#ids-and-topics) of each link, as for a part of "
+           "a run",
            "[]"}},
          "As sendmany returns it. It pays, and warns, where checklink has a warning.",
          errors_for_many(),

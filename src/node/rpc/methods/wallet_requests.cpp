@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Requests for money.
+#include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -24,12 +25,19 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
                              .note = call.arguments.text(1),
                              .is_standing = call.arguments.flag(2),
                              .may_repeat_last = call.arguments.flag(3),
-                             .key = call.arguments.text(4)};
-    if (!terms.key.empty() && !call.node.archive().parameters().currency)
-        co_return fail(ErrorCode::invalid_parameter,
-                       "parameter 'key': it needs a network with a unit of its own");
+                             .key = call.arguments.text(4),
+                             .run = call.arguments.text(5),
+                             .member = call.arguments.text(6)};
+    if (!(terms.key + terms.run + terms.member).empty() &&
+        !call.node.archive().parameters().currency)
+        co_return fail(
+            ErrorCode::invalid_parameter,
+            "parameters 'key', 'run' and 'member' need a network with a unit of its own");
     if (const auto plain = light::check_note(terms.note); !plain)
         co_return fail(ErrorCode::invalid_parameter, "parameter 'note': " + to_text(plain.error()));
+    if (!light::check_note(terms.run) || !light::check_note(terms.member))
+        co_return fail(ErrorCode::invalid_parameter,
+                       "parameters 'run' and 'member' are each one short line");
     const auto wallet = co_await awaited_wallet(call);
     if (!wallet) co_return unexpected{wallet.error()};
     if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
@@ -38,6 +46,16 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     if (!(*wallet)->knows_its_addresses() && !made->address().has_topic())
         warn_of_doubt(call, **wallet, "another device may have used this address");
     co_return request_in_json(*made, own_invitation(call), call.node.archive().parameters());
+}
+
+Answer withdraw_request(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto address = address_named(call.node, call.arguments.text(0));
+    if (!address) return unexpected{address.error()};
+    const auto done = (*wallet)->withdraw(*address);
+    if (!done) return fail(ErrorCode::wallet_error, to_text(done.error()));
+    return json::value(nullptr);
 }
 
 Answer list_requests(const Call& call) {
@@ -69,7 +87,9 @@ std::vector<Method> wallet_request_methods() {
           {"key", text,
            "on a [network with a unit](currency.md): the same text gives the same request, on each "
            "device of the wallet",
-           "\"\""}},
+           "\"\""},
+          {"run", text, "there, for dues: the name of their run", "\"\""},
+          {"member", text, "likewise, the name of who is to pay", "\"\""}},
          "The request, as listrequests lists it.",
          {no_wallet,
           {ErrorCode::invalid_parameter, "the note is too long, or has control characters"},
@@ -83,11 +103,22 @@ std::vector<Method> wallet_request_methods() {
          {},
          "A list of objects: `address`, `link`, `kind` (`once` or `standing`), `amount` (BZT, or "
          "null), `note`, `time`, [`state`](wallet.md#ask-for-money) (`open`, `paid_in_part`, "
-         "`paid` or `paid_more_than_once`), `received` and `waiting` (BZT with and without a "
-         "weighed confirmation), `txids`.",
+         "`paid`, `paid_more_than_once` or `withdrawn`), `received` and `waiting` (BZT with and "
+         "without a "
+         "weighed confirmation), `txids`, and `run` and `member` if it has them.",
          {no_wallet},
          "",
-         list_requests}};
+         list_requests},
+        {"withdrawrequest",
+         "Wallet",
+         "Withdraws a request for money. A payer who has its link can still pay it",
+         {{"address", text, "the address of the request"}},
+         "Null.",
+         {no_wallet,
+          {ErrorCode::invalid_address_or_key, "`address` is not an address of this network"},
+          {ErrorCode::wallet_error, "the wallet has no such request, or the request is paid"}},
+         "tbzt1example",
+         withdraw_request}};
 }
 
 }  // namespace bezant::rpc

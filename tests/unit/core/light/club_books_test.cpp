@@ -97,7 +97,7 @@ TEST(ClubBooks, AnEditedRowIsNotPaidUnaskedAndASingleRequestNever) {
     };
     EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(2), " beer"}}, false), 0U);
     EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(3), "Wine"}}, false), 1U);
-    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(3), "Wine"}, true}, true), std::nullopt);
+    EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(3), "Wine", true}}, true), std::nullopt);
     EXPECT_EQ(rows_to_pay({"row", {paid.address, bezants(99), "Wine"}}, true), std::nullopt);
     for (const Payout& edit :
          {Payout{paid.address, bezants(3), "Beer"}, Payout{paid.address, bezants(2), "Wine"}}) {
@@ -226,7 +226,7 @@ TEST(ClubBooks, VouchersFollowFromTheStatementAndKeepTheirNumbers) {
     const IssuedVoucher mia = book.issued().at(0);
     PlainNode& node = treasurer.world.node();
     const BlockHash& genesis = node.parameters.genesis_hash;
-    const Submit back{redemption_of(mia.voucher, mia.amount, mine_at(1), 2, genesis)};
+    const Submit back{redemption_of(mia.voucher, mia.amount, {mine_at(1)}, 2, genesis)};
     ASSERT_TRUE(std::holds_alternative<Accepted>(node.answer({genesis, back})));
     treasurer.confirm();
     ASSERT_TRUE(book.read(treasurer.statement()));

@@ -273,7 +273,7 @@ TEST(WalletCost, AnUndonePaymentOfAnIgnoredCrumbStillCountsAsMade) {
     mia.world.node().cut(mia.world.node().height() - 1);
     mia.world.node().mine();
     mia.confirm();
-    EXPECT_EQ(mia.world.wallet->at(mia.world.now).paid_to(order.outputs[0].owner).sum,
+    EXPECT_EQ(mia.world.wallet->at(mia.world.now).paid_to({order.outputs[0].owner}).sum,
               order.outputs[0].amount);
 }
 

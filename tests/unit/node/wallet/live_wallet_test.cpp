@@ -205,7 +205,7 @@ TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived
     const PaymentFacts* const reward = known(host.branches().block(stale).transactions.front());
     EXPECT_THAT(books.since(Height{0}), ElementsAre(reward));
     EXPECT_THAT(books.since(Height{1}), IsEmpty());
-    EXPECT_EQ(books.received_by(WalletHost::address(1), 1, true), Amount{});
+    EXPECT_EQ(books.received_by({WalletHost::address(1)}, 1, true), Amount{});
 }
 
 TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
@@ -332,7 +332,7 @@ TEST_F(BooksOfMadeUpPayments, FindChangeOfAKeyThatIsDerivedLaterAndCountNothingT
     keyring.derive_keys(201);
     live->update(now);
     EXPECT_TRUE(live->books().free_change().contains({payment->id, 0}));
-    EXPECT_EQ(live->books().received_by(WalletHost::address(0), 1, true), bezants(40));
+    EXPECT_EQ(live->books().received_by({WalletHost::address(0)}, 1, true), bezants(40));
     EXPECT_TRUE(live->books().counts(known(host.parameters().genesis.transactions.front())));
 }
 

@@ -224,7 +224,7 @@ TEST_F(NodeWalletOnAChain, AKnownPaymentCountsForAKeyThatIsDerivedLater) {
         host.parameters()));
     host.mine();
     host.unlock();
-    EXPECT_EQ(host.books().received_by(WalletHost::address(200), 1, false), Amount{7});
+    EXPECT_EQ(host.books().received_by({WalletHost::address(200)}, 1, false), Amount{7});
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 

@@ -24,7 +24,7 @@ protected:
         return keyring.path_of(issue_address(host.path(), &database, keyring).value())->index;
     }
     std::uint32_t issue() {
-        return host.wallet().keyring().path_of(host.wallet().issue_address().value())->index;
+        return host.wallet().keyring().path_of(host.wallet().issue_address().value().owner)->index;
     }
     void write(const keys::WalletFile& file) const {
         ASSERT_TRUE(system::write_private_file(host.path(), encoded(file)));

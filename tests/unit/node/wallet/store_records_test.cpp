@@ -54,7 +54,7 @@ TEST_F(ReleasedRecords, AreImportedOnce) {
     EXPECT_EQ(facts.seen_at, from_unix_seconds(example_ledger().block.header.time));
     EXPECT_EQ(host.wallet().live().content().records.orders.find(key)->second.receipt,
               (Receipt{id, bezants(3), Amount{10'000}}));
-    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(2));
+    EXPECT_EQ(host.wallet().issue_address().value().owner, WalletHost::address(2));
     host.mine();
     host.is_lazy = true;
     host.restart();

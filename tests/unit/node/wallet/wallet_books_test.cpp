@@ -43,14 +43,14 @@ protected:
 
 TEST_F(BooksOfTwoBlocks, CountWhatAnAddressReceivedWithEnoughConfirmations) {
     const WalletBooks& books = host.books();
-    EXPECT_EQ(books.received_by(shop, 0, true).value, 3 * deposit + reward(0) + reward(1));
-    EXPECT_EQ(books.received_by(shop, 1, true).value, 2 * deposit + reward(0) + reward(1));
-    EXPECT_EQ(books.received_by(shop, 1, false).value, 2 * deposit + reward(0));
-    EXPECT_EQ(books.received_by(shop, 2, true).value, deposit + reward(0));
-    EXPECT_EQ(books.received_by(shop, 2, false).value, deposit + reward(0));
-    EXPECT_EQ(books.received_by(shop, 3, true), Amount{});
-    EXPECT_EQ(books.received_by(other, 0, false).value, 2 * deposit);
-    EXPECT_EQ(books.received_by(other, 2, false).value, deposit);
+    EXPECT_EQ(books.received_by({shop}, 0, true).value, 3 * deposit + reward(0) + reward(1));
+    EXPECT_EQ(books.received_by({shop}, 1, true).value, 2 * deposit + reward(0) + reward(1));
+    EXPECT_EQ(books.received_by({shop}, 1, false).value, 2 * deposit + reward(0));
+    EXPECT_EQ(books.received_by({shop}, 2, true).value, deposit + reward(0));
+    EXPECT_EQ(books.received_by({shop}, 2, false).value, deposit + reward(0));
+    EXPECT_EQ(books.received_by({shop}, 3, true), Amount{});
+    EXPECT_EQ(books.received_by({other}, 0, false).value, 2 * deposit);
+    EXPECT_EQ(books.received_by({other}, 2, false).value, deposit);
 }
 
 TEST_F(BooksOfTwoBlocks, CountAsSpendableWhatHasEnoughConfirmationsAndChangeOnlyWithNone) {
@@ -96,7 +96,7 @@ TEST_F(BooksOfTwoBlocks, SayWhoPaidWhatAndHowOftenItIsConfirmed) {
 TEST_F(BooksOfTwoBlocks, ForgetTheRewardAndThePlacesOfABlockThatWasReplaced) {
     host.replace(1);
     EXPECT_EQ(host.books().balance().immature, Amount{});
-    EXPECT_EQ(host.books().received_by(shop, 1, false).value, deposit + reward(0));
+    EXPECT_EQ(host.books().received_by({shop}, 1, false).value, deposit + reward(0));
     EXPECT_EQ(host.history().size(), 8U) << "each payment is listed once";
 }
 

@@ -163,9 +163,9 @@ private:
             return WalletHost::address(0);
         const auto issued = host_.wallet().issue_address();
         if (issued) {
-            EXPECT_TRUE(issued_.insert(*issued).second) << "an address was given out twice";
+            EXPECT_TRUE(issued_.insert(issued->owner).second) << "an address was given out twice";
         }
-        return issued.value_or(WalletHost::address(0));
+        return issued ? issued->owner : WalletHost::address(0);
     }
     /// The stranger passes a recent coin on, often twice: a reward, or one of another payment.
     void earn() {

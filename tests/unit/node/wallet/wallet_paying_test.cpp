@@ -44,7 +44,7 @@ TEST_F(WalletPaying, SendsChangeToANewKey) {
     EXPECT_EQ(payment.counterparts, (std::vector<Output>{{bezants(3), host.stranger().owner}}));
     EXPECT_EQ(host.books().balance().waiting_change, payment.received);
     const PublicKeyHash change = keys::owner_at(WalletHost::all_keys(), keys::change(0));
-    EXPECT_EQ(host.books().received_by(change, 0, false), payment.received);
+    EXPECT_EQ(host.books().received_by({change}, 0, false), payment.received);
 }
 
 // Each coin allows a chain of the maximum length, in whatever order the coins are used.

@@ -80,7 +80,7 @@ private:
         }
         for (const auto& [owner, incomes] : expected) {
             Incomes found;
-            for (const Income& each : books_.incomes_of(owner))
+            for (const Income& each : books_.incomes_of({owner}))
                 found.emplace_back(each.payment->id, each.sum, each.smallest);
             ASSERT_EQ(found, incomes);
         }
@@ -100,8 +100,8 @@ private:
         }
         ASSERT_EQ(books_.spendable(confirmations), spendable);
         for (const auto& [owner, sums] : received) {
-            ASSERT_EQ(books_.received_by(owner, confirmations, false), sums.front());
-            ASSERT_EQ(books_.received_by(owner, confirmations, true), sums.back());
+            ASSERT_EQ(books_.received_by({owner}, confirmations, false), sums.front());
+            ASSERT_EQ(books_.received_by({owner}, confirmations, true), sums.back());
         }
     }
 

@@ -230,7 +230,7 @@ TEST_F(WalletUpkeep, ReadsItsFileOnceMoreWhenItStops) {
 
 TEST_F(WalletUpkeep, IssuesNoAddressThatTheStoreCountsAsIssued) {
     store_counts(host.driver().database(), WalletHost::address(0), {5, 0});
-    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(5));
+    EXPECT_EQ(host.wallet().issue_address().value().owner, WalletHost::address(5));
 }
 
 TEST_F(WalletUpkeep, NoLongerListensToTheNodeOnceItIsClosed) {
@@ -269,7 +269,7 @@ TEST_F(WalletUpkeep, GivesUpThePaymentsThatDependOnOneThatIsGivenUp) {
 
 TEST_F(WalletUpkeep, HandsOutNoAddressWhosePaymentWaitsInThePool) {
     host.hand_in(host.strangers_payment(0, WalletHost::address(3)));
-    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(4));
+    EXPECT_EQ(host.wallet().issue_address().value().owner, WalletHost::address(4));
 }
 
 TEST_F(WalletUpkeep, MendsADatabaseThatLacksADepositOrASpending) {

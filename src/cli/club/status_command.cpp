@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant status`: says on one screen whether a node is well, and what to do if not.
+#include <fmt/format.h>
+
+#include "cli/client/node_answer.hpp"
+#include "cli/client/node_call.hpp"
+#include "cli/common/command.hpp"
+#include "cli/common/commands.hpp"
+#include "cli/network/signers/signer_list.hpp"
+#include "cli/wallet/wallet_access.hpp"
+#include "cli/wallet/wallet_commands.hpp"
+#include "study/report/wrapped_text.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// What a node says. A part that it does not have, such as a wallet, is null.
+struct NodeAnswers {
+    json::value chain;
+    json::value wallet;
+    json::value balances;
+    json::value invitation;
+    json::value coins;
+    std::string peers;
+};
+
+Result<NodeAnswers> answers_of(rpc::HttpClient& node) {
+    const auto chain = call(node, "getblockchaininfo");
+    if (!chain) return unexpected{chain.error()};
+    const auto ask = [&](std::string_view method) {
+        return json_or_null(call(node, method).value_or(""));
+    };
+    NodeAnswers answers{json_or_null(*chain),
+                        ask("getwalletinfo"),
+                        ask("getbalances"),
+                        ask("getinvitation"),
+                        {},
+                        call(node, "getconnectioncount").value_or("?")};
+    if (!text_in(answers.chain, "reserve").empty()) answers.coins = ask("gettxoutsetinfo");
+    return answers;
+}
+
+/// Returns what is wrong, each with what to do.
+json::array problems_in(const NodeAnswers& answers) {
+    json::array problems;
+    const std::string advice = text_in(answers.chain, "advice");
+    if (!advice.empty()) problems.emplace_back(advice);
+    if (advice.empty() && text_in(answers.chain, "state") != "up_to_date")
+        problems.emplace_back("the node is not up to date; look again in a minute");
+    if (const auto held = count_in(answers.chain, "held_payments"); held > 0)
+        problems.emplace_back(fmt::format(
+            "somebody makes too many free payments, so {} are held; they pass by themselves",
+            held));
+    // The wallet repeats the node's advice.
+    for (const json::value& warning : items_of(member_of(answers.wallet, "warnings")))
+        if (warning.is_string() &&
+            (advice.empty() || !std::string_view{warning.get_string()}.contains(advice)))
+            problems.push_back(warning);
+    return problems;
+}
+
+std::string signers_text(const json::value& chain) {
+    const std::size_t all = items_of(member_of(chain, "signers")).size();
+    const std::int64_t spare = count_in(chain, "may_fail");
+    if (all == 1 && spare == 0) return "1; payments wait while its machine is off";
+    const std::string reachable =
+        fmt::format("{} of {} answer", items_of(member_of(chain, "reachable")).size(), all);
+    if (spare < 0) return reachable + "; payments wait";
+    return spare == 0 ? reachable + "; if one more fails, payments wait"
+                      : fmt::format("{}; {} more may fail", reachable, spare);
+}
+
+void print_facts(const NodeAnswers& answers) {
+    const json::value& chain = answers.chain;
+    const bool is_club = !text_in(chain, "unit").empty();
+    const std::string unit = is_club ? text_in(chain, "unit") : "BZT";
+    print_fact(is_club ? "club" : "network", text_in(chain, is_club ? "title" : "chain"));
+    print_fact("blocks", std::to_string(count_in(chain, "blocks")));
+    print_fact("other nodes", answers.peers);
+    if (!member_of(chain, "signers").is_null()) print_fact("signers", signers_text(chain));
+    if (const auto own = amount_in(member_of(answers.balances, "mine"), "trusted"))
+        print_fact("wallet", fmt::format("{} {}", to_text(*own), unit));
+    if (const auto others = amount_in(answers.coins, "in_circulation"))
+        print_fact("members have", fmt::format("{} {}", to_text(*others), unit));
+    if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())
+        print_fact("invitation", link);
+}
+
+ExitCode show_status(const NodeLocation& location, bool is_json) {
+    auto node = connect_to_node(location);
+    const auto answers = node ? answers_of(*node) : unexpected{node.error()};
+    if (!answers) return print_failure(answers.error());
+    const json::array problems = problems_in(*answers);
+    if (is_json) {
+        print_result(
+            true, {{"well", problems.empty()}, {"problems", problems}, {"chain", answers->chain}},
+            {});
+    } else {
+        fmt::print("{}\n", problems.empty() ? "All is well." : "Something needs you:");
+        for (const json::value& each : problems)
+            fmt::print("{}", report::wrapped({}, "  - ", std::string{each.get_string()}));
+        fmt::print("\n");
+        print_facts(*answers);
+    }
+    return problems.empty() ? ExitCode::good : ExitCode::check_failed;
+}
+
+}  // namespace
+
+Command add_status(CLI::App& program) {
+    CLI::App* app = program.add_subcommand(
+        "status", "Say whether a club or a node is well, and what to do if not");
+    const auto location = std::make_shared<NodeLocation>();
+    const auto is_json = std::make_shared<bool>();
+    add_json_flag(*app, *is_json);
+    add_node_location(*app, *location);
+    app->footer("It ends with the exit code 1 if something is wrong.\nExample: bezant status");
+    return {app, [location, is_json] { return show_status(*location, *is_json); }};
+}
+
+}  // namespace bezant::cli

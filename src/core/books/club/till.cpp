@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/books/club/till.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+
+namespace bezant {
+
+namespace {
+
+/// The history is in the order of the chain, whose times need not rise. So the search ends only
+/// after so many payments in a row from before yesterday.
+constexpr std::size_t old_payments_max = 200;
+
+PublicKeyHash payer_of(const PaymentFacts& payment) {
+    return public_key_hash(payment.transaction.inputs.front().public_key);
+}
+
+/// Returns the addresses, with their topics, that the wallet's refunds have paid.
+std::set<Address> refunded_by(const WalletBooks& books) {
+    std::set<Address> refunded;
+    for (const PaymentFacts* payment : books.own_payments()) {
+        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const Address payee = address_paid_by(payment->transaction, i);
+            if (is_kind(payee.topic, TopicKind::refund) && !has_failed(books.status_of(payment)))
+                refunded.insert(payee);
+        }
+    }
+    return refunded;
+}
+
+class TillReader {
+public:
+    TillReader(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records)
+        : books_(books), keyring_(keyring), records_(records), refunded_(refunded_by(books)) {}
+
+    /// Returns the sales of a payment, without their notes. Its outputs to one code are one sale.
+    [[nodiscard]] std::vector<Sale> sales_in(const PaymentFacts& payment) const {
+        std::vector<Sale> sales;
+        if (payment.transaction.is_coinbase() || books_.own_payments().contains(&payment) ||
+            !books_.counts(&payment))
+            return sales;
+        for (std::size_t i = 0; i < payment.transaction.outputs.size(); ++i) {
+            const auto code = books_.income_at(&payment, i);
+            const auto price = code ? price_of_code(*code, payment) : std::nullopt;
+            if (!price) continue;
+            const Amount amount = payment.transaction.outputs[i].amount;
+            if (!sales.empty() && !code->has_topic() &&
+                address_paid_by(payment.transaction, sales.back().output) == *code) {
+                add(sales.back().amount, amount);
+                continue;
+            }
+            sales.push_back({&payment,
+                             i,
+                             amount,
+                             *price,
+                             {},
+                             unix_seconds(payment.seen_at),
+                             is_refunded(payment, i)});
+        }
+        return sales;
+    }
+
+    [[nodiscard]] std::string note_of(const Sale& sale) const {
+        const Address code = address_paid_by(sale.payment->transaction, sale.output);
+        return records_.label({LabelKind::address, code.key().bytes});
+    }
+
+private:
+    /// Returns nothing unless the payment is a sale for this address. Crumbs are a prank, unless
+    /// the code asks for so little.
+    [[nodiscard]] std::optional<Amount> price_of_code(const Address& code,
+                                                      const PaymentFacts& payment) const {
+        if (code.has_topic()) return price_in(code.topic);
+        const auto found = records_.requests.find(code.owner);
+        if (found == records_.requests.end()) return std::nullopt;
+        const PaymentRequest& request = found->second;
+        const bool asks_for_crumb = request.amount > Amount{} && keys::is_crumb(request.amount);
+        if (!request.is_standing || request.is_later_than(payment) ||
+            (!asks_for_crumb && gives_only_crumbs(payment, keyring_)))
+            return std::nullopt;
+        return request.amount;
+    }
+
+    [[nodiscard]] bool is_refunded(const PaymentFacts& payment, std::size_t output) const {
+        if (refunded_.empty()) return false;
+        const std::vector<OrderId> ids = ids_after(payment.transaction, output);
+        return !ids.empty() && refunded_.contains({payer_of(payment), refund_topic(ids.front())});
+    }
+
+    const WalletBooks& books_;
+    const keys::Keyring& keyring_;
+    const WalletRecords& records_;
+    std::set<Address> refunded_;
+};
+
+std::optional<Duration> clock_error_of(const PaymentFacts& payment, const Sighting& block) {
+    const Duration error = seconds(std::abs(unix_seconds(payment.seen_at) - block.time));
+    return error > sale_clock_error_max ? std::optional{error} : std::nullopt;
+}
+
+}  // namespace
+
+Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
+             TillDays days, std::size_t listed_max) {
+    const TillReader reader{books, keyring, records};
+    const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
+    Till till;
+    bool has_confirmed = false;
+    std::size_t old_payments = 0;
+    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        old_payments = unix_seconds(payment->seen_at) < days.yesterday ? old_payments + 1 : 0;
+        for (Sale& sale : reader.sales_in(*payment)) {
+            const Sighting* const block = books.on_chain(payment);
+            if (block != nullptr && !std::exchange(has_confirmed, true) &&
+                sale.time >= days.yesterday)
+                till.clock_error = clock_error_of(*payment, *block);
+            if (block != nullptr && !sale.is_refunded && sale.time >= days.yesterday &&
+                books.next_height().value - block->height.value >= confirmations_min) {
+                DayTotal& day = sale.time >= days.today ? till.today : till.yesterday;
+                ++day.count;
+                add(day.sum, sale.amount);
+            }
+            if (till.newest.size() == listed_max ||
+                (block == nullptr && !books.ledger().holds(payment->id)))
+                continue;
+            sale.note = reader.note_of(sale);
+            till.newest.push_back(std::move(sale));
+        }
+        return old_payments < old_payments_max;
+    });
+    return till;
+}
+
+std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output) {
+    const Transaction& sale = payment.transaction;
+    if (output + 1 >= sale.outputs.size() || is_reference(sale, output) ||
+        !is_reference(sale, output + 1))
+        return std::nullopt;
+    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]));
+}
+
+// The topic lacks the first byte of the id, so all 256 are tried.
+const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment, std::size_t output,
+                                         const WalletBooks& books) {
+    const PaymentTopic topic = address_paid_by(payment.transaction, output).topic;
+    if (!is_kind(topic, TopicKind::refund)) return nullptr;
+    OrderId id{topic.bytes};
+    for (unsigned first = 0; first <= UINT8_MAX; ++first) {
+        id.bytes.front() = static_cast<Byte>(first);
+        const PaymentFacts* const purchase = books.payment_with(id);
+        if (purchase != nullptr && std::ranges::count(purchase->transaction.outputs,
+                                                      payer_of(payment), &Output::owner) > 0)
+            return purchase;
+    }
+    return nullptr;
+}
+
+}  // namespace bezant

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "core/books/order_ids.hpp"
+#include "core/books/wallet_books.hpp"
+#include "core/books/wallet_records.hpp"
+
+namespace bezant {
+
+// A *sale* is an output of another wallet that pays a standing request. On a network with a
+// currency its topic says so, and has the price. So a second or restored device has the same till.
+
+/// Blocks of honest clocks differ from a wallet's clock by less.
+inline constexpr Duration sale_clock_error_max = seconds(300);
+
+struct Sale {
+    const PaymentFacts* payment = nullptr;
+    std::size_t output = 0;  ///< among the outputs of `payment->transaction`
+    Amount amount;
+    Amount price;      ///< 0 if the payer chooses
+    std::string note;  ///< of the request, if this device has it
+    /// When it was made, in seconds since 1970. That is its block's time, unless the wallet knows
+    /// better (PaymentFacts::seen_at).
+    std::int64_t time = 0;
+    bool is_refunded = false;  ///< by a payment that has not failed
+};
+
+/// The confirmed sales of one day that were not refunded.
+struct DayTotal {
+    std::size_t count = 0;
+    Amount sum;
+};
+
+/// The beginnings of the days, in seconds since 1970.
+struct TillDays {
+    std::int64_t yesterday = 0;
+    std::int64_t today = 0;
+};
+
+struct Till {
+    std::vector<Sale> newest;  ///< in the order of the history, so no clock can hide one
+    DayTotal today;
+    DayTotal yesterday;
+    /// By how much the block of the newest confirmed sale differs from the wallet's clock, if that
+    /// is more than `sale_clock_error_max`.
+    std::optional<Duration> clock_error;
+};
+
+/// Returns the till with at most `listed_max` sales. Undone and failed payments are no sales. It
+/// reads the history back to yesterday, and the wallet's own payments.
+[[nodiscard]] Till till_of(const WalletBooks& books, const keys::Keyring& keyring,
+                           const WalletRecords& records, TillDays days, std::size_t listed_max);
+
+/// Returns the refund of an output that another wallet has paid; see `refund_of`.
+[[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output);
+
+/// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
+/// come from the payee of that purchase.
+[[nodiscard]] const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment,
+                                                       std::size_t output,
+                                                       const WalletBooks& books);
+
+}  // namespace bezant
