@@ -5,6 +5,7 @@
 #include <map>
 #include <numeric>
 
+#include "core/base/hex.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/text/table.hpp"
@@ -52,6 +53,10 @@ OrderId id_of_key(std::string_view key, std::uint32_t position) {
 
 OrderId id_of_voucher(std::string_view member, std::uint32_t number) {
     return numbered_id("bezant/id/voucher", number, member);
+}
+
+OrderId id_of_misdirected(const OutPoint& coin) {
+    return numbered_id("bezant/id/misdirected", coin.index, to_hex(coin.transaction.view()));
 }
 
 OrderId id_of_request(const Address& request) {

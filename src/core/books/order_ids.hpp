@@ -29,6 +29,10 @@ namespace bezant {
 /// Returns the id that funds a member's voucher. Her first one has the number 0.
 [[nodiscard]] OrderId id_of_voucher(std::string_view member, std::uint32_t number);
 
+/// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The id of
+/// zeros stays free for the voucher's own coin.
+[[nodiscard]] OrderId id_of_misdirected(const OutPoint& coin);
+
 /// Returns the ids of rows in a run. The rows of each payee get her lowest numbers whose ids are
 /// not `taken`, by rising amount, so the order of a table does not matter.
 [[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,

@@ -63,6 +63,18 @@ class Members(OwnMoneyTest):
         self.settle()
         self.assertEqual(self.rpc("getbalance"), 100_000 - 37)
 
+    def test_taking_back_misdirected_money_leaves_an_unused_voucher_whole(self):
+        self.admit("Jon", absent=["Zoe"])
+        funding = next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == "voucher for Zoe")
+        bare = self.rpc("getrawtransaction", funding["txid"], 1)["vout"][int(funding["output"])]["address"]
+        for amount in (3, 4):
+            self.wallet("Jon", "send", bare, amount)
+            self.settle()
+        self.assertIn("7.00 Pawn that was sent", self.ada("take-back", "--misdirected").stderr)
+        self.join("Zoe")
+        self.wallet("Zoe", "redeem", self.links["Zoe"])
+        self.assertEqual(self.balance("Zoe"), 20)
+
     def test_a_refund_is_paid_once_also_after_a_restoration(self):
         self.admit("Mia", "Bar")
         code = self.listed("Bar", "request", "--standing", "--amount", "1.50", "--note", "Beer")["link"]

@@ -157,11 +157,13 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     return {};
 }
 
+using Taking = std::function<Transaction(const Voucher&, Amount, const OrderId&)>;
+
 /// Takes back all other coins at the addresses of the wallet's vouchers: somebody has mistaken
 /// those for a member's. Returns their sum. Each payment is signed for the coin that the server
 /// reports, so a false report only makes it invalid.
 Result<Amount> take_misdirected(const VoucherBook& book, const VoucherServer& server,
-                                const std::function<Transaction(const Voucher&, Amount)>& taking) {
+                                const Taking& taking) {
     std::map<PublicKeyHash, Voucher> by_owner;
     std::vector<PublicKeyHash> owners;
     for (const IssuedVoucher& each : book.all())
@@ -183,9 +185,9 @@ Result<Amount> take_misdirected(const VoucherBook& book, const VoucherServer& se
         for (const Input& input : each.transaction.inputs) coins.erase(input.previous);
     Amount sum;
     for (const auto& [coin, output] : coins) {
-        const auto outcome =
-            server.redeem(taking({by_owner.at(output.owner).secret, coin},
-                                 Amount{output.amount.value - book.reserve().value}));
+        const auto outcome = server.redeem(
+            taking({by_owner.at(output.owner).secret, coin},
+                   Amount{output.amount.value - book.reserve().value}, id_of_misdirected(coin)));
         if (!outcome) return unexpected{outcome.error()};
         if (*outcome == light::Redeemed::now) add(sum, output.amount);
     }
@@ -251,11 +253,11 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     if (!address) return unexpected{address.error()};
     const Address payee = address_from_text(*address, issuer->prefix).value();
     const VoucherServer server{issuer->invitation.server, *genesis, *issuer->wallet};
-    const auto taking = [&](const Voucher& voucher, Amount amount) {
-        return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis);
+    const auto taking = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
+        return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis, id);
     };
     for (const IssuedVoucher& each : *chosen)
-        if (const auto outcome = server.redeem(taking(each.voucher, each.amount)); !outcome)
+        if (const auto outcome = server.redeem(taking(each.voucher, each.amount, {})); !outcome)
             return unexpected{outcome.error()};
     const auto misdirected = take_misdirected(issuer->book, server, taking);
     if (!misdirected) return unexpected{misdirected.error()};

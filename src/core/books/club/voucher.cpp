@@ -31,14 +31,14 @@ PublicKeyHash voucher_owner(const Voucher::Secret& secret) {
 }
 
 Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
-                          std::uint64_t fee_rate, const BlockHash& genesis) {
+                          std::uint64_t fee_rate, const BlockHash& genesis, const OrderId& id) {
     const SigningKey key = voucher_key(voucher.secret);
     Output spent{amount, public_key_hash(key.public_key())};
     Transaction payment{.inputs = {{voucher.coin, key.public_key(), {}}},
                         .outputs = {{amount, payee.owner}},
                         .lock_height = {}};
     if (payee.has_topic()) {
-        payment.outputs.push_back(output_of(Reference{payee.topic, {}}));
+        payment.outputs.push_back(output_of(Reference{payee.topic, id}));
     } else {
         add(spent.amount, voucher_reserve);
         const std::uint64_t fee = std::clamp<std::uint64_t>(

@@ -46,7 +46,8 @@ inline constexpr const char* voucher_label = "Voucher";
 /// takes at most a hundredth of it. On a network with a currency the payee must have a topic, and
 /// gets exactly the amount.
 [[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
-                                        std::uint64_t fee_rate, const BlockHash& genesis);
+                                        std::uint64_t fee_rate, const BlockHash& genesis,
+                                        const OrderId& id = {});
 
 // These convert between a voucher and its hexadecimal digits in a link.
 [[nodiscard]] std::string to_text(const Voucher& voucher);
