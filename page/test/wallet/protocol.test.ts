@@ -81,7 +81,7 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
   module.ask("withdraw", module.ask("receive", { amount: "9", note: "Bill", key: "1" }));
   const { fragment } = module.ask("receive", { amount: "2", note: "Beer", isStanding: true });
   const sell = async (count: number): Promise<void> => {
-    await founder.pay(fragment, "--again");
+    await founder.pay(fragment);
     await syncUntil(module, ({ till }) => till.sales.filter(({ isFinal }) => isFinal).length === count);
   };
   await sell(1);
