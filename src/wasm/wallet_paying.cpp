@@ -100,15 +100,16 @@ std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
     const light::LightWallet& light = call.light();
     std::multimap<std::string, PublicKeyHash> names;
     for (const auto& [subject, name] : light.stored().records.labels) {
-        if (subject.first == LabelKind::address) {
-            const Address address = address_of_record({subject.second}, light.keyring());
-            if (!light.keyring().path_of(address.owner))
-                names.emplace(likeness_of(name), address.owner);
-        } else if (subject.first == LabelKind::payee) {
-            const auto item = light.books().item_of(light.books().graph().find({subject.second}));
-            if (item && item->payment.counterparts.size() == 1)
-                names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
-        }
+        if (subject.first != LabelKind::address) break;
+        const Address address = address_of_record({subject.second}, light.keyring());
+        if (!light.keyring().path_of(address.owner))
+            names.emplace(likeness_of(name), address.owner);
+    }
+    for (const PaymentFacts* payment : light.books().own_payments()) {
+        const std::string name = light.stored().records.label(further_name_subject_of(payment->id));
+        const auto item = name.empty() ? std::nullopt : light.books().item_of(payment);
+        if (item && item->payment.counterparts.size() == 1)
+            names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
     }
     return names;
 }
@@ -164,7 +165,7 @@ void keep_name(const Call& call, const Output& paid, const TransactionId& paymen
     LabelSubject subject{LabelKind::address, paid.owner.bytes};
     const std::string first = own.stored().records.label(subject);
     if (likeness_of(first) == likeness_of(name)) return;
-    if (!first.empty()) subject = {LabelKind::payee, payment.bytes};
+    if (!first.empty()) subject = further_name_subject_of(payment);
     own.apply(ChangeSet{.records = {.labels = {{subject, name}}}});
 }
 

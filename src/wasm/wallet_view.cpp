@@ -104,6 +104,7 @@ json::value till_json(const Call& call, std::size_t count) {
         entry["output"] = sale.output;
         entry["price"] = text_unless_zero(sale.price);
         entry["isShort"] = sale.amount < sale.price;
+        entry["isForeign"] = sale.is_foreign;
         entry["isRefunded"] = sale.is_refunded;
         entry["canRefund"] = !sale.is_refunded && light.books().on_chain(sale.payment) != nullptr &&
                              refund_for(*sale.payment, sale.output).has_value();
@@ -128,7 +129,7 @@ std::string payee_name_of(const light::LightWallet& light, const PaymentFacts& p
     const WalletPayment meaning = light.books().item_of(&payment).value().payment;
     if (meaning.sent <= meaning.received || meaning.counterparts.size() != 1) return {};
     const WalletRecords& records = light.stored().records;
-    const std::string claimed = records.label({LabelKind::payee, payment.id.bytes});
+    const std::string claimed = records.label(further_name_subject_of(payment.id));
     return claimed.empty()
                ? records.label({LabelKind::address, meaning.counterparts[0].owner.bytes})
                : claimed;

@@ -43,6 +43,8 @@ export interface Sale extends Entry {
   /** Empty if the payer chooses. */
   price: string;
   isShort: boolean;
+  /** This phone has standing codes, and the sale's is none of them, so the price proves nothing. */
+  isForeign: boolean;
   isRefunded: boolean;
   canRefund: boolean;
 }

@@ -210,6 +210,21 @@ void test("a club with its own money lives three months", async (context) => {
     await club.phone("Mia").press("Close");
   });
 
+  await context.test("a code with another price gets no tick", async () => {
+    const second = await club.newPhone("Second");
+    await second.open(club.ada.invitation);
+    await second.press("Restore from words");
+    await second.restore(club.phone("Bar").words);
+    club.phones.delete("Second");
+    for (const name of ["Receive", "A standing code"]) await second.press(name);
+    await second.type("Amount", "0.25");
+    await second.press("Show the code");
+    await second.sees(/Scan to pay/);
+    await club.pay("Jon", await second.scan(), 0.25);
+    await club.count(1, 0.25);
+    await club.phone("Bar").sees(/not a code of this phone: check the amount\s+0\.25/);
+  });
+
   await context.test("the statements equal a recount, and all amounts have two decimals", async () => {
     await club.phone("Bar").press("Close");
     await club.phone("Bar").seesBalance((club.balances.get("Bar") ?? 0).toFixed(2), "home");

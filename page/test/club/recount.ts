@@ -5,6 +5,9 @@ import type { Founder } from "../wallet/founder";
 
 const units = (amount: string | number): number => Math.round(1e8 * Number(amount));
 
+/** Gives the letters of an address that spell its owner, without a topic. */
+const ownerIn = (address: string): string => address.slice("tbzt1q".length).slice(0, 51);
+
 /** The last columns are counted from the end, because a note may have a comma. */
 function rowsOf(statement: string): { amount: string; fee: string; address: string; txid: string; output: string }[] {
   return statement.trim().split("\n").slice(1).map((line) => {
@@ -25,7 +28,7 @@ export async function assertRecount(founder: Founder, statements: string[], mone
   let sum = 0;
   for (const { amount, fee, address, txid, output } of statements.flatMap(rowsOf).filter((row) => row.amount)) {
     const paid = outputs.get(txid)?.[Number(output)];
-    assert.deepEqual([units(paid?.value ?? 0), paid?.address], [Math.abs(units(amount)), address]);
+    assert.deepEqual([units(paid?.value ?? 0), ownerIn(paid?.address ?? "")], [Math.abs(units(amount)), ownerIn(address)]);
     sum += units(amount) - units(fee);
   }
   assert.equal(sum, units(money));

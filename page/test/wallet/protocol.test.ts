@@ -101,6 +101,14 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
   await syncUntil(module, ({ history }) => history.length === 3 && history.every(({ isFinal }) => isFinal));
   assert.deepEqual([view().balance.own, view().till.today.count], ["2.00", 0]);
   clock.mock.restore();
+
+  // The names under which one payee was paid outlast a reload.
+  const order = { address: await founder.address("chess/wallet.bzw"), amount: "0.50", note: "", kind: "", mayRepeat: true, password };
+  for (const claimedName of ["Treasurer", "The bar"]) module.ask("pay", { ...module.ask("quote", { ...order, key: claimedName }), ...order, key: claimedName, claimedName });
+  module.load(module.save());
+  await syncUntil(module, ({ state }) => state === "up_to_date");
+  const sticker = module.ask("quote", { ...order, address: module.ask("payee", { text: fragment }).address, key: "3", claimedName: "The bar" });
+  assert.ok("payee" in sticker && sticker.payee.isNameTaken);
 }
 
 async function joiningBy(module: Module, link: string): Promise<object> {

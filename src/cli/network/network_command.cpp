@@ -161,8 +161,8 @@ Result<std::string> address_of_owner(const std::string& name, NewWallets& wallet
 
 /// Writes all files or none, so that no network has money without a wallet.
 Result<void> write_wallets(const FoundingFlags& flags, const NewWallets& wallets,
-                           const Parameters& rules) {
-    std::vector written{flags.path};
+                           const Parameters& rules, const std::string& draft) {
+    std::vector written{draft};
     for (const auto& [path, wallet] : wallets) {
         if (flags.password_file.empty()) fmt::print(stderr, "For the wallet {}:\n", path);
         if (auto done = wallet.write_and_show_words(path, network_of(rules), flags.password_file);
@@ -280,10 +280,19 @@ Result<Parameters> write_network(const FoundingFlags& flags) {
     if (!file) return unexpected{file.error()};
     const auto rules = parameters_of(*file);
     if (!rules) return unexpected{as_kind(ErrorKind::usage, rules.error())};
-    if (auto written = system::write_file(flags.path, as_bytes(text_of(*file, *rules))); !written)
+    // The file gets its name last. A founding that is killed at the prompt for a password must not
+    // leave a network whose money nobody has.
+    const std::string draft = flags.path + ".part";
+    if (auto written = system::write_file(draft, as_bytes(text_of(*file, *rules))); !written)
         return unexpected{written.error()};
-    if (auto written = write_wallets(flags, wallets, *rules); !written)
+    if (auto written = write_wallets(flags, wallets, *rules, draft); !written)
         return unexpected{written.error()};
+    std::error_code failure;
+    std::filesystem::rename(draft, flags.path, failure);
+    if (failure)
+        return unexpected{
+            environment_error(fmt::format("cannot write {}: {}", flags.path, failure.message()),
+                              "give that name to " + draft)};
     return rules;
 }
 

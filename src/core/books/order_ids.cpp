@@ -6,6 +6,7 @@
 #include <numeric>
 
 #include "core/base/hex.hpp"
+#include "core/books/club/voucher.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/text/table.hpp"
@@ -53,6 +54,14 @@ OrderId id_of_key(std::string_view key, std::uint32_t position) {
 
 OrderId id_of_voucher(std::string_view member, std::uint32_t number) {
     return numbered_id("bezant/id/voucher", number, member);
+}
+
+bool funds_voucher(std::string_view note, const OrderId& id) {
+    constexpr std::uint32_t vouchers_of_name_max = 1000;
+    if (!note.starts_with(voucher_note)) return false;
+    for (std::uint32_t number = 0; number < vouchers_of_name_max; ++number)
+        if (id == id_of_voucher(note.substr(voucher_note.size()), number)) return true;
+    return false;
 }
 
 OrderId id_of_misdirected(const OutPoint& coin) {

@@ -29,6 +29,10 @@ namespace bezant {
 /// Returns the id that funds a member's voucher. Her first one has the number 0.
 [[nodiscard]] OrderId id_of_voucher(std::string_view member, std::uint32_t number);
 
+/// Whether a row with this note and id funds a member's voucher. A payee's link can choose the note
+/// and the topic of a row, but not its id.
+[[nodiscard]] bool funds_voucher(std::string_view note, const OrderId& id);
+
 /// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The id of
 /// zeros stays free for the voucher's own coin.
 [[nodiscard]] OrderId id_of_misdirected(const OutPoint& coin);

@@ -176,15 +176,8 @@ Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& 
                                       "use a new key for each request")};
     }
     auto time = static_cast<std::uint32_t>(unix_seconds(source_.now));
-    if (const auto incomes = books_.incomes_of(address); !incomes.empty()) {
+    if (const auto incomes = books_.incomes_of(address); !incomes.empty())
         time = std::min(time, books_.on_chain(incomes.front().payment)->time);
-        if (!terms.is_standing && terms.amount > Amount{} && incomes.front().sum != terms.amount) {
-            return unexpected{input_error(
-                "\"" + terms.note + "\" was asked for before, and has got " +
-                    money_text(incomes.front().sum, currency()),
-                "ask for that amount or leave it out; a difference needs another note or key")};
-        }
-    }
     changes.records.requests[key] = {terms.amount, terms.is_standing, time, Height{0}};
     if (!terms.note.empty()) changes.records.labels[{LabelKind::address, key.bytes}] = terms.note;
     if (!terms.run.empty()) changes.records.labels[subject_of(key, RequestFact::run)] = terms.run;

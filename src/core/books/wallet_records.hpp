@@ -41,6 +41,12 @@ enum class RequestFact : std::uint8_t { run, member, withdrawn };
         OutPoint{TransactionId{request.bytes}, UINT32_MAX - 1 - static_cast<std::uint32_t>(fact)});
 }
 
+/// Returns the subject whose label is the name under which a payment's payee was paid, if her
+/// address has another one.
+[[nodiscard]] inline LabelSubject further_name_subject_of(const TransactionId& payment) {
+    return subject_of({payment, UINT32_MAX - 100});
+}
+
 /// A request for money. It has an address of its own, whose label is its note.
 struct PaymentRequest {
     Amount amount;  ///< 0 if the payer chooses

@@ -26,16 +26,19 @@ bool is_proved(const ProvenPayment& payment) {
 }
 
 /// Returns when a proved payment was made. That is its block's time. But nothing checks that time
-/// on a signed network, and a small computer may start with a wrong clock. A block that is new
-/// since the server's last answer was made between then and now.
-Time time_of(const ProvenPayment& payment, const Session& session, const Parameters& rules,
+/// on a signed network, and a small computer may start with a wrong clock. So no block is from the
+/// future, and one that is new since the server's last answer was made after that answer. Many new
+/// blocks at once come from a server that catches up, and keep their times.
+Time time_of(const ProvenPayment& payment, const Session& session, const StoredState& stored,
              Time now) {
+    constexpr std::uint32_t new_blocks_max = 8;
     const Time of_block = from_unix_seconds(payment.header.time);
-    if (!rules.is_signed() || !session.synced || payment.height <= session.synced->height)
-        return of_block;
-    const bool is_possible = of_block >= session.synced->asked_at - sale_clock_error_max &&
-                             of_block <= now + sale_clock_error_max;
-    return is_possible ? of_block : now;
+    if (!stored.parameters.is_signed()) return of_block;
+    if (of_block > now + sale_clock_error_max) return now;
+    const bool is_new =
+        session.synced && payment.height > session.synced->height &&
+        stored.chain.tip().height().value <= session.synced->height.value + new_blocks_max;
+    return is_new && of_block < session.synced->asked_at - sale_clock_error_max ? now : of_block;
 }
 
 Result<void, Rejection> check_format(const Transaction& transaction, const Parameters& rules) {
@@ -248,7 +251,7 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
         if (*hash != block_hash(payment.header))
             return blame(server.known, ProblemKind::stale_proof);
         PaymentFacts facts = facts_of(payment.transaction, {}, payment.height,
-                                      time_of(payment, server.session, stored_.parameters, now_));
+                                      time_of(payment, server.session, stored_, now_));
         facts.sightings.insert(
             {payment.height, payment.proof.position, *hash, payment.header.time});
         const TransactionId id = facts.id;

@@ -38,16 +38,43 @@ class Members(OwnMoneyTest):
         self.assertIn("2 members are called Mia", self.ada("send", "--table", "t.csv", "--run", "May", code=INPUT).stderr)
         self.assertEqual(self.balance("Jon"), 20)
         self.ada("name", "Mia", self.addresses["Mia"])
+        self.write("name,amount,address", "Jon,1,", "Mia,2,", f"The coach,3,{self.join('coach')}")
         self.ada("send", "--table", "t.csv", "--run", "May")
-        self.assertEqual([self.balance(name) for name in ("Jon", "Mia", "other")], [21, 22, 0])
+        self.assertEqual([self.balance(name) for name in ("Jon", "Mia", "other", "coach")], [21, 22, 0, 3])
 
-    def test_a_member_cannot_take_over_a_name_with_a_second_voucher(self):
+    def test_a_wallet_with_two_vouchers_has_neither_name_until_the_treasurer_decides(self):
         self.admit("Mia", absent=["Zoe"])
         self.ada("members")
         self.wallet("Mia", "redeem", self.links["Zoe"])
         self.settle()
-        self.assertIn("went to the wallet of Mia", self.ada("send", "Zoe", 5, code=INPUT).stderr)
+        for name in ("Zoe", "Mia"):
+            self.assertIn("a wallet with two vouchers", self.ada("send", name, 5, code=INPUT).stderr)
         self.assertIn("used or taken back", self.ada("redeem", self.links["Mia"], code=INPUT).stderr)
+        self.ada("name", "Mia", self.addresses["Mia"])
+        self.ada("send", "Mia", 5)
+        self.assertEqual(self.balance("Mia"), 45)
+
+    def test_a_stolen_wallet_never_gets_its_name_back(self):
+        self.admit("Mia")
+        self.ada("members")
+        new = self.join("new")
+        self.ada("name", "Mia", new)
+        self.ada("name", "Mia Berg", new)
+        self.ada("send", "Mia", 5, code=INPUT)
+
+    def test_a_link_cannot_pose_as_a_voucher(self):
+        self.admit("Jon", absent=["Zoe"])
+        funding = next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == "voucher for Zoe")
+        self.write("address,amount,note", f"{funding['address']},1,voucher for Mia")
+        self.assertIn("address of a voucher", self.wallet("Jon", "send", "--table", "t.csv", "--run", "May", code=INPUT).stderr)
+
+    def test_dues_that_were_paid_short_do_not_stop_the_list_on_a_second_device(self):
+        self.admit("Mia", "Jon")
+        dues = ("request", "--table", "t.csv", "--amount", 5, "--note", "Dues", "--run", "May")
+        self.wallet("Mia", "send", self.listed(ADA, *dues, "--data", "ada/data")[0]["address"], 2)
+        self.settle()
+        self.restore("second", ADA)
+        self.assertEqual([each["state"] for each in self.listed("second", *dues)], ["paid_in_part", "open"])
 
     def test_no_wallet_pays_the_address_of_a_voucher_and_its_issuer_gets_such_money_back(self):
         self.admit("Mia", "Jon")

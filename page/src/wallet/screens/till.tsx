@@ -13,8 +13,9 @@ import { Problems } from "./state";
 
 const keyOf = ({ id, output }: Sale): string => `${id}:${output}`;
 
-function flawOf({ isRefunded, isShort, price }: Sale): string {
+function flawOf({ isRefunded, isForeign, isShort, price }: Sale): string {
   if (isRefunded) return t("refunded");
+  if (isForeign) return t("not a code of this phone: check the amount");
   return isShort ? t("too little: the price is {price}", { price: localAmount(price) }) : "";
 }
 

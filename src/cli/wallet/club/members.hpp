@@ -18,9 +18,8 @@ public:
         std::string obstacle{};  ///< why it is unknown, as the rest of a sentence about her
     };
 
-    /// Reads the names. For each named voucher without an address, it first asks the wallet's
-    /// server who has redeemed it, and stores that address under the name once the wallet's chain
-    /// proves it.
+    /// Reads the names. It first asks the wallet's server who has redeemed the named vouchers, and
+    /// stores each such address under its name once the wallet's chain proves it.
     [[nodiscard]] static Result<Members> of(WalletBackend& wallet);
 
     [[nodiscard]] const std::multimap<std::string, Member>& all() const { return by_name_; }
@@ -32,10 +31,6 @@ public:
     [[nodiscard]] Result<std::string> address_of(const std::string& name) const;
 
 private:
-    [[nodiscard]] Result<void> learn_from_vouchers(WalletBackend& wallet);
-    [[nodiscard]] Result<Member> member_at(const std::string& address, const std::string& name,
-                                           WalletBackend& wallet) const;
-
     std::multimap<std::string, Member> by_name_;
 };
 

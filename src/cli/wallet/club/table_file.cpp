@@ -42,8 +42,9 @@ Result<std::vector<ListedRow>> read_rows(
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
     std::vector<ListedRow> rows;
-    for (const TableRow& each : table->rows) {
+    for (TableRow& each : table->rows) {
         ListedRow& row = rows.emplace_back(row_at(each.line));
+        if (each.cells[0].empty() && each.cells.size() > 3) each.cells[0] = each.cells[3];
         if (std::set<std::string>{"total", "total:", "sum", "sum:", "summe", "gesamt"}.contains(
                 in_lower_case(each.cells[0])))
             return row.refusal("this row is a total", "remove it");
@@ -101,7 +102,9 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
 
 Result<std::vector<ListedRow>> read_payees(const std::string& path,
                                            const std::optional<Currency>& currency) {
-    return read_rows(path, {"address", "amount", "note"}, currency,
+    Cells columns{"address", "amount", "note"};
+    if (currency) columns.emplace_back("name");
+    return read_rows(path, columns, currency,
                      [&](const Cells& cells) { return payee_in_cells(cells, currency); });
 }
 

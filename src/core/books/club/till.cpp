@@ -62,9 +62,14 @@ public:
         return sales;
     }
 
-    [[nodiscard]] std::string note_of(const Sale& sale) const {
-        const Address code = address_paid_by(sale.payment->transaction, sale.output);
-        return records_.label({LabelKind::address, code.key().bytes});
+    /// Adds what the records know of a sale's code.
+    void describe(Sale& sale) const {
+        const PublicKeyHash code = address_paid_by(sale.payment->transaction, sale.output).key();
+        sale.note = records_.label({LabelKind::address, code.bytes});
+        sale.is_foreign = !records_.requests.contains(code) &&
+                          std::ranges::any_of(records_.requests, [](const auto& each) {
+                              return each.second.is_standing;
+                          });
     }
 
 private:
@@ -125,7 +130,7 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
             if (till.newest.size() == listed_max ||
                 (block == nullptr && !books.ledger().holds(payment->id)))
                 continue;
-            sale.note = reader.note_of(sale);
+            reader.describe(sale);
             till.newest.push_back(std::move(sale));
         }
         return old_payments < old_payments_max;

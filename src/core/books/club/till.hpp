@@ -26,6 +26,9 @@ struct Sale {
     /// better (PaymentFacts::seen_at).
     std::int64_t time = 0;
     bool is_refunded = false;  ///< by a payment that has not failed
+    /// This device has standing codes, and this is none of them. A payer can make up such a code,
+    /// with any price.
+    bool is_foreign = false;
 };
 
 /// The confirmed sales of one day that were not refunded.

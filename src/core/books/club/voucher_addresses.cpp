@@ -63,10 +63,10 @@ bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
     for (const Address& own : redeeming_addresses(books, keyring, records))
         add_redeemed(owners, own, books);
     for (std::size_t i = 0; i < order.outputs.size(); ++i) {
-        const bool is_funding = !order.notes.empty() && order.notes[i].starts_with(voucher_note);
-        if (owners.contains(order.outputs[i].owner) ||
-            (is_kind(order.payee_at(i).topic, TopicKind::voucher) && !is_funding))
-            return true;
+        if (owners.contains(order.outputs[i].owner)) return true;
+        if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
+        const std::optional<OrderId> id = order.purpose_at(i).id;
+        if (order.notes.empty() || !id || !funds_voucher(order.notes[i], *id)) return true;
     }
     return false;
 }

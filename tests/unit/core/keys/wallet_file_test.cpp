@@ -151,7 +151,7 @@ TEST(WalletFile, NamesFieldsWithInvalidValues) {
     };
     const DecodeReason bad_value = DecodeReason::bad_value;
     refused(file, {"magic", 0, {0x88}, DecodeReason::bad_magic});
-    refused(file, {"format version", 8, {2}, DecodeReason::bad_version});
+    refused(file, {"format version", 8, {3}, DecodeReason::bad_version});
     refused(file, {"coin type", 44, {0, 0, 0, 0x80}, bad_value});
     refused(file, {"account", 48, {0, 0, 0, 0x80}, bad_value});
     refused(file, {"sealed", 52, {2}, bad_value});
