@@ -62,7 +62,7 @@ class NewUser(unittest.TestCase):
         """Types the commands of a founder, and lets a member see the payment in a browser."""
         found, send, status = (command.text for command in sections_of("docs/start-network.md")["Found a club"])
         club = self.start(found)
-        for question, answer in (("press Enter: ", ""), ("Chess Club: ", "Chess Club"), ("Pawn: ", "Pawn"), ("New password: ", PASSWORD),
+        for question, answer in (("or an invitation: ", "Chess Club"), ("Pawn: ", "Pawn"), ("New password: ", PASSWORD),
                                  ("Repeat the new password: ", PASSWORD), ("words down: ", "")):
             club.answer(question, answer)
         invitation, below = club.wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <utility>
 #include "cli/client/secret_input.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
@@ -56,12 +57,15 @@ Result<void> ask_unless_given(std::string& text, std::string_view question) {
 
 /// Founds a club, or leaves its invitation in the flags.
 Result<void> begin_club(ClubFlags& flags) {
-    if (flags.currency == Currency{}) {
-        auto asked = ask_unless_given(
-            flags.invitation, "To join a club, paste its invitation. To found one, press Enter: ");
-        if (!asked || !flags.invitation.empty()) return asked;
+    if (!flags.invitation.empty()) return {};
+    std::string& title = flags.currency.title;
+    const bool is_asked = title.empty();
+    auto done =
+        ask_unless_given(title, "Name of a new club, such as Chess Club, or an invitation: ");
+    if (is_asked && title.contains("://")) {
+        flags.invitation = std::exchange(title, {});
+        return {};
     }
-    auto done = ask_unless_given(flags.currency.title, "Name of the club, such as Chess Club: ");
     if (done) done = ask_unless_given(flags.currency.unit, "Name of its money, such as Pawn: ");
     if (done) done = system::make_private_folder(flags.folder);
     if (done) done = found_club(flags.folder, flags.currency, flags.money, flags.password_file);

@@ -6,6 +6,7 @@
 #include "cli/client/node_call.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
+#include "cli/network/club_folder.hpp"
 #include "cli/network/signers/signer_list.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -89,7 +90,10 @@ void print_facts(const NodeAnswers& answers) {
 
 ExitCode show_status(const NodeLocation& location, bool is_json) {
     auto node = connect_to_node(location);
-    const auto answers = node ? answers_of(*node) : unexpected{node.error()};
+    auto answers = node ? answers_of(*node) : unexpected{node.error()};
+    if (!answers && location.data.empty() && location.network.empty() &&
+        usual_club_folder().empty())
+        answers.error().advice += "; 'bezant club FOLDER' starts a club";
     if (!answers) return print_failure(answers.error());
     const json::array problems = problems_in(*answers);
     if (is_json) {

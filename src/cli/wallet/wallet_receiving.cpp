@@ -246,7 +246,12 @@ Result<void> withdraw_request(const WalletLocation& location, const std::string&
     const auto wallet = open_backend(location, WalletUse::write);
     if (!wallet) return unexpected{wallet.error()};
     const std::string address = address_or_link(request);
-    if (auto done = (*wallet)->withdraw(address); !done) return done;
+    if (auto done = (*wallet)->withdraw(address); !done) {
+        if (done.error().advice.empty())
+            done.error().advice =
+                "give the link of an open request, as 'bezant wallet requests --json' lists it";
+        return done;
+    }
     print_result(location.is_json, json::object{{"address", address}},
                  "the request is withdrawn; a payer who has its link can still pay it\n");
     return {};

@@ -93,6 +93,7 @@ Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee
         const auto address =
             members ? members->address_of(payee.address) : unexpected{members.error()};
         if (!address) return unexpected{address.error()};
+        fmt::print(stderr, "{} has the address {}\n", payee.address, *address);
         payee.address = *address;
     }
     if (!wallet || payee.network.empty()) return wallet;

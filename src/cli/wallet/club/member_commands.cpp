@@ -70,7 +70,9 @@ Result<void> list_members(const WalletLocation& location) {
                             json_text(member_of(debt, "note")));
     }
     print_result(location.is_json, list,
-                 text.empty() ? "no members yet; 'bezant wallet vouchers' invites them\n" : text);
+                 text.empty() ? "this wallet knows no members; 'bezant wallet vouchers' invites "
+                                "new ones, and 'bezant wallet name' adds others\n"
+                              : text);
     return {};
 }
 
@@ -95,7 +97,10 @@ Result<void> name_member(const MemberFlags& flags) {
     const auto payees = (*wallet)->payees();
     if (!payees) return unexpected{payees.error()};
     for (const json::value& each : items_of(*payees)) {
-        if (text_in(each, "label") != name) continue;
+        const std::string known = text_in(each, "label");
+        if (text_in(each, "address") == address && known != name && is_name(known))
+            print_warning("this address had the name " + known + ", which it now loses");
+        if (known != name) continue;
         if (auto freed = (*wallet)->name_payee(text_in(each, "address"), {}); !freed) return freed;
     }
     if (auto named = (*wallet)->name_payee(address, name); !named) return named;

@@ -163,11 +163,12 @@ Result<void> Members::check(const std::string& name) const {
                         "give each a name of her own with 'bezant wallet name NAME ADDRESS'")};
     std::vector<std::string> names;
     for (const auto& [known, member] : by_name_) names.push_back(known);
-    return unexpected{
-        input_error(fmt::format("this wallet knows no member called '{}'", name),
-                    suggest_key(name, names,
-                                "'bezant wallet members' lists them; give a new one a voucher, or "
-                                "add her with 'bezant wallet name NAME ADDRESS'"))};
+    return unexpected{input_error(
+        fmt::format("this wallet knows no member called '{}'", name),
+        suggest_key(
+            name, names,
+            "'bezant wallet members' lists them; add her with "
+            "'bezant wallet name NAME ADDRESS', give a new member a voucher, or leave her out"))};
 }
 
 Result<std::string> Members::address_of(const std::string& name) const {

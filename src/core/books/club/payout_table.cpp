@@ -152,9 +152,11 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
     if (!unmatched.empty()) {
         const StatementRow& paid = *unmatched.begin()->second;
         return unexpected{input_error(
-            fmt::format("this run has paid {} {}, which the table lacks", paid.address,
+            fmt::format("this run has paid {} {}, which the table lacks",
+                        paid.name.empty() ? paid.address : paid.name + " at " + paid.address,
                         text_of_payout(paid, facts)),
-            "if it is the same table, put that row back as it was paid, and give a correction a "
+            "if it is the same table, put that row back as it was paid, with that address, and "
+            "give a correction a "
             "row of its own; another table or year needs another name")};
     }
     const EarlierPayouts all = earlier_payouts(statement, {}, facts);
