@@ -104,7 +104,11 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
 
   // The names under which one payee was paid outlast a reload.
   const order = { address: await founder.address("chess/wallet.bzw"), amount: "0.50", note: "", kind: "", mayRepeat: true, password };
-  for (const claimedName of ["Treasurer", "The bar"]) module.ask("pay", { ...module.ask("quote", { ...order, key: claimedName }), ...order, key: claimedName, claimedName });
+  for (const claimedName of ["Treasurer", "The bar"]) {
+    const named = { ...order, key: claimedName, claimedName };
+    module.ask("pay", { ...module.ask("quote", named), ...named });
+    await syncUntil(module, ({ history }) => history.every(({ isFinal }) => isFinal));
+  }
   module.load(module.save());
   await syncUntil(module, ({ state }) => state === "up_to_date");
   const sticker = module.ask("quote", { ...order, address: module.ask("payee", { text: fragment }).address, key: "3", claimedName: "The bar" });

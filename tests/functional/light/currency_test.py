@@ -116,7 +116,8 @@ class Currency(OwnMoneyTest):
         self.assert_refused(INPUT, "leave that out", *call, "sendlinks", f'links=["{link}"]', "run=R", "idempotency_key=k")
         self.rpc("--named", "sendtoaddress", f"address={address_in(link)}", "amount=6", "idempotency_key=k")
         self.assert_refused(INPUT, "only once", *call, "sendlinks", f'links=["{link}"]')
-        self.assert_refused(INPUT, "use a new key", *call, "sendtoaddress", f"address={address_in(link)}", "amount=all", "idempotency_key=k")
+        self.assert_refused(INPUT, "use a new key", *call, "sendtoaddress", f"address={address_in(link)}", "amount=all",
+                            "idempotency_key=k")
         self.assertIn(address_in(link), self.wallet(ADA, "history").stdout)
         self.assertEqual(len({self.rpc("createrequest", 3, "x", "false", "true", key)["address"] for key in ("a", "b")}), 2)
         first = self.rpc("getlabeladdress", "bob")
@@ -185,9 +186,11 @@ class Currency(OwnMoneyTest):
 
     def test_a_club_moves_by_its_balances(self):
         self.run_good("network", "create", "old.toml", "--owner", "old.bzw=100", "--signer", "old.key", *PASSWORD)
-        old = Node(self.folder / "old", "--network", "old.toml", "--sign", "old.key", "--wallet", "old.bzw", *SERVING, cwd=self.folder)
+        old = Node(self.folder / "old", "--network", "old.toml", "--sign", "old.key", "--wallet", "old.bzw", *SERVING,
+                   cwd=self.folder)
         self.addCleanup(old.kill)
-        self.words["mia"] = self.run_good("wallet", "create", "before.bzw", "--server", invitation_of(old), *PASSWORD).split("\n\n")[1]
+        created = self.run_good("wallet", "create", "before.bzw", "--server", invitation_of(old), *PASSWORD)
+        self.words["mia"] = created.split("\n\n")[1]
         _, second = (self.wallet("before", "address").stdout.strip() for _ in range(2))
         self.wallet("old", "send", second, 20)
         self.wallet("before", "send", STRANGER, 2)
@@ -209,13 +212,15 @@ class Currency(OwnMoneyTest):
 
     def test_a_wrong_network_is_refused_with_advice(self):
         create = ("network", "create", "other.toml", "--signer", "ada/ada.key")
-        for flags, why in ((("--unit", "Pawn"), "first owner"), (("--unit", "Pawn", "--owner", f"{STRANGER}=0.001"), "two decimals"),
+        for flags, why in ((("--unit", "Pawn"), "first owner"),
+                           (("--unit", "Pawn", "--owner", f"{STRANGER}=0.001"), "two decimals"),
                            (("--unit", "x" * 17, "--owner", f"{STRANGER}=1"), "1 to 16")):
             self.assert_refused(USAGE, why, *create, *flags)
         self.run_good(*create, "--name", '象棋 "A\\B"', "--unit", "€", "--owner", f"{STRANGER}=1")
         self.assertRegex(self.run_good("network", "show", "other.toml"), r'象棋 "A\\B"(?s:.*)1.00 €')
         text = (self.folder / "club.toml").read_text()
-        for changed, why in ((text.replace("Pawn", "Rook"), "no longer those"), (text.replace("port =", "least_fee_rate = 1\nport ="), "no fees")):
+        for changed, why in ((text.replace("Pawn", "Rook"), "no longer those"),
+                             (text.replace("port =", "least_fee_rate = 1\nport ="), "no fees")):
             (self.folder / "other.toml").write_text(changed)
             self.assert_refused(INPUT, why, "network", "show", "other.toml")
 

@@ -28,6 +28,9 @@ class Members(OwnMoneyTest):
             self.wallet(name, "redeem", self.links[name])
             wait_until(lambda name=name: self.balance(name) == 20, "the voucher")
 
+    def funding_of(self, name):
+        return next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == f"voucher for {name}")
+
     def test_a_table_pays_by_name_or_not_at_all(self):
         self.admit("Mia", "Jon", absent=["Zoe"])
         for name, reason in (("Mai", "knows no member called 'Mai'"), ("Zoe", "Zoe has not used the voucher yet")):
@@ -64,7 +67,7 @@ class Members(OwnMoneyTest):
 
     def test_a_link_cannot_pose_as_a_voucher(self):
         self.admit("Jon", absent=["Zoe"])
-        funding = next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == "voucher for Zoe")
+        funding = self.funding_of("Zoe")
         self.write("address,amount,note", f"{funding['address']},1,voucher for Mia")
         self.assertIn("address of a voucher", self.wallet("Jon", "send", "--table", "t.csv", "--run", "May", code=INPUT).stderr)
 
@@ -78,7 +81,7 @@ class Members(OwnMoneyTest):
 
     def test_no_wallet_pays_the_address_of_a_voucher_and_its_issuer_gets_such_money_back(self):
         self.admit("Mia", "Jon")
-        shown = next(row["address"] for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == "voucher for Mia")
+        shown = self.funding_of("Mia")["address"]
         payer = next(row["from"] for row in self.listed("Mia", "statement"))
         for name, address in (("Jon", shown), ("Mia", payer)):
             self.assertIn("address of a voucher", self.wallet(name, "send", address, 3, code=INPUT).stderr)
@@ -92,7 +95,7 @@ class Members(OwnMoneyTest):
 
     def test_taking_back_misdirected_money_leaves_an_unused_voucher_whole(self):
         self.admit("Jon", absent=["Zoe"])
-        funding = next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == "voucher for Zoe")
+        funding = self.funding_of("Zoe")
         bare = self.rpc("getrawtransaction", funding["txid"], 1)["vout"][int(funding["output"])]["address"]
         for amount in (3, 4):
             self.wallet("Jon", "send", bare, amount)

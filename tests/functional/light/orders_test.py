@@ -34,7 +34,8 @@ class Orders(OwnMoneyTest):
 
     def order(self, kind, number):
         link = self.wallet("payee", "request", "--amount", 1, "--note", f"order {number}").stdout.strip()
-        return {"kind": kind, "name": f"order {number}", "link": link, "address": re.search(r"to=(\w+)", link)[1], "amount": Decimal(1)}
+        return {"kind": kind, "name": f"order {number}", "link": link, "address": re.search(r"to=(\w+)", link)[1],
+                "amount": Decimal(1)}
 
     def pay(self, order, device):
         self.write("address,amount", f"{order['address']},{order['amount']}")

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#pragma once
+
 // A generator of operators: members do what the manual describes, in any order, and then only what
 // their nodes advise.
-#pragma once
 
 #include <fmt/format.h>
 #include <functional>
