@@ -94,7 +94,7 @@ void explain_blocks(const Parameters& rules) {
 
 void explain_money(const Parameters& rules) {
     constexpr std::size_t shown_max = 20;
-    if (!rules.currency)
+    if (!rules.currency) {
         print_fact("subsidy",
                    rules.is_signed()
                        ? "none; the signer who proposes a block gets its fees"
@@ -102,6 +102,7 @@ void explain_money(const Parameters& rules) {
                              "{} BZT a block, halved every {} blocks; can be spent after {} blocks",
                              to_text(rules.initial_subsidy), rules.halving_interval,
                              rules.coinbase_maturity));
+    }
     print_fact("all money", money_text(maximum_supply(rules), rules.currency));
     const std::vector<Output>& owners = rules.genesis.transactions.front().outputs;
     for (std::size_t i = 0; i < std::min(owners.size(), shown_max); ++i) {
@@ -126,11 +127,12 @@ Result<void> explain_network(const std::string& name) {
         fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of(*network->file)));
     explain_money(network->parameters);
     const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
-    if (!currency)
+    if (!currency) {
         print_fact("minimum fee",
                    rate == 0 ? "none"
                              : fmt::format("{} BZT a byte; no output below {} BZT",
                                            to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
+    }
     print_fact(
         "ports",
         fmt::format("{} for peers, {} for calls{}", network->peer_port(), network->call_port(),

@@ -201,17 +201,19 @@ Result<void> check_money(const NetworkFile& file) {
     if (file.owners.empty())
         return unexpected{input_error("a network with a unit has no money without a first owner",
                                       "add --owner, such as --owner reserve.bzw=100000")};
-    if (!is_valid(*file.currency))
+    if (!is_valid(*file.currency)) {
         return unexpected{input_error(
             fmt::format("a name has 1 to {} bytes, and a unit 1 to {}, each in one line",
                         title_bytes_max, unit_bytes_max),
             R"(write them as --name "Chess Club" --unit Pawn)")};
+    }
     for (const Output& owner : file.owners) {
-        if (is_fractional(owner.amount, file.currency))
+        if (is_fractional(owner.amount, file.currency)) {
             return unexpected{input_error(
                 fmt::format("an owner has {}, but amounts with a unit have two decimals",
                             to_text(owner.amount)),
                 "round it")};
+        }
     }
     return {};
 }
@@ -339,11 +341,12 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
             text +=
                 "# They take turns. A program that does not know this key is too old: upgrade "
                 "it\nrounds = true\n";
-        if (file.currency)
+        if (file.currency) {
             text += fmt::format(
                 "# The club and its money. A program that does not know these keys is too old: "
                 "upgrade it\ntitle = {}\nunit = {}\n",
                 toml_text(file.currency->title), toml_text(file.currency->unit));
+        }
     } else {
         text += fmt::format("# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
                             to_text(file.subsidy));

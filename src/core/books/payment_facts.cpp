@@ -67,8 +67,9 @@ std::vector<OutPoint> claims_of(const Transaction& transaction) {
 
 std::vector<OrderId> ids_after(const Transaction& transaction, std::size_t output) {
     std::vector<OrderId> ids;
-    while (++output < transaction.outputs.size() && is_reference(transaction, output))
-        ids.push_back(reference_in(transaction.outputs[output]).id);
+    for (std::size_t i = output + 1; i < transaction.outputs.size() && is_reference(transaction, i);
+         ++i)
+        ids.push_back(reference_in(transaction.outputs[i]).id);
     return ids;
 }
 

@@ -167,6 +167,17 @@ std::string_view text_of_repeat(SendError error) {
     }
 }
 
+std::string_view text_of_bump(SendError error) {
+    if (error == SendError::not_held)
+        return "no payment with this id waits in the node's mempool, so none can be sped up";
+    if (error == SendError::no_coin_to_bump)
+        return "the payment has no free output of this wallet, so no child of it can pay for it";
+    if (error == SendError::fee_is_enough)
+        return "the payment pays this fee rate already; name a higher one";
+    return "peers refuse this payment, so a child cannot speed it up; give it up with "
+           "abandontransaction, and pay again with a higher fee";
+}
+
 std::string_view text_of_currency(SendError error) {
     if (error == SendError::fractional_amount)
         return phrase_id("amounts on this network have two decimals, such as 2.50");
@@ -226,15 +237,10 @@ std::string_view to_text(SendError error) {
         case SendError::locked:
             return keys::to_text(keys::SigningError::locked);
         case SendError::not_held:
-            return "no payment with this id waits in the node's mempool, so none can be sped up";
         case SendError::no_coin_to_bump:
-            return "the payment has no free output of this wallet, so no child of it can pay for "
-                   "it";
         case SendError::fee_is_enough:
-            return "the payment pays this fee rate already; name a higher one";
         case SendError::not_relayed:
-            return "peers refuse this payment, so a child cannot speed it up; give it up with "
-                   "abandontransaction, and pay again with a higher fee";
+            return text_of_bump(error);
         case SendError::cannot_exclude:
         case SendError::lost_key:
         case SendError::paid_by_rival:

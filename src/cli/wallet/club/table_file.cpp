@@ -65,11 +65,12 @@ Result<Amount> amount_in_cell(const std::string& cell, const std::optional<Curre
     if (cell.empty())
         return unexpected{
             input_error("this row has no amount", "write it in a column named amount")};
-    if (readings.empty())
+    if (readings.empty()) {
         return unexpected{
             input_error(fmt::format("{} is no amount above 0 with at most {} decimals",
                                     json_text(json::value(cell)), currency ? "two" : "eight"),
                         "write it as 2.50 or 2,50")};
+    }
     return unexpected{input_error(
         fmt::format("{} may mean {} or {}", cell, to_text(readings[0]), to_text(readings[1])),
         "write it without a mark for thousands, or with four decimals")};

@@ -100,11 +100,12 @@ Result<void, RpcError> add_ids_of_rows(SendOrder& order, const Call& call) {
         return wrong("it needs a network with a unit of its own");
     }
     if (given.empty() && order.run.empty()) return {};
-    if (!order.idempotency_key.empty())
+    if (!order.idempotency_key.empty()) {
         return fail(
             ErrorCode::invalid_parameter,
             "on this network, `run` and `ids` name the order in place of `idempotency_key`; "
             "leave that out");
+    }
     if (!given.empty() && given.size() != order.outputs.size())
         return wrong("there must be one for each link");
     const std::vector<OrderId> usual = ids_of_rows(order.run, order.outputs);
