@@ -79,7 +79,7 @@ FLAGS = [
 # The words of each command that needs arguments.
 ARGUMENTS = {"replay": ["a"], "show": ["a"], "wallet create": ["a"], "wallet restore": ["a"], "wallet send": ["a", "1"],
              "wallet prepare": ["a", "1", "b"], "wallet verify-message": ["a", "b", "c"], "wallet address": ["a"],
-             "wallet sign": ["a", "b", "c"], "network create": ["a.toml"]}
+             "wallet sign": ["a", "b", "c"], "network create": ["a.toml"], "club": ["a"]}
 
 # Placeholders and flags for which any text is a right value.
 ANY_TEXT = {"FILE", "FILE.html", "FOLDER", "HOST", "TEXT", "--rpc-host", "--make-user", "--name", "--run"}

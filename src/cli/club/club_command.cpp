@@ -167,6 +167,9 @@ Command add_club(CLI::App& program) {
         ->check(allow_amount());
     app->add_option("--join", flags->invitation, "Join a club by its invitation, in quotes")
         ->option_text("INVITATION")
+        ->check(
+            allow("an invitation, in quotes",
+                  [](const std::string& text) { return light::link_from_text(text).has_value(); }))
         ->excludes("--name", "--unit", "--money");
     add_password_file(*app, flags->password_file);
     app->footer(

@@ -129,7 +129,10 @@ class Currency(OwnMoneyTest):
         self.wallet("mia", "send", self.wallet(ADA, *dues, 5).stdout.strip())
         self.settle()
         self.restore("again", ADA)
-        self.assertIn("has got 5.00 Pawn", self.wallet("again", *dues, 7, code=INPUT).stderr)
+        raised = self.wallet("again", *dues, 7)
+        self.assertIn("has got money", raised.stderr)
+        self.assertIn("owes 2.00 Pawn", self.wallet("again", "members").stdout)
+        self.wallet("mia", "send", raised.stdout.strip(), code=INPUT)
 
     def test_ids_and_topics_are_those_of_the_specification(self):
         def short(tag, data):

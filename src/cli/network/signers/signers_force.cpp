@@ -29,16 +29,20 @@ Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch)
     if (member_of(*terms, "known") == json::value(true)) return say_accepted(true);
     print_signers(signers_in(*terms), Proposers::unknown);
     const auto blocks = count_in(*terms, "undone_blocks");
+    const auto chain = ask_node(flags, "getblockchaininfo", {});
+    if (!chain) return unexpected{chain.error()};
+    const std::string unit = text_in(*chain, "unit");
     print_fact("undoes",
                blocks == 0
                    ? "no block that this node has, but perhaps some that it has lost"
                    : fmt::format("at most {} of this node's blocks, with these payments:", blocks));
     for (const json::value& payment : items_of(member_of(*terms, "undone"))) {
         print_fact(fmt::format("block {}", count_in(payment, "height")), text_in(payment, "txid"));
-        for (const json::value& output : items_of(member_of(payment, "outputs")))
-            print_fact(
-                "", fmt::format("{} to {}", to_text(amount_in(output, "amount").value_or(Amount{})),
-                                text_in(output, "address")));
+        for (const json::value& output : items_of(member_of(payment, "outputs"))) {
+            print_fact("", fmt::format("{} {} to {}",
+                                       to_text(amount_in(output, "amount").value_or(Amount{})),
+                                       unit.empty() ? "BZT" : unit, text_in(output, "address")));
+        }
     }
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (const auto done = ask_node(flags, "acceptepoch", {epoch, text_in(*terms, "tip")}); !done)
