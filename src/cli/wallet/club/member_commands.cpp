@@ -63,11 +63,12 @@ Result<void> list_members(const WalletLocation& location) {
     for (const auto& [name, member] : all) {
         list.push_back({{"name", name}, {"address", member.address}, {"owes", debts[name]}});
         text += fmt::format("{}  {}{}\n", name, member.address, member.obstacle);
-        for (const json::value& debt : debts[name])
+        for (const json::value& debt : debts[name]) {
             text +=
                 fmt::format("    owes {} for {}\n",
                             money_text(amount_in(debt, "amount").value(), (*wallet)->currency()),
                             json_text(member_of(debt, "note")));
+        }
     }
     print_result(location.is_json, list,
                  text.empty() ? "this wallet knows no members; 'bezant wallet vouchers' invites "

@@ -202,7 +202,7 @@ private:
             club_.world.give(machine, PaymentSubmitted{machine.archive.add_transaction(payment)});
     }
 
-    void abandon_stuck(PaymentGraph& device, const Twins::Machine& machine) {
+    void abandon_stuck(PaymentGraph& device, const Twins::Machine& machine) const {
         std::vector<PaymentFacts> given_up;
         {
             const Sitting sitting{device, machine, club_.world.now};
