@@ -46,7 +46,7 @@ struct Payee {
     light::Fingerprint epoch{};
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
-/// Returns the address in a link, or else the text itself.
+/// Returns the address in a link. Any other text is returned as it is.
 [[nodiscard]] std::string address_or_link(const std::string& text);
 
 /// Refuses a link whose fingerprint is that of another network. An empty one fits all.

@@ -15,10 +15,10 @@ namespace bezant {
 
 namespace {
 
-/// A row's id has so many bytes of its run's hash, and then those of its own.
+/// The number of bytes that a row's id takes from its run's hash. The rest are the row's own.
 constexpr std::size_t run_bytes = 8;
 
-/// A standing topic has its price in so many bytes after the first.
+/// The number of bytes after the first in which a standing topic has its price.
 constexpr std::size_t price_bytes = 6;
 
 template <class Short>

@@ -26,7 +26,7 @@ namespace bezant {
     return currency && amount.value % hundredth.value != 0;
 }
 
-/// Returns what people call a network: the title of its club, or else its name.
+/// Returns what people call a network: its club's title if it has one, otherwise its name.
 [[nodiscard]] inline const std::string& title_of(const Parameters& network) {
     return network.currency ? network.currency->title : network.name;
 }

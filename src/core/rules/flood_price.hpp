@@ -13,7 +13,7 @@ namespace bezant {
 // price of its weight. That is a policy of signers (FloodGate) on which wallets count, and no rule
 // of the ledger.
 
-/// Older coins count no more, or else a year of waiting would buy a year's flood in a day.
+/// Age counts up to this limit. Without it, a year of waiting would buy a year's flood in a day.
 inline constexpr Duration coin_age_max = seconds(std::int64_t{6} * 3'600);
 
 /// Returns about how many bytes a payment adds to a node's disk if it has a block of its own. Each

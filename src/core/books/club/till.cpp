@@ -10,7 +10,7 @@ namespace bezant {
 namespace {
 
 /// The history is in the order of the chain, whose times need not rise. So the search ends only
-/// after so many payments in a row from before yesterday.
+/// after this number of payments in a row from before yesterday.
 constexpr std::size_t old_payments_max = 200;
 
 PublicKeyHash payer_of(const PaymentFacts& payment) {

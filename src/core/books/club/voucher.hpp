@@ -44,7 +44,7 @@ inline constexpr const char* voucher_label = "Voucher";
 
 /// Signs a voucher's coin over to a payee. A fee above the reserve comes out of the amount, but
 /// takes at most a hundredth of it. On a network with a currency the payee must have a topic, and
-/// gets exactly the amount.
+/// gets exactly the amount. The id is zeros for the voucher's own coin; see `id_of_misdirected`.
 [[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
                                         std::uint64_t fee_rate, const BlockHash& genesis,
                                         const OrderId& id = {});
