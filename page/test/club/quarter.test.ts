@@ -40,7 +40,7 @@ class Quarter {
     const keys = [];
     for (const machine of this.machines.slice(1)) {
       await machine.runClub(commandOfManual("club chess --join", "start-network").map((word) => word.replace("INVITATION", this.ada.invitation)));
-      keys.push(/"?([0-9a-f]{64})/.exec(await machine.run(["signers", "key", "chess/signer.key"]))?.[1] ?? "");
+      keys.push((await machine.run(["signers", "key", "chess/signer.key"])).trim());
     }
     await eventually(async () => assert.match(await this.ada.run(["status"]), /other nodes +3/));
     await this.ada.run(["signers", "add", ...keys, "--yes"]);
@@ -51,13 +51,13 @@ class Quarter {
     eventually(async () => assert.match(await this.ada.run(["status"]), /^All is well.*4 of 4 answer; 1 more may fail/s));
 
   /** Runs the manual's command that begins with these words, for a month. */
-  type(beginning: string, month = "May"): Promise<string> {
-    return this.ada.run([...commandOfManual(beginning).map((word) => (word === "May" ? month : word)), "--password-file", "password"]);
+  type(beginning: string, month = "May", ...flags: string[]): Promise<string> {
+    return this.ada.run([...commandOfManual(beginning).map((word) => (word === "May" ? month : word)), ...flags, "--password-file", "password"]);
   }
 
   /** Runs such a command, and gives the links on its sheet by the members' names. */
   async print(beginning: string, sheet: string, month?: string): Promise<(name: string) => string> {
-    const printed = JSON.parse(await this.ada.run([...commandOfManual(beginning).map((word) => (word === "May" ? (month ?? word) : word)), "--json", "--password-file", "password"])) as { link: string }[];
+    const printed = JSON.parse(await this.type(beginning, month, "--json")) as { link: string }[];
     assert.match(readFileSync(join(this.ada.folder, sheet), "utf8"), /Pawn/);
     return (name) => printed.find((each) => JSON.stringify({ ...each, link: "" }).includes(name))?.link ?? assert.fail(name);
   }
