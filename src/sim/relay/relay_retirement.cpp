@@ -54,10 +54,19 @@ bool RelayEngine::is_ancestor(RelayBlockIndex ancestor, RelayBlockIndex block) c
 /// on it, so nobody will request them. Those that an event to come concerns stay.
 void RelayEngine::retire_blocks() {
     if (used_slots_.empty()) return;
-    const RelayBlockIndex common = common_ancestor();
+    RelayBlockIndex common = common_ancestor();
+    // A block of another branch that is under way may still become a tip, and needs its ancestors.
+    const RelayBlockIndex settled = common;
+    for (const std::uint32_t slot : used_slots_) {
+        const RelayedBlock& relayed = relayed_[slot];
+        if ((relayed.pending > 0 && blocks_[relayed.block].height > blocks_[settled].height) ||
+            !relayed.waiting.empty())
+            common = fork_point(common, relayed.block);
+    }
     std::erase_if(used_slots_, [&](std::uint32_t slot) {
         const RelayedBlock& relayed = relayed_[slot];
-        if (relayed.pending > 0 || blocks_[relayed.block].height > blocks_[common].height)
+        if (relayed.pending > 0 || !relayed.waiting.empty() ||
+            blocks_[relayed.block].height > blocks_[common].height)
             return false;
         retire(slot, is_ancestor(relayed.block, common));
         return true;
