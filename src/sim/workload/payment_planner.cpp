@@ -11,6 +11,15 @@ namespace {
 constexpr Amount amount_step{units_per_bezant / 20};   // 0.05
 constexpr Amount fee_step{units_per_bezant / 10'000};  // 0.0001
 
+/// Returns `step` if the range begins and ends with a multiple of it, and has fifty of them or
+/// more. Otherwise round values would distort the range, and the step is the smallest unit.
+Amount step_for(Amount least, Amount most, Amount step) {
+    constexpr std::uint64_t steps_min = 50;
+    const bool fits = least.value % step.value == 0 && most.value % step.value == 0 &&
+                      (most.value - least.value) / step.value >= steps_min;
+    return fits ? step : Amount{1};
+}
+
 }  // namespace
 
 bool PaymentPlanner::is_excluded(ParticipantId who) const {
@@ -61,19 +70,19 @@ std::optional<ParticipantId> PaymentPlanner::anyone_but(ParticipantId payer) {
 }
 
 std::optional<PaymentPlanner::Sum> PaymentPlanner::sum(Amount spendable) {
-    const Amount fee = draw(settings_.fee_min, settings_.fee_max, fee_step);
+    const Amount fee = draw(settings_.fee_min, settings_.fee_max,
+                            step_for(settings_.fee_min, settings_.fee_max, fee_step));
     const auto left = checked_subtract(spendable, fee);
     const Amount most = std::min(settings_.amount_max, left.value_or(Amount{}));
     if (most < settings_.amount_min) return std::nullopt;
-    return Sum{.amount = draw(settings_.amount_min, most, amount_step), .fee = fee};
+    const Amount step = step_for(settings_.amount_min, settings_.amount_max, amount_step);
+    return Sum{.amount = draw(settings_.amount_min, most, step), .fee = fee};
 }
 
-/// Draws one of the multiples of `step` in the range, or any value if there are none.
+/// Draws one of the multiples of `step` in the range, which begins with one.
 Amount PaymentPlanner::draw(Amount least, Amount most, Amount step) {
-    const std::uint64_t first = (least.value + step.value - 1) / step.value;
-    const std::uint64_t last = most.value / step.value;
-    if (first > last) return Amount{least.value + random_.below(most.value - least.value + 1)};
-    return Amount{(first + random_.below(last - first + 1)) * step.value};
+    const std::uint64_t steps = (most.value - least.value) / step.value;
+    return Amount{least.value + random_.below(steps + 1) * step.value};
 }
 
 }  // namespace bezant::sim

@@ -14,7 +14,7 @@
 namespace bezant::sim {
 
 /// Decides who is paid, and how much. Draws are uniform. Amounts and fees are multiples of a round
-/// step if their range contains one, so that people can read them easily.
+/// step if their range consists of many such steps, so that people can read them easily.
 class PaymentPlanner {
 public:
     /// The graph must outlive the planner.
