@@ -56,6 +56,9 @@ public:
     virtual void set_hash_share(ParticipantId who, PartsPerMillion share) = 0;
     /// Causes a fault, as a scenario does. Its `at` counts from now.
     virtual void inflict(const Fault& fault) = 0;
+    /// Lets an attacker connect with its honest neighbours on the other side of any partition.
+    /// These connections are new ones, and end when the partition is healed.
+    virtual void let_cross_partitions(ParticipantId /*who*/) {}
 };
 
 /// An attack on the network. It puts its own actors on some seats, acts on the world, and reports

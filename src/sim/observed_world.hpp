@@ -30,9 +30,16 @@ struct BlockHistory {
     /// From its publication until half of the participants had it, and nine in ten; 0: not yet.
     Duration half{};
     Duration nine_tenths{};
+    /// When it was first final at an honest participant (Summary::Finality).
+    std::optional<Time> final_at{};
 
     /// When its miner published it, or found it if it is still secret.
     [[nodiscard]] Time published_at() const { return mined + published.value_or(Duration{}); }
+    /// When a block of the main chain confirmed its payments. A proposal confirms nothing, so a
+    /// signed block needs its certificate.
+    [[nodiscard]] Time confirmed_at(const Parameters& parameters) const {
+        return parameters.is_signed() ? final_at.value_or(mined) : published_at();
+    }
 };
 
 /// What observers and reports see of a scenario's participants, whether their world is simulated or

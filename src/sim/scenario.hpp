@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include <numeric>
 #include "core/base/amount.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/parameters.hpp"
@@ -257,7 +258,14 @@ enum class AttackKind : std::uint8_t {
     partition,
     time_warp,
     eclipse,
+    double_sign,
+    censor,
 };
+
+/// Whether an attack is one of dishonest signers. All others need a mined network.
+[[nodiscard]] constexpr bool is_attack_of_signers(AttackKind kind) {
+    return kind == AttackKind::double_sign || kind == AttackKind::censor;
+}
 
 /// Whether an attack is a strategy for publishing blocks: selfish mining or one of its variants.
 [[nodiscard]] constexpr bool is_mining_strategy(AttackKind kind) {
@@ -294,15 +302,28 @@ struct AttackSettings {
     std::optional<std::uint32_t> branch_max{};
     std::vector<FurtherAttacker> further{};
     bool has_its_links = false;  ///< the network has those of `connections` already. It is no key
+    std::uint32_t signers = 1;   ///< dishonest ones: `attacker` and those that follow it
 };
 
 /// Returns the numbers of all attackers, the first one first; none without an attack.
 [[nodiscard]] inline std::vector<std::uint32_t> attackers_of(const AttackSettings& attack) {
     if (attack.kind == AttackKind::none) return {};
+    if (is_attack_of_signers(attack.kind)) {
+        std::vector<std::uint32_t> all(attack.signers);
+        std::iota(all.begin(), all.end(), attack.attacker);
+        return all;
+    }
     std::vector<std::uint32_t> all{attack.attacker};
     for (const FurtherAttacker& further : attack.further) all.push_back(further.participant);
     return all;
 }
+
+/// How finality and stalls are measured. It changes no run. Key prefix: finality.
+struct FinalitySettings {
+    std::uint32_t confirmations = 6;  ///< that make a mined block final; the block is the first
+    /// A shorter time without progress is no stall. Empty: a time that suits the network.
+    std::optional<Duration> stall_min{};
+};
 
 /// The participants' names for people: a list, or a file with one name a line, relative to the
 /// scenario's folder.
@@ -346,6 +367,7 @@ struct Scenario {
 
     OwnBehaviour own{};                              ///< has no keys
     std::vector<DeviationKind> accept_deviations{};  ///< the kinds that give no warning
+    FinalitySettings finality{};
 };
 
 }  // namespace bezant::sim

@@ -131,6 +131,9 @@ struct Summary {
         std::uint32_t tips = 0;  ///< different tips among running participants; 1 means agreement
         Height height;           ///< the common tip's
         BlockHash tip;
+        /// Signers have certified two blocks of one height. Participants stop when they see both,
+        /// each on its own tip.
+        bool is_halted = false;
     } agreement;
 
     struct Ledger {
@@ -160,7 +163,8 @@ struct Summary {
             0;  ///< at an attacker, or of a block that was secret for very long
     } propagation;
 
-    /// From the making of each payment to the publication of its block, by Kaplan and Meier.
+    /// From the making of each payment to the publication of its block, or to the certificate of a
+    /// signed one, by Kaplan and Meier.
     struct Confirmation {
         std::uint64_t samples = 0;
         Duration mean;
@@ -177,6 +181,25 @@ struct Summary {
         /// is.
         [[nodiscard]] bool is_bound(double share) const { return beyond > 1 - share + 1e-9; }
     } confirmation;
+
+    /// A block is final at a participant once that has its certificate, or enough confirmations.
+    struct Finality {
+        /// From the making of each payment until its block of the main chain is final at the first
+        /// honest participant.
+        Confirmation times;
+        std::optional<std::uint32_t> confirmations;  ///< empty: a certificate makes a block final
+        /// Payments that were final at an honest participant, and later left its chain or were not
+        /// on the main chain.
+        std::uint64_t undone = 0;
+        std::uint64_t lost = 0;  ///< those of them that are not on the main chain at the end
+    } finality;
+
+    /// Spans of time in which a payment waits, and the main chain confirms none.
+    struct Stalls {
+        std::uint64_t count = 0;          ///< of those that last `finality.stall_min` or more
+        Duration total;                   ///< of the same
+        std::optional<Duration> longest;  ///< of all; empty without payments
+    } stalls;
 
     ChainFigures chain;
 

@@ -120,6 +120,8 @@ bool World::has_link(Edge pair) const {
     return parts_->engine.has_discovery() || !parts_->engine.links().links_between(pair).empty();
 }
 
+bool World::is_partitioned(Edge pair) const { return parts_->engine.is_partitioned(pair); }
+
 void World::add_link(Edge pair, const LinkTraits& traits) {
     parts_->engine.add_link(pair, traits);
     inflict({.kind = FaultKind::reconnect, .participants = {pair.low}, .neighbour = pair.high});
@@ -182,6 +184,10 @@ std::optional<Duration> World::made_at(TransactionIndex payment) const {
     const auto at = parts_->measurement.made_at(payment);
     if (!at) return std::nullopt;
     return *at - parts_->engine.timeline().start();
+}
+
+bool World::was_undone(TransactionIndex payment) const {
+    return parts_->measurement.was_undone(payment);
 }
 
 ChainFigures World::chain_figures() const {

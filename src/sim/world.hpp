@@ -83,6 +83,8 @@ public:
     void inflict(const Fault& fault);
     /// Whether two participants have a link now, cut or not. With discovery all pairs have one.
     [[nodiscard]] bool has_link(Edge pair) const;
+    /// Whether a partition lies between two participants now.
+    [[nodiscard]] bool is_partitioned(Edge pair) const;
     // These change the network at once, in a world without discovery. `graph` stays the network of
     // the start. Observers learn of a reconnection or a disconnection.
     void add_link(Edge pair, const LinkTraits& traits);
@@ -111,6 +113,8 @@ public:
     [[nodiscard]] const BlockHistory* history(BlockIndex block) const override;
     /// When the first participant accepted a payment, since the start; nothing if none has.
     [[nodiscard]] std::optional<Duration> made_at(TransactionIndex payment) const;
+    /// Whether a payment was final and then undone (Summary::Finality).
+    [[nodiscard]] bool was_undone(TransactionIndex payment) const;
     /// The figures of the chain that most participants have now. Linear in blocks and participants.
     [[nodiscard]] ChainFigures chain_figures() const;
     /// What has happened to hash rates, payments and links so far.

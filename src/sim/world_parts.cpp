@@ -18,15 +18,27 @@ namespace {
 /// How many verified signatures are remembered: those of the last hours, for the blocks to come.
 constexpr std::size_t verdicts_max = 1U << 17U;
 
+/// Drops the settings that only miners use, so that one scenario can run with and without signers.
+void drop_mining(Scenario& scenario) {
+    scenario.mining = {};
+    scenario.participant.block_relay = ParticipantOptions{}.block_relay;
+    scenario.participant.template_interval = ParticipantOptions{}.template_interval;
+}
+
 /// Returns the scenario, changed to what its workload and the attack need.
 Scenario prepared(Scenario scenario, Attack* attack, Graph& graph) {
     // Attackers keep their coins for the attack. Its control run then has the same payments.
     if (scenario.attack.kind != AttackKind::none)
         scenario.workload.excluded = attackers_of(scenario.attack);
-    allocate_for_workload(scenario);
-    if (attack == nullptr) return scenario;
-    link_attacker(scenario, graph);
-    attack->prepare(scenario, graph);
+    const bool is_signed = scenario.network.signers > 0;
+    if (is_signed) drop_mining(scenario);
+    // An attack on miners counts on the coins of the workload that it was given.
+    if (!is_signed) allocate_for_workload(scenario);
+    if (attack != nullptr) {
+        link_attacker(scenario, graph);
+        attack->prepare(scenario, graph);
+    }
+    if (is_signed) allocate_for_workload(scenario);
     return scenario;
 }
 
@@ -72,7 +84,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       facts(parameters_of(scenario, owners), signatures != nullptr ? *signatures : verifier,
             {.signatures_max = verdicts_max}),
       attack_random(Random{scenario.seed}.stream("attack")),
-      measurement(facts, scenario.participants),
+      measurement(facts, scenario.participants, scenario.finality.confirmations),
       engine(scenario, graph, facts, keys, *this),
       rates(scenario, facts.parameters().first_target(),
             [this](ParticipantId who, HashRate rate) { apply_rate(who, rate); }),

@@ -107,6 +107,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void introduce(ParticipantId who, std::vector<NetworkAddress> addresses) override;
     void set_hash_share(ParticipantId who, PartsPerMillion share) override;
     void inflict(const Fault& fault) override;
+    void let_cross_partitions(ParticipantId who) override { engine.let_cross_partitions(who); }
 
     struct Reaction;
 

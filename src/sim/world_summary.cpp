@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The results of a run.
 #include "sim/deviations/comparison.hpp"
+#include "sim/workload/allocation.hpp"
 #include "sim/workload/payment_outcomes.hpp"
 #include "sim/world_parts.hpp"
 
@@ -21,15 +22,17 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
         [this](TransactionIndex payment) { return measurement.was_turned_down(payment); });
     summary.agreement = {.tips = engine.agreement().tips(),
                          .height = facts.blocks()[tip].height,
-                         .tip = facts.blocks()[tip].hash};
+                         .tip = facts.blocks()[tip].hash,
+                         .is_halted = engine.has_conflict()};
     const auto ledger = count_ledger(tip);
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *ledger;
     summary.propagation = measurement.propagation(tip);
-    Summary::Confirmation& waits = summary.confirmation;
-    waits = measurement.confirmation(tip, engine.timeline().start() + census.hash_rates.span());
-    const std::uint64_t created = summary.transactions.created;
-    waits.refused = created - std::min(created, waits.samples + waits.censored);
+    // Mining ends with the workload, but signers go on.
+    const Time end = facts.parameters().is_signed()
+                         ? self.now()
+                         : engine.timeline().start() + census.hash_rates.span();
+    measurement.add_payment_times(summary, tip, end, stall_min_of(scenario));
     summary.chain = self.chain_figures();
     summary.bytes_by_kind = measurement.bytes_by_kind();
     summary.rejections = measurement.rejections();

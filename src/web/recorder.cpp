@@ -122,6 +122,15 @@ void Recorder::sent(const sim::ObservedWorld& /*world*/, sim::ParticipantId from
     }
 }
 
+/// The signers are the first participants, in the order of their list.
+void Recorder::add_certificate(BlockIndex block) {
+    const auto certificate = world_.archive().certificate(block);
+    if (!certificate) return;
+    json::array signers;
+    for (const auto& [signer, vote] : certificate->votes) signers.emplace_back(signer);
+    add("certified", std::nullopt, {{"block", number_of(block)}, {"signers", signers}});
+}
+
 /// Records a notice.
 struct Recorder::Describe {
     Recorder& self;
@@ -130,12 +139,14 @@ struct Recorder::Describe {
     void add(std::string_view kind, Members members) const { self.add(kind, who, members); }
 
     void operator()(const TipMoved& moved) const {
+        const bool is_new = !self.followed_.contains(moved.change.to.value);
         for (const BlockIndex block : moved.change.connected) self.followed_.insert(block.value);
         std::vector<TransactionIndex> removed = moved.pool.confirmed;
         for (const PoolChange::Dropped& dropped : moved.pool.dropped)
             removed.push_back(dropped.payment);
         std::vector<TransactionIndex> added = moved.pool.returned;
         added.insert(added.end(), moved.pool.adopted.begin(), moved.pool.adopted.end());
+        if (is_new) self.add_certificate(moved.change.to);
         add("tip", {{"block", self.number_of(moved.change.to)},
                     {"removed", self.payments_in_json(removed)},
                     {"added", self.payments_in_json(added)}});

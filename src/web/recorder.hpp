@@ -62,6 +62,7 @@ public:
 
 private:
     struct Describe;
+    void add_certificate(BlockIndex block);
 
     using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
 

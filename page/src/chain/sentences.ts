@@ -5,14 +5,22 @@ import { genesis } from "../numbers";
 import type { BlockNumber, ByBlock, PaymentNumber } from "../protocol";
 import type { Standings } from "../standings";
 import { counted, timeText } from "../texts";
+import { signedText } from "./certificates";
 import { listed, payerAndPayee, paymentText } from "./owners";
 import { soManyHave, whereText } from "./spread";
 
 type Scene = Standings & { run: Run; moment: Moment; names: ByBlock<string> };
 
-export function blockTitle({ run, names, standings, moment }: Scene, number: BlockNumber): string {
+/** Whether signers have proposed this block, and nobody has a certificate for it. */
+function isProposal({ run, moment, standings, followers }: Scene, number: BlockNumber): boolean {
+  return run.world.signers > 0 && standings.has(number) && !followers.has(number) && signedText(run, moment, number) === "";
+}
+
+export function blockTitle(scene: Scene, number: BlockNumber): string {
+  const { run, names, standings, moment } = scene;
   if (number === genesis) return "The genesis block";
   const name = `Block ${names[number]}`;
+  if (isProposal(scene, number)) return `${name} is only a proposal`;
   switch (standings.get(number)) {
     case "main":
       return `${name} is on the main chain`;
@@ -31,11 +39,14 @@ export function blockTitle({ run, names, standings, moment }: Scene, number: Blo
   }
 }
 
-export function blockText({ run, standings, moment, followers, tip }: Scene, number: BlockNumber): string {
+export function blockText(scene: Scene, number: BlockNumber): string {
+  const { run, standings, moment, followers, tip } = scene;
   const block = run.blocks[number];
   if (number === genesis) return "Everybody knows it from the start. It gives the participants their first coins.";
   const time = timeText(block.found ?? 0);
-  const found = block.miner === null ? `It appeared at ${time}.` : `${run.world.participants[block.miner].name} found it at ${time}.`;
+  const deed = `${run.world.signers > 0 ? "proposed" : "found"} it at ${time}. ${signedText(run, moment, number)}`.trim();
+  const found = block.miner === null ? `It appeared at ${time}.` : `${run.world.participants[block.miner].name} ${deed}`;
+  if (isProposal(scene, number)) return `${found} No quorum of signers has signed it, so it is in nobody's chain.`;
   const count = followers.get(number) ?? 0;
   const have = `${soManyHave(run, count)} it in ${count === 1 && run.world.participants.length > 1 ? "its" : "their"} chain.`;
   switch (standings.get(number)) {

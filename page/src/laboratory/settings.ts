@@ -20,8 +20,8 @@ export function titled(name: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** Needs a network on which participants find each other, which only its own scenario has. */
-const ownScenarioOnly = new Set(["eclipse"]);
+/** These need signers, or participants that find each other, which their own scenarios have. */
+const ownScenarioOnly = new Set(["double-sign", "censor", "eclipse"]);
 
 /** The keys by which the page names the visitor's files. */
 const fileKeys = new Set(["topology", "names", "topology.regions"]);

@@ -35,7 +35,7 @@ function wordsFor(run: Run, names: ByBlock<string>, event: Event, who: Participa
     case "search":
       return null;
     case "mined":
-      return `found block ${names[event.block]}`;
+      return `${run.world.signers > 0 ? "proposed" : "found"} block ${names[event.block]}`;
     case "tip":
       return `follows block ${names[event.block]}`;
     case "stale":

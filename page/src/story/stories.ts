@@ -2,6 +2,7 @@
 // What the story card says. Each sentence is a rule that always holds, or follows from the events up to the moment.
 // test/truth checks each of them against the events.
 import { shortAmount } from "../amounts";
+import { proposedAndSignedText, signedText } from "../chain/certificates";
 import { listed, ownerName, payerAndPayee, paymentText, totalOf } from "../chain/owners";
 import { ruleOf } from "../chain/rules";
 import { paymentTitle } from "../chain/sentences";
@@ -107,10 +108,11 @@ export function mining({ run }: Scene, miners: ParticipantNumber[]): Story {
 export function blockSpreads({ run, moment, names }: Scene, number: BlockNumber): Story {
   const { miner, payments, created } = run.blocks[number];
   const holders = arrivalsOf(run, { kind: "block", number }, moment.events).filter(({ refused }) => !refused).length;
+  const signed = signedText(run, moment, number);
   const reward = miner === null ? "" : ` ${nameOf(run.world, miner)} gets ${shortAmount(totalOf(created))} BZT in each chain that has it.`;
   return {
     title: miner === null ? `Block ${names[number]} has appeared` : `${nameOf(run.world, miner)} ${run.world.signers > 0 ? "proposed" : "found"} block ${names[number]}`,
-    text: `It contains ${counted(payments.length, "payment")}.${reward} ${soManyHave(run, holders)} it. Each checks a block before building on it.`,
+    text: `It contains ${counted(payments.length, "payment")}.${reward} ${soManyHave(run, holders)} it. ${signed || "Each checks a block before building on it."}`,
     retell: (later) => blockSpreads(later, number),
   };
 }
@@ -149,12 +151,20 @@ export function branchLeads(scene: Scene, ahead: BlockNumber, behind: BlockNumbe
   };
 }
 
-export function allAgree({ run, names }: Scene, tip: BlockNumber, followers: number): Story {
+/** Signers have certified different blocks, so no branch can win. */
+export function signersForked(scene: Scene, [one, other]: BlockNumber[]): Story {
+  return {
+    title: "Different blocks are final",
+    text: `Now ${followersText(scene, one)}, and ${followersText(scene, other)}. Only signers who sign twice can cause that. Participants stop when they see both certificates.`,
+  };
+}
+
+export function allAgree({ run, moment, names }: Scene, tip: BlockNumber, followers: number): Story {
   const isAll = followers === run.world.participants.length;
   const who = isAll ? "All" : `${followers.toLocaleString("en")} of ${run.world.participants.length.toLocaleString("en")}`;
   return {
     title: `${who} agree on block ${names[tip]}`,
-    text: `Each of them has checked the block and follows it, so they have the same ledger. It contains ${counted(run.blocks[tip].payments.length, "payment")}.`,
+    text: `${proposedAndSignedText(run, moment, tip) || "Each of them has checked the block and follows it, so they have the same ledger."} It contains ${counted(run.blocks[tip].payments.length, "payment")}.`,
   };
 }
 

@@ -42,6 +42,7 @@ function disagreement(scene: Scene, heads: BlockNumber[]): Story | null {
   const parts = partsAt(scene.run, scene.moment).length;
   if (parts > 1) return stories.partition(scene, parts, heads.length);
   if (heads.length < 2) return null;
+  if (scene.run.world.signers > 0) return stories.signersForked(scene, heads);
   const [best, next] = heads.map((head) => scene.run.blocks[head].height);
   if (best > next) return stories.branchLeads(scene, heads[0], heads[1]);
   return stories.blocksCompete(scene, heads.filter((head) => scene.run.blocks[head].height === best));
@@ -49,7 +50,7 @@ function disagreement(scene: Scene, heads: BlockNumber[]): Story | null {
 
 function isKeptSecret({ run, moment }: Scene, block: BlockNumber): boolean {
   const { miner, found } = run.blocks[block];
-  if (miner === null || !run.world.participants[miner].isAttacker || !isSecret(run, moment, block)) return false;
+  if (miner === null || run.world.signers > 0 || !run.world.participants[miner].isAttacker || !isSecret(run, moment, block)) return false;
   const latest = Math.max(moment.at, (found ?? 0) + leastSecret);
   return !run.transfers.some(({ what, number, leaves }) => what === "block" && number === block && leaves <= latest);
 }

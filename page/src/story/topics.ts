@@ -4,7 +4,7 @@ import type { BlockNumber, ByParticipant, Event, World } from "../protocol";
 import { isAncestor, type Run } from "../moment";
 
 /** Kinds of events that are worth a story. Tips only where a participant changes to another branch. */
-export type Topic = Exclude<Event, { kind: "held" | "stale" | "search" | "connected" | "disconnected" | "peerDropped" | "cheat" }>;
+export type Topic = Exclude<Event, { kind: "held" | "stale" | "certified" | "search" | "connected" | "disconnected" | "peerDropped" | "cheat" }>;
 
 interface Found {
   topic: Topic;
@@ -40,6 +40,7 @@ function topicOf(event: Event, search: Search, run: Run): Topic | null {
     case "search":
     case "held":
     case "stale":
+    case "certified":
     case "connected":
     case "disconnected":
     case "peerDropped":

@@ -115,7 +115,14 @@ const claims: Record<string, Claim> = {
     return isFork && foundBy(w, name, w.block(second)) && isTime(gap, (other.found ?? 0) - (one.found ?? 0)) && isCause(w.at(other.found ?? 0), s.block, w.who(name), cause);
   },
   "{*} (?:found|proposed) block {B}": (w, s, name, block) => foundBy(w, name, about(w, s, block)),
-  "{*} found it at {T}": (w, s, name, time) => foundBy(w, name, s.block) && isTime(time, w.all("mined").find(({ block }) => block === s.block)?.at ?? NaN),
+  "{*} proposed it": (w, s, name) => foundBy(w, name, s.block),
+  "{*} signed it, so it is final": (w, s, list) =>
+    3 * w.group(list).length > 2 * w.run.world.signers &&
+    w.all("certified").some(({ block, signers }) => block === s.block && signers.join() === w.group(list).join()),
+  "Block {B} is only a proposal": (w, s, block) => w.run.world.signers > 0 && w.followers(about(w, s, block)).length === 0,
+  "No quorum of signers has signed it, so it is in nobody's chain": (w, s) => !w.all("certified").some(({ block }) => block === s.block),
+  "Different blocks are final": (w) => w.run.world.signers > 0 && w.branches().length > 1,
+  "{*} (?:found|proposed) it at {T}": (w, s, name, time) => foundBy(w, name, s.block) && isTime(time, w.all("mined").find(({ block }) => block === s.block)?.at ?? NaN),
   "It appeared at {T}": (w, s) => !end(w).all("mined").some(({ block }) => block === s.block),
   "Block {B} has appeared": (w, s, block) => w.holders(about(w, s, block)).length + wasRefused(w, s.block).length > 0,
   "It contains {*} payments?": (w, s, payments) => w.run.blocks[s.block].payments.length === count(payments),
@@ -193,6 +200,8 @@ const rules = new Set([
   "The signers take turns to propose a block when payments wait",
   "It is final once more than two thirds have signed it",
   "A part without a quorum of signers must wait",
+  "Only signers who sign twice can cause that",
+  "Participants stop when they see both certificates",
   "Each checks it before passing it on",
   "A miner looks for a number that gives its new block a hash below the target",
   "Only trying helps, so luck and computing power decide",

@@ -111,6 +111,7 @@ void test("the cards are true in a storm, with fast blocks, and where participan
     ["classroom", "workload.payments_per_round=0"],
     ["classroom", "attack.kind=inflate", "topology=star", "attack.attacker=0"],
     ["signed"],
+    ["double-sign", "workload.duration=45s", "workload.payments_per_1000_seconds=300"],
     ["discovery", "participants=12", "workload.duration=10min"],
   ];
   for (const [scenario, ...settings] of worlds) checkCards(...(await simulate({ scenario, settings, actions: [] })));

@@ -15,6 +15,8 @@
 #include "sim/attacks/majority.hpp"
 #include "sim/attacks/partition_attack.hpp"
 #include "sim/attacks/race.hpp"
+#include "sim/attacks/signers/censorship.hpp"
+#include "sim/attacks/signers/double_signing.hpp"
 #include "sim/attacks/strategies/strategic_mining.hpp"
 #include "sim/attacks/tamper.hpp"
 #include "sim/attacks/time_warp.hpp"
@@ -29,6 +31,7 @@ constexpr std::string_view double_spending_group = "Spend a coin twice";
 constexpr std::string_view rule_breaking_group = "Break the rules";
 constexpr std::string_view revenue_group = "Earn more than one's share";
 constexpr std::string_view disruption_group = "Hinder others";
+constexpr std::string_view signing_group = "Cheat as a signer";
 
 template <class Class>
 std::unique_ptr<Attack> construct_attack(const AttackSettings& settings) {
@@ -178,6 +181,20 @@ constexpr auto attack_table = std::to_array<AttackHelp>({
      .keys = {"attack.victim", "attack.groups"},
      .workload = AttackWorkload::stream,
      .make = construct_attack<Eclipse>},
+    {.kind = AttackKind::double_sign,
+     .name = "double-sign",
+     .meaning = "make two blocks of one height final, by signing on both sides of a partition",
+     .group = signing_group,
+     .keys = {"attack.signers"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<DoubleSigning>},
+    {.kind = AttackKind::censor,
+     .name = "censor",
+     .meaning = "keep the payments of a participant out of all signed blocks",
+     .group = signing_group,
+     .keys = {"attack.victim", "attack.signers"},
+     .makes_payments = true,
+     .make = construct_attack<Censorship>},
 });
 
 }  // namespace

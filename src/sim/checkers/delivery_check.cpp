@@ -7,6 +7,22 @@
 
 namespace bezant::sim {
 
+std::vector<BlockIndex> blocks_in(const Message& message, const Archive& archive) {
+    if (const auto* whole = std::get_if<BlockMessage>(&message)) return {whole->block};
+    if (const auto* compact = std::get_if<CompactBlock>(&message)) return {compact->block};
+    const auto* signing = std::get_if<SigningMessage>(&message);
+    if (signing == nullptr) return {};
+    std::vector<BlockIndex> blocks;
+    const auto add = [&](const SignedBlock& each) {
+        blocks.push_back(archive.blocks().find(each.certificate.decision.block.hash).value());
+    };
+    if (const auto* answer = std::get_if<SignedBlocks>(&*signing->content))
+        std::ranges::for_each(answer->blocks, add);
+    const auto* votes = std::get_if<RoundVotes>(&*signing->content);
+    if (votes != nullptr && votes->block) add(*votes->block);
+    return blocks;
+}
+
 void DeliveryCheck::started(ParticipantId who, std::span<const BlockIndex> stored) {
     // A signer's record has one of the proposals after its stored blocks.
     const BlockTree& blocks = archive_.blocks();
@@ -31,14 +47,8 @@ void DeliveryCheck::arriving(ParticipantId who, const Message& message) {
         for (const Prefilled& each : compact->prefilled) add(who, each.transaction);
     } else if (const auto* missing = std::get_if<MissingTransactions>(&message)) {
         for (const Transaction& transaction : missing->transactions) add(who, transaction);
-    } else if (const auto* signing = std::get_if<SigningMessage>(&message)) {
-        const auto add_signed = [&](const SignedBlock& each) {
-            add_block(who, archive_.blocks().find(each.certificate.decision.block.hash).value());
-        };
-        if (const auto* answer = std::get_if<SignedBlocks>(&*signing->content))
-            for (const SignedBlock& each : answer->blocks) add_signed(each);
-        const auto* votes = std::get_if<RoundVotes>(&*signing->content);
-        if (votes != nullptr && votes->block) add_signed(*votes->block);
+    } else if (std::holds_alternative<SigningMessage>(message)) {
+        for (const BlockIndex each : blocks_in(message, archive_)) add_block(who, each);
     }
 }
 

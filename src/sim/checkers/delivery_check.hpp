@@ -14,6 +14,9 @@
 
 namespace bezant::sim {
 
+/// Returns the blocks that a message brings: whole, compact, proposed or certified.
+[[nodiscard]] std::vector<BlockIndex> blocks_in(const Message& message, const Archive& archive);
+
 /// Checks "bytes_come_first": a participant uses a block or a payment of others only after it has
 /// received all the bytes since its last start, or had the block on its disk. A compact block
 /// counts as received once each of its transactions has come, in any message.

@@ -9,6 +9,8 @@ namespace {
 
 /// After so many blocks without agreement, a round mines one block at a time.
 constexpr std::uint32_t round_blocks_max = 30;
+/// Signers whose chain has not grown for so long are taken to wait for ever.
+constexpr Duration signers_patience = seconds(60);
 /// A few times the longest latency that a link may have.
 constexpr Duration unrest_max = seconds(std::int64_t{6} * 3'600);
 
@@ -53,17 +55,20 @@ bool Convergence::is_reached(bool is_fault_to_come) {
 }
 
 /// Signers make no block without a payment, and have no tie to break. Payments that they have not
-/// signed in a quiet minute stay.
+/// signed in a quiet minute stay. So do different tips after two blocks of one height were
+/// certified.
 bool Convergence::has_signed_all() {
-    if (phase_ != Phase::mining) enter(Phase::mining);
-    if (!engine_.is_quiet() || engine_.agreement().tips() > 1) return false;
-    for (ParticipantId who = 0; who < engine_.size(); ++who) {
-        const Participant* const participant = engine_.participant(who);
-        if (participant != nullptr && participant->mempool().size() > 0 &&
-            engine_.timeline().now() - changed_at_ < seconds(60))
-            return false;
+    const Duration unchanged = engine_.timeline().now() - changed_at_;
+    const bool has_waited = unchanged >= signers_patience || engine_.timeline().empty();
+    if (engine_.agreement().tips() > 1) {
+        has_failed_ = unchanged > unrest_max;
+        return engine_.has_conflict() && has_waited && engine_.is_quiet();
     }
-    enter(Phase::waiting);
+    if (!engine_.is_quiet()) return false;
+    for (ParticipantId who = 0; !has_waited && who < engine_.size(); ++who) {
+        const Participant* const participant = engine_.participant(who);
+        if (participant != nullptr && participant->mempool().size() > 0) return false;
+    }
     return true;
 }
 

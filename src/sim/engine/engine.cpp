@@ -56,7 +56,8 @@ Engine::Engine(const Scenario& scenario, const Graph& graph, Archive& archive, c
       mining_(make_mining(scenario, archive.parameters(), timeline_, random_)),
       machines_(scenario.participants),
       directory_(scenario.participants),
-      awaited_(scenario.discovery.on) {}
+      awaited_(scenario.discovery.on),
+      mining_on_(archive.parameters().is_signed()) {}
 
 Engine::~Engine() = default;
 
@@ -70,7 +71,7 @@ bool Engine::is_honest(ParticipantId who) const {
 }
 
 void Engine::switch_mining(bool on) {
-    if (mining_on_ == on) return;
+    if (mining_on_ == on || archive_.parameters().is_signed()) return;
     mining_on_ = on;
     for (ParticipantId who = 0; who < size(); ++who) {
         if (is_running(who)) switch_miner(who, on);

@@ -77,6 +77,8 @@ public:
     [[nodiscard]] std::uint64_t events() const { return events_; }
     [[nodiscard]] std::string digest() const { return digest_.to_text(); }
     [[nodiscard]] bool is_mining() const { return mining_on_; }
+    /// Whether a participant has seen two certified blocks of one height.
+    [[nodiscard]] bool has_conflict() const { return has_conflict_; }
     /// Whether nothing is under way that will change anything by itself: no message but pings and
     /// addresses, no user's request, no event that waits for a busy participant.
     ///
@@ -124,6 +126,9 @@ public:
     /// participant.
     void partition(const std::vector<bool>& side);
     void heal();
+    /// Lets an attacker connect with honest participants across every partition. These connections
+    /// end with the partition, and count as no path for others.
+    void let_cross_partitions(ParticipantId who) { obstacles_.let_cross(who); }
     /// Cuts all links of a pair, or restores them. On a restored link both ends begin anew, even if
     /// one had refused the other for good: the dialler may have another identity.
     void set_cut(Edge pair, bool cut);
@@ -137,7 +142,8 @@ public:
     void claim(ParticipantId who, const NetworkAddress& address) { directory_.claim(who, address); }
     /// Lets a participant's user tell it of these addresses.
     void introduce(ParticipantId who, std::vector<NetworkAddress> addresses);
-    /// Switches the miners of all participants, those included that start later.
+    /// Switches the miners of all participants, those included that start later. Signers are always
+    /// on.
     void switch_mining(bool on);
     /// Switches the miner of one participant.
     void switch_miner(ParticipantId who, bool on);
@@ -211,10 +217,12 @@ private:
 
     // Restarts
     void seat_actor(ParticipantId who);
+    void give_signing_files(ParticipantId who);
     void drop_inbox(ParticipantId who);
 
     // Connections
     [[nodiscard]] bool can_connect(Edge pair) const;
+    [[nodiscard]] bool is_crossing(Connections::EdgeIndex edge) const;
     void connect_if_possible(Connections::EdgeIndex edge);
     void disconnect(Connections::EdgeIndex edge);
     void note_closing(Connections::EdgeIndex edge);
@@ -250,7 +258,8 @@ private:
     AwaitedEvents awaited_;
     std::uint64_t events_ = 0;
     std::uint64_t links_lost_ = 0;
-    bool mining_on_ = false;
+    bool mining_on_;
+    bool has_conflict_ = false;
 };
 
 }  // namespace bezant::sim

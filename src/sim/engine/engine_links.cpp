@@ -19,12 +19,16 @@ void Engine::partition(const std::vector<bool>& side) {
     obstacles_.partition(side);
     for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge) {
         const Edge ends = connections_.ends_of(edge);
-        if (side[ends.low] != side[ends.high]) disconnect(edge);
+        if (side[ends.low] == side[ends.high]) continue;
+        disconnect(edge);
+        connect_if_possible(edge);
     }
     ++links_lost_;
 }
 
 void Engine::heal() {
+    for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge)
+        if (is_crossing(edge)) disconnect(edge);
     obstacles_.heal();
     for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge)
         connect_if_possible(edge);
@@ -85,10 +89,17 @@ Sentence Engine::obstacle_of(Connections::EdgeIndex edge) const {
     return obstacles_.describe(edge, ends);
 }
 
+/// Whether only a partition is in the way of this link, and an attacker at one end may cross it.
+bool Engine::is_crossing(Connections::EdgeIndex edge) const {
+    const Edge ends = connections_.ends_of(edge);
+    return obstacles_.may_cross(ends) && !connections_.is_removed(edge) && is_running(ends.low) &&
+           is_running(ends.high) && !obstacles_.is_refused(edge);
+}
+
 /// Connects the ends of one of the graph's links, unless something prevents it.
 void Engine::connect_if_possible(Connections::EdgeIndex edge) {
-    if (has_discovery() || !is_usable(edge) || obstacles_.is_resting(edge) ||
-        !connections_.is_idle(edge)) {
+    if (has_discovery() || (!is_usable(edge) && !is_crossing(edge)) ||
+        obstacles_.is_resting(edge) || !connections_.is_idle(edge)) {
         return;
     }
     const auto ends = connections_.open(edge);

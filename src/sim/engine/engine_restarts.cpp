@@ -14,26 +14,33 @@ void Engine::start(ParticipantId who) {
     seat_actor(who);
     schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, Started{},
                          machine.incarnation);
-    if (who < scenario_.network.signers) {
-        Bytes record = machine.storage->vote_record;
-        if (record.empty()) record = file_with(VoteRecord{archive_.parameters().signers[who]});
-        const auto give = [&](SigningInput input) {
-            schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, std::move(input),
-                                 machine.incarnation);
-        };
-        // Before its first start a key has signed nothing, which only a simulation can know.
-        if (machine.incarnation > 1) {
-            give(SigningInput::awaiting(AwaitedPeer::known));
-            give({SigningInput::Kind::notes, machine.storage->signer_notes});
-        }
-        give({SigningInput::Kind::record, std::move(record)});
-    }
+    if (archive_.parameters().is_signed()) give_signing_files(who);
     if (mining_on_) {
         schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who,
                               MiningSwitched{true});
     }
     if (has_discovery() && machine.storage->disk.peers().empty()) introduce_by_graph(who);
     for (const Connections::EdgeIndex edge : connections_.links_of(who)) connect_if_possible(edge);
+}
+
+/// Gives a participant that starts what it has kept of a signed network, and a signer its record.
+void Engine::give_signing_files(ParticipantId who) {
+    using enum SigningInput::Kind;
+    const Machine& machine = machines_[who];
+    auto& files = machine.storage->signing_files;
+    const auto give = [&](SigningInput input) {
+        schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, std::move(input),
+                             machine.incarnation);
+    };
+    const bool is_signer = who < scenario_.network.signers;
+    // Before its first start a key has signed nothing, which only a simulation can know.
+    const bool may_have_signed = is_signer && machine.incarnation > 1;
+    if (may_have_signed) give(SigningInput::awaiting(AwaitedPeer::known));
+    if (files.contains(conflict)) give({conflict, files[conflict]});
+    if (may_have_signed) give({notes, files[notes]});
+    if (!is_signer) return;
+    files.try_emplace(record, file_with(VoteRecord{archive_.parameters().signers[who]}));
+    give({record, files[record]});
 }
 
 /// Has an actor made for this machine, with what the disk has kept.

@@ -55,11 +55,14 @@ void Engine::EventEffects::store(BlockIndex block) {
 }
 
 void Engine::EventEffects::keep(const SigningInput& file) {
-    const bool is_record = file.kind == SigningInput::Kind::record;
-    CHECK(is_record || file.kind == SigningInput::Kind::notes, "honest signers have no conflict");
+    using enum SigningInput::Kind;
+    CHECK(file.kind == record || file.kind == notes ||
+              (file.kind == conflict && engine_.scenario_.attack.kind != AttackKind::none),
+          "honest signers have no conflict");
+    engine_.has_conflict_ = engine_.has_conflict_ || file.kind == conflict;
     MachineStorage& storage = *machine().storage;
     storage.disk.sync_first(storage.disk.appended());
-    (is_record ? storage.vote_record : storage.signer_notes) = file.bytes;
+    storage.signing_files[file.kind] = file.bytes;
     wait_for_disk();
 }
 

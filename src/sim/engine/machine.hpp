@@ -3,6 +3,7 @@
 
 #include <memory>
 
+#include <map>
 #include "core/base/prefetch.hpp"
 #include "core/base/time.hpp"
 #include "sim/actor.hpp"
@@ -16,9 +17,8 @@ namespace bezant::sim {
 struct MachineStorage {
     Inbox inbox;
     SimulatedDisk disk;
-    Time peers_stored_at;  ///< when it last wrote its address book
-    Bytes vote_record;     ///< of a signer that has voted
-    Bytes signer_notes;
+    Time peers_stored_at;                               ///< when it last wrote its address book
+    std::map<SigningInput::Kind, Bytes> signing_files;  ///< what Effects::keep was given last
 };
 
 /// The simulated computer of a participant. It fills one cache line, which every event reads.

@@ -19,8 +19,7 @@ struct Turn {
 
 bool comes_and_goes(const Scenario& scenario, ParticipantId who, Random& random) {
     const bool drawn = random.chance(scenario.churn.share, one_million);
-    const auto& attack = scenario.attack;
-    return drawn && (attack.kind == AttackKind::none || attack.attacker != who);
+    return drawn && std::ranges::count(attackers_of(scenario.attack), who) == 0;
 }
 
 /// Adds the turns of one participant. If it is offline at the start, it leaves at once: since the

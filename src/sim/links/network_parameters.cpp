@@ -97,7 +97,8 @@ bool interval_sets_target(const Scenario& scenario) {
 }
 
 TargetSchedule schedule_of(const Scenario& scenario) {
-    if (scenario.model == Model::relay) return TargetSchedule::fixed;
+    if (scenario.model == Model::relay || scenario.network.signers > 0)
+        return TargetSchedule::fixed;
     if (scenario.attack.kind == AttackKind::time_warp &&
         !counts_gaps(scenario.network.schedule.value_or(TargetSchedule::asert)))
         return TargetSchedule::asert;
@@ -107,18 +108,31 @@ TargetSchedule schedule_of(const Scenario& scenario) {
 Parameters parameters_of(const Scenario& scenario, std::span<const PublicKeyHash> owners,
                          std::span<const Output> others) {
     NetworkSettings settings = scenario.network;
+    if (settings.signers > 0) {
+        Signers signers;
+        for (ParticipantId who = 0; who < settings.signers; ++who)
+            signers.push_back(Keys{scenario.seed}.of_participant(who).public_key());
+        return signed_parameters(settings, std::move(signers), owners, others);
+    }
     if (interval_sets_target(scenario)) {
         const Wide hashes = Wide{scenario.mining.hash_rate} * *settings.block_interval_seconds;
         settings.hashes_per_block =
             static_cast<std::uint64_t>(std::clamp<Wide>(hashes, 1, UINT64_MAX));
     }
-    Parameters parameters = network_parameters(settings, owners, others);
-    if (settings.signers == 0) return parameters;
-    Signers signers;
-    for (ParticipantId who = 0; who < settings.signers; ++who)
-        signers.push_back(Keys{scenario.seed}.of_participant(who).public_key());
+    return network_parameters(settings, owners, others);
+}
+
+Parameters signed_parameters(const NetworkSettings& settings, Signers signers,
+                             std::span<const PublicKeyHash> owners,
+                             std::span<const Output> others) {
+    NetworkSettings without_mining;
+    without_mining.rules = settings.rules;
+    without_mining.block_bytes_max = settings.block_bytes_max;
+    without_mining.allocation = settings.allocation;
+    without_mining.allocation_coins = settings.allocation_coins;
+    Parameters parameters = network_parameters(without_mining, owners, others);
     set_signers(parameters, std::move(signers));
-    if (settings.signers > 1) set_rounds(parameters);
+    if (parameters.signers.size() > 1) set_rounds(parameters);
     const Block genesis = parameters.genesis;
     set_genesis(parameters, genesis.header.time, genesis.header.target,
                 genesis.transactions.front().outputs);

@@ -37,4 +37,9 @@ namespace bezant::sim {
                                        std::span<const PublicKeyHash> owners,
                                        std::span<const Output> others = {});
 
+/// Returns the parameters of a network with these signers. Settings of mining do not count.
+[[nodiscard]] Parameters signed_parameters(const NetworkSettings& settings, Signers signers,
+                                           std::span<const PublicKeyHash> owners,
+                                           std::span<const Output> others = {});
+
 }  // namespace bezant::sim

@@ -30,6 +30,14 @@ public:
     void heal() { partitions_.clear(); }
     [[nodiscard]] bool is_partitioned(Edge pair) const;
 
+    /// Lets a participant cross partitions, except to another one that may.
+    void let_cross(std::uint32_t who) { crossers_.insert(who); }
+    /// Whether a partition lies between this pair, but no cut, and one of them may cross it.
+    [[nodiscard]] bool may_cross(Edge pair) const {
+        return crossers_.contains(pair.low) != crossers_.contains(pair.high) &&
+               is_partitioned(pair) && !cuts_.contains(pair);
+    }
+
     /// Cuts all links of a pair, those included that are made later.
     void cut(Edge pair) { cuts_.insert(pair); }
     void restore(Edge pair) { cuts_.erase(pair); }
@@ -69,6 +77,7 @@ private:
 
     std::vector<LinkState> links_;
     std::set<Edge> cuts_;
+    std::set<std::uint32_t> crossers_;
     std::vector<std::vector<bool>> partitions_;  ///< the side of each participant, by partition
 };
 

@@ -9,7 +9,9 @@ namespace bezant::sim {
 ChainFigures::ChainFigures(const Scenario& scenario, Reorganisations the_reorganisations)
     : reorganisations(the_reorganisations), blocks_wanted_(scenario.workload.blocks) {
     if (scenario.workload.kind == WorkloadKind::stream) duration_ = scenario.workload.duration;
-    const std::vector<HashRate> rates = hash_rates(scenario);
+    const std::vector<HashRate> rates = scenario.network.signers > 0
+                                            ? std::vector<HashRate>(scenario.participants)
+                                            : hash_rates(scenario);
     const HashRate all = sum_of(rates);
     for (const HashRate rate : rates)
         revenues.push_back(

@@ -5,8 +5,6 @@
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <tuple>
 #include "core/base/wide.hpp"
-#include "sim/results/waiting_times.hpp"
-#include "sim/workload/payment_outcomes.hpp"
 
 namespace bezant::sim {
 
@@ -56,7 +54,10 @@ void Measurement::noticed(ParticipantId who, const Notice& notice, Time at) {
         for (const BlockIndex block : moved->change.connected) accepted(who, block, at);
         for (const auto& dropped : moved->pool.dropped) turned_down_.insert(dropped.payment.value);
         retire_histories(moved->change.to);
-        if (!adversaries_.contains(who)) reorganisations_.add(moved->change.disconnected.size());
+        if (adversaries_.contains(who)) return;
+        reorganisations_.add(moved->change.disconnected.size());
+        if (honest_tips_.insert(moved->change.to.value)) note_final(moved->change.to, at);
+        if (moved->change.disconnected.size() >= final_depth_) note_undone(moved->change);
     } else if (const auto* pooled = std::get_if<PaymentAccepted>(&notice)) {
         if (!pooled->from) made(pooled->payment, at);
     } else if (const auto* found = std::get_if<BlockMined>(&notice)) {
@@ -122,7 +123,7 @@ void Measurement::accepted(ParticipantId who, BlockIndex block, Time at) {
     BlockHistory& history = histories_[found->second];
     if (history.reached.empty() || history.reached[who]) return;
     history.reached[who] = at - history.mined;
-    if (who == history.miner && adversaries_.contains(who))
+    if (who == history.miner && adversaries_.contains(who) && !archive_.parameters().is_signed())
         history.published = history.reached[who];
     const Duration after = at - history.published_at();
     ++history.holders;
@@ -188,30 +189,12 @@ Summary::Propagation Measurement::propagation(BlockIndex tip) const {
     return propagation_of(all.times, blocks * (participants_ - 1), all.offline);
 }
 
-Summary::Confirmation Measurement::confirmation(BlockIndex tip, Time end) const {
-    std::vector<Duration> confirmed;
-    confirmed.reserve(made_.size());
-    for (std::size_t i = 0; i < histories_.size(); ++i) {
-        if (!archive_.blocks().is_ancestor(histories_[i].block, tip)) continue;
-        end = std::max(end, histories_[i].published_at());
-        for (const TransactionIndex payment : bodies_[i]) {
-            if (const auto since = made_at(payment))
-                confirmed.push_back(histories_[i].published_at() - *since);
-        }
-    }
-    std::vector<Duration> waiting;
-    for (const TransactionIndex payment : confirmable_payments(archive_, tip)) {
-        if (const auto since = made_at(payment)) waiting.push_back(end - *since);
-    }
-    return waiting_times(std::move(confirmed), std::move(waiting));
-}
-
 ChainFigures Measurement::chain_figures(BlockIndex tip, const Scenario& scenario,
                                         Time start) const {
     ChainFigures figures{scenario, reorganisations_};
     for (const BlockHistory& history : histories_) {
         if (archive_.blocks().is_ancestor(history.block, tip))
-            figures.add(history.miner.value(), history.published_at() - start,
+            figures.add(history.miner.value(), history.confirmed_at(archive_.parameters()) - start,
                         reward_of(archive_.sums(history.block)));
     }
     return figures;

@@ -10,10 +10,12 @@
 #include <string>
 #include <vector>
 
+#include <span>
 #include "core/chain/archive.hpp"
 #include "core/participant/effects.hpp"
 #include "sim/results/compact_counts.hpp"
 #include "sim/results/quantiles.hpp"
+#include "sim/scenario.hpp"
 #include "sim/summary.hpp"
 #include "sim/world.hpp"
 
@@ -28,9 +30,12 @@ class Measurement {
 public:
     static constexpr std::uint32_t buried_depth = 100;
 
-    Measurement(const Archive& archive, std::uint32_t participants)
+    /// On a mined network, a block with this many `confirmations` is final.
+    Measurement(const Archive& archive, std::uint32_t participants,
+                std::uint32_t confirmations = FinalitySettings{}.confirmations)
         : archive_(archive),
           participants_(participants),
+          final_depth_(archive.parameters().is_signed() ? 1 : confirmations),
           is_off_(participants),
           compact_(archive) {}
 
@@ -50,9 +55,15 @@ public:
     /// Returns the times from the publication of a block to its acceptance by each other
     /// participant, for all blocks on the chain of this tip. Honest miners publish at once.
     [[nodiscard]] Summary::Propagation propagation(BlockIndex tip) const;
-    /// Returns the times to confirmation on the chain of this tip. Those that are still valid have
-    /// waited until mining ended: at `end`, or with the last block.
-    [[nodiscard]] Summary::Confirmation confirmation(BlockIndex tip, Time end) const;
+    /// Ends the measurement with the main chain of this tip, and fills in the summary's
+    /// confirmation, finality and stalls. The summary must have its `transactions`. Payments that
+    /// are still valid have waited until `end`, or until the last block if that is later.
+    void add_payment_times(Summary& summary, BlockIndex tip, Time end, Duration stall_min);
+    /// Whether a payment counts in Summary::Finality::undone. Before the end, only reorganisations
+    /// are known.
+    [[nodiscard]] bool was_undone(TransactionIndex payment) const {
+        return undone_.contains(payment);
+    }
     /// Returns the figures of the chain of this tip, in a run that began at `start`.
     [[nodiscard]] ChainFigures chain_figures(BlockIndex tip, const Scenario& scenario,
                                              Time start) const;
@@ -98,6 +109,11 @@ private:
     BlockCopy note_copy(ParticipantId from, ParticipantId to, BlockIndex block);
     void accepted(ParticipantId who, BlockIndex block, Time at);
     void refused(BlockIndex block, Reason reason);
+    // Finality (measurement_payments.cpp)
+    void note_final(BlockIndex tip, Time at);
+    void note_undone(const TipChange& change);
+    [[nodiscard]] std::span<const TransactionIndex> payments_of(BlockIndex block) const;
+    [[nodiscard]] std::uint64_t close_undone(BlockIndex tip);
     /// Moves the times of blocks that are deep enough below this tip into the quantiles.
     void retire_histories(BlockIndex tip);
     [[nodiscard]] bool is_still_spreading(BlockIndex block) const;
@@ -107,7 +123,8 @@ private:
 
     const Archive& archive_;
     std::uint32_t participants_;
-    std::vector<bool> is_off_;  ///< by participant
+    std::uint32_t final_depth_;  ///< the confirmations of a block that has just become final
+    std::vector<bool> is_off_;   ///< by participant
     std::set<ParticipantId> adversaries_;
     boost::unordered_flat_map<std::uint32_t, std::uint32_t> by_block_;  ///< into histories_
     std::deque<BlockHistory> histories_;                                ///< in order of mining
@@ -123,6 +140,8 @@ private:
     Counts rejections_;
     Counts dropped_peers_;
     IndexSet turned_down_;
+    IndexSet honest_tips_;  ///< blocks that have been the tip of an honest participant
+    std::set<TransactionIndex> undone_;
 };
 
 /// How many participants are half of them, and nine in ten, rounded up.

@@ -6,7 +6,12 @@
 
 namespace bezant::sim {
 
-Summary::Confirmation waiting_times(std::vector<Duration> ended, std::vector<Duration> censored) {
+Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end) {
+    std::vector<Duration> ended;
+    std::vector<Duration> censored;
+    for (const auto& [since, until] : waits)
+        (until ? ended : censored).push_back(until.value_or(end) - since);
+
     Summary::Confirmation result;
     result.samples = ended.size();
     result.censored = censored.size();
@@ -29,6 +34,23 @@ Summary::Confirmation waiting_times(std::vector<Duration> ended, std::vector<Dur
     }
     result.mean = Duration{std::llround(mean_us)};
     return result;
+}
+
+Summary::Stalls stalls_among(std::vector<Wait> waits, Time end, Duration stall_min) {
+    const auto end_of = [end](const Wait& wait) { return wait.until.value_or(end); };
+    std::ranges::sort(waits, std::greater{}, end_of);
+    Summary::Stalls stalls;
+    Time oldest = end;  // the beginning of the oldest wait that lasts until this one's end
+    for (std::size_t i = 0; i < waits.size(); ++i) {
+        oldest = std::min(oldest, waits[i].since);
+        const Time begin = i + 1 < waits.size() ? std::max(oldest, end_of(waits[i + 1])) : oldest;
+        const Duration span = std::max(Duration{}, end_of(waits[i]) - begin);
+        stalls.longest = std::max(span, stalls.longest.value_or(span));
+        if (span < stall_min || span == Duration{}) continue;
+        ++stalls.count;
+        stalls.total = stalls.total + span;
+    }
+    return stalls;
 }
 
 }  // namespace bezant::sim

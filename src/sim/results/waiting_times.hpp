@@ -3,14 +3,24 @@
 
 #include <vector>
 
+#include <optional>
+#include <span>
 #include "sim/summary.hpp"
 
 namespace bezant::sim {
 
+/// The wait of a payment.
+struct Wait {
+    Time since;
+    std::optional<Time> until;  ///< empty if it had not ended when the run did
+};
+
 /// Estimates waiting times of which some had not ended when the run did (Kaplan and Meier 1958,
 /// "Nonparametric estimation from incomplete observations"). A quantile that the estimate does not
 /// reach is the longest time of either kind, and the mean is restricted to that time.
-[[nodiscard]] Summary::Confirmation waiting_times(std::vector<Duration> ended,
-                                                  std::vector<Duration> censored);
+[[nodiscard]] Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end);
+
+/// Finds the spans in which some wait goes on and none ends. Those of `stall_min` or more count.
+[[nodiscard]] Summary::Stalls stalls_among(std::vector<Wait> waits, Time end, Duration stall_min);
 
 }  // namespace bezant::sim

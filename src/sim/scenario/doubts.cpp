@@ -8,6 +8,7 @@
 #include "core/ledger/target.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
+#include "sim/results/wording.hpp"
 #include "sim/scenario_file.hpp"
 
 namespace bezant::sim {
@@ -31,7 +32,8 @@ void doubt_attackers_share(LoadedScenario& loaded) {
 
 void doubt_long_search(LoadedScenario& loaded) {
     const Scenario& scenario = loaded.scenario;
-    if (scenario.model == Model::relay || scenario.network.proof_of_work == ProofOfWork::sampled)
+    if (scenario.model == Model::relay || scenario.network.signers > 0 ||
+        scenario.network.proof_of_work == ProofOfWork::sampled)
         return;
     constexpr unsigned bits_max = 40;  // three hours at 10^8 hashes a second
     const auto target = target_from_compact(parameters_of(scenario, {}).first_target());
@@ -74,15 +76,49 @@ void doubt_unequal_links(LoadedScenario& loaded) {
         fastest / slowest));
 }
 
+/// Doubts latencies of a network that most of the connections which participants make will not
+/// have.
+void doubt_discovered_links(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    const Graph& graph = loaded.topology.graph;
+    const std::uint64_t pairs = std::uint64_t{graph.node_count()} * (graph.node_count() - 1) / 2;
+    const bool has_latencies = !loaded.topology.regions.empty() ||
+                               (!graph.edges().empty() && graph.traits(0).latency.has_value());
+    if (!scenario.discovery.on || !has_latencies || graph.edges().size() == pairs ||
+        is_key_set(scenario, "link.latency") || is_key_set(scenario, "link.latency_max"))
+        return;
+    loaded.doubts.push_back(fmt::format(
+        "with discovery.on, {} of {} pairs can connect although the network gives them no latency; "
+        "they take {} to {}; set link.latency_min and link.latency_max, or link all pairs",
+        pairs - graph.edges().size(), pairs, span_text(scenario.link.latency_min),
+        span_text(scenario.link.latency_max)));
+}
+
+void doubt_small_messages(LoadedScenario& loaded) {
+    const RelaySettings& relay = loaded.scenario.relay;
+    if (relay.push != RelayPush::all) return;
+    for (const auto& [key, is_given] :
+         {std::pair{"relay.message_time", relay.message_time > Duration{}},
+          {"relay.message_bytes", relay.message_bytes > 0}}) {
+        if (is_given && std::ranges::count(loaded.scenario.keys_given, key) > 0)
+            loaded.doubts.push_back(fmt::format(
+                "{} counts only for requests of missing blocks and payments, because with "
+                "relay.push = \"all\" nobody announces a block",
+                key));
+    }
+}
+
 }  // namespace
 
 void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
     doubt_attackers_share(loaded);
     doubt_long_search(loaded);
     doubt_idle_changes(loaded);
+    doubt_discovered_links(loaded);
     const Scenario& scenario = loaded.scenario;
     if (scenario.model != Model::relay) return;
     doubt_unequal_links(loaded);
+    doubt_small_messages(loaded);
     if (!is_size_inherited || !is_key_set(scenario, "relay.block_bytes") ||
         is_key_set(scenario, "link.bandwidth_bps"))
         return;

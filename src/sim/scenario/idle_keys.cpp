@@ -26,6 +26,7 @@ bool does_attack_force(const Situation& at, AttackWorkload workload) {
 }
 
 bool is_relay(const Situation& at) { return at.scenario.model == Model::relay; }
+bool has_signers(const Situation& at) { return at.scenario.network.signers > 0; }
 bool has_real_nodes(const Situation& at) { return at.runner == Runner::real_nodes; }
 bool is_ledger(const Situation& at) { return !is_relay(at); }
 bool is_stream(const Situation& at) {
@@ -102,6 +103,7 @@ struct Rule {
 };
 
 constexpr std::string_view only_ledger = "it counts only with model = \"ledger\"";
+constexpr std::string_view only_mined = "nobody mines, because network.signers is not 0";
 constexpr std::string_view only_relay = "it counts only with model = \"relay\"";
 constexpr std::string_view only_stream = "it counts only with workload.kind = \"stream\"";
 constexpr std::string_view only_rounds = "it counts only with workload.kind = \"rounds\"";
@@ -131,9 +133,28 @@ constexpr std::array rules{
     Rule{"link.", has_real_nodes, only_simulated},
     Rule{"cost.", has_real_nodes, only_simulated},
     Rule{"participant.", has_real_nodes, only_simulated},
-    Rule{"workload.spread_time", has_real_nodes, only_simulated},
+    Rule{"workload.spread_time",
+         [](const Situation& at) { return has_real_nodes(at) && at.scenario.faults.empty(); },
+         only_simulated},
     Rule{"encode_messages", has_real_nodes, only_simulated},
     Rule{"checkers", has_real_nodes, only_simulated},
+    Rule{"network.proof_of_work", has_signers, only_mined},
+    Rule{"network.hashes_per_block", has_signers, only_mined},
+    Rule{"network.schedule", has_signers, only_mined},
+    Rule{"network.block_interval_seconds", has_signers, only_mined},
+    Rule{"network.half_life_seconds", has_signers, only_mined},
+    Rule{"network.retarget_blocks", has_signers, only_mined},
+    Rule{"network.subsidy", has_signers, only_mined},
+    Rule{"network.halving_blocks", has_signers, only_mined},
+    Rule{"network.coinbase_maturity", has_signers, only_mined},
+    Rule{"mining.", has_signers, only_mined},
+    Rule{"topology.hash_rate_attribute", has_signers, only_mined},
+    Rule{"participant.template_interval", has_signers, only_mined},
+    Rule{"participant.block_relay", has_signers, only_mined},
+    Rule{"finality.confirmations", has_signers, "with signers, a certificate makes a block final"},
+    Rule{"finality.", is_relay, only_ledger},
+    Rule{"finality.", has_no_payment_at_all, no_payments},
+
     Rule{"link.", has_tie_network, tie_network},
     Rule{"topology.generator",  // a scenario needs some network, and the attack's is a star
          [](const Situation& at) {
@@ -237,6 +258,13 @@ constexpr std::array rules{
 
     Rule{"mining.law", [](const Situation& at) { return !at.scenario.mining.shares.empty(); },
          "mining.shares gives every participant its hash rate"},
+
+    Rule{"mining.miners",
+         [](const Situation& at) {
+             const MiningSettings& mining = at.scenario.mining;
+             return !mining.shares.empty() && mining.miners > mining.shares.size();
+         },
+         "mining.shares gives a hash rate to fewer participants"},
 
     Rule{"workload.rounds", is_stream, only_rounds},
     Rule{"workload.payments_per_round", is_stream, only_rounds},

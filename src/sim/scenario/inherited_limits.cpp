@@ -93,7 +93,7 @@ std::vector<std::string> doubts_about_limits(const Scenario& scenario,
     };
     const double in_time =
         as_seconds(workload.duration) / as_seconds(expected_block_interval(scenario));
-    if (workload.blocks > 0 && in_time > 0) {
+    if (workload.blocks > 0 && in_time > 0 && scenario.network.signers == 0) {
         if (is_far_above(in_time, workload.blocks))
             doubt("blocks", "the run long before workload.duration");
         if (is_far_above(workload.blocks, in_time))

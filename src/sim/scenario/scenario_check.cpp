@@ -60,6 +60,25 @@ void need_participants(Checks& checks, const Scenario& scenario,
     }
 }
 
+void check_dishonest_signers(Checks& checks, const Scenario& scenario) {
+    const AttackSettings& attack = scenario.attack;
+    if (!is_attack_of_signers(attack.kind)) return;
+    const std::uint32_t all = scenario.network.signers;
+    checks.need(all > 0, "attack.kind", "this attack needs signers, but the blocks are mined",
+                "set network.signers, for example to 4");
+    checks.need(attack.attacker < all, "attack.attacker", "the attacker is no signer",
+                fmt::format("choose one from 0 to {}", all - 1));
+    checks.need(attack.attacker + attack.signers <= all, "attack.signers",
+                fmt::format("there are only {} from attack.attacker on",
+                            counted(all - attack.attacker, "signer")),
+                "lower it, or raise network.signers");
+    checks.need(attack.signers + 2 <= scenario.participants, "attack.signers",
+                "fewer than two participants would be honest", "lower it, or add participants");
+    checks.need(!attack.victim || std::ranges::count(attackers_of(attack), *attack.victim) == 0,
+                "attack.victim", "the victim is one of the dishonest signers",
+                "choose another one");
+}
+
 void check_signers(Checks& checks, const Scenario& scenario) {
     if (scenario.network.signers == 0) return;
     checks.need(scenario.network.signers <= scenario.participants, "network.signers",
@@ -68,16 +87,11 @@ void check_signers(Checks& checks, const Scenario& scenario) {
         checks.need(!is_so, key, "this needs mining, but network.signers lets blocks be signed",
                     "leave it out, as the scenario 'signed' does, or set network.signers = 0");
     };
-    for (const char* key :
-         {"network.proof_of_work", "network.hashes_per_block", "network.schedule",
-          "network.block_interval_seconds", "network.half_life_seconds", "network.retarget_blocks",
-          "network.subsidy", "network.halving_blocks", "network.coinbase_maturity",
-          "mining.hash_rate", "mining.shares", "mining.law", "mining.miners", "mining.switchers",
-          "topology.hash_rate_attribute", "participant.template_interval",
-          "participant.block_relay"})
-        refuse(is_key_set(scenario, key), key);
+    const AttackKind attack = scenario.attack.kind;
+    checks.need(attack == AttackKind::none || is_attack_of_signers(attack), "attack.kind",
+                "this attack needs mining, but network.signers lets blocks be signed",
+                R"(choose "double-sign" or "censor", or set network.signers = 0)");
     refuse(scenario.model == Model::relay, "model");
-    refuse(scenario.attack.kind != AttackKind::none, "attack.kind");
     refuse(!scenario.hash_rate_changes.empty(), "hash_rate");
     refuse(std::ranges::count(scenario.actions, ActionKind::mine, &Action::kind) > 0, "action");
     refuse(scenario.own.fork_choice || scenario.participant.fork_choice != nullptr, "fork_choice");
@@ -355,7 +369,9 @@ Result<void> check_scenario(const Scenario& scenario) {
     checks.need(scenario.cost.disk_sync_min <= scenario.cost.disk_sync_max, "cost.disk_sync_min",
                 "it is above disk_sync_max", "make it at most disk_sync_max");
     check_signers(checks, scenario);
-    check_mining(checks, scenario);
+    check_dishonest_signers(checks, scenario);
+    const bool is_mined = scenario.network.signers == 0;
+    if (is_mined) check_mining(checks, scenario);
     check_relay(checks, scenario);
     check_discovery(checks, scenario);
     check_workload(checks, scenario);
@@ -364,10 +380,10 @@ Result<void> check_scenario(const Scenario& scenario) {
     check_churn(checks, scenario);
     check_attack(checks, scenario);
     check_further_attackers(checks, scenario);
-    check_changing_rates(checks, scenario);
+    if (is_mined) check_changing_rates(checks, scenario);
     // These compute with the values that the others have checked.
     if (checks.outcome()) check_money(checks, scenario);
-    if (checks.outcome()) check_pace(checks, scenario);
+    if (checks.outcome() && is_mined) check_pace(checks, scenario);
     return checks.outcome();
 }
 

@@ -346,7 +346,17 @@ std::vector<KeyEntry> cost_keys() {
     };
 }
 
-std::vector<KeyEntry> fault_and_attack_keys() {
+std::vector<KeyEntry> finality_keys() {
+    return {
+        entry("finality.confirmations", whole_number(1, 1'000), FIELD(finality.confirmations),
+              "A mined payment is final with this many confirmations; its own block is the first."),
+        entry("finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
+              "A shorter time in which payments wait and none is confirmed is no stall; left out: "
+              "10 s with signers, otherwise the time of ten blocks."),
+    };
+}
+
+std::vector<KeyEntry> fault_keys() {
     return {
         entry("chaos.until", duration(no_time, ten_years), FIELD(chaos.until),
               "Random faults happen until this moment, then all are repaired; 0: none."),
@@ -369,6 +379,11 @@ std::vector<KeyEntry> fault_and_attack_keys() {
               "How long a participant stays: the mean of an exponential distribution."),
         entry("churn.offline_mean", duration(instant, ten_years), FIELD(churn.offline_mean),
               "How long a participant is away: the mean of an exponential distribution."),
+    };
+}
+
+std::vector<KeyEntry> attack_keys() {
+    return {
         entry("attack.kind", attacks(), FIELD(attack.kind), "The attack."),
         entry("attack.attacker", whole_number(0, participant_count_max), FIELD(attack.attacker),
               "The number of the attacker."),
@@ -394,6 +409,9 @@ std::vector<KeyEntry> fault_and_attack_keys() {
             "How many confirmations the victim waits for (kinds \"majority\" and \"partition\")."),
         entry("attack.groups", whole_number(1, 10'000), FIELD(attack.groups),
               "In how many network groups the attacker has addresses (kind \"eclipse\")."),
+        entry("attack.signers", whole_number(0, signers_max), FIELD(attack.signers),
+              "How many signers are dishonest: the attacker and those that follow it (kinds "
+              "\"double-sign\" and \"censor\")."),
     };
 }
 
@@ -402,8 +420,9 @@ std::vector<KeyEntry> fault_and_attack_keys() {
 const std::vector<KeyEntry>& key_entries() {
     static const std::vector<KeyEntry> entries = [] {
         std::vector<KeyEntry> all;
-        for (auto* part : {run_keys, network_keys, link_keys, mining_keys, relay_keys,
-                           workload_keys, participant_keys, cost_keys, fault_and_attack_keys}) {
+        for (auto* part :
+             {run_keys, network_keys, link_keys, mining_keys, relay_keys, workload_keys,
+              participant_keys, cost_keys, finality_keys, fault_keys, attack_keys}) {
             for (KeyEntry& key : part()) all.push_back(std::move(key));
         }
         return all;

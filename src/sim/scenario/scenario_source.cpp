@@ -14,6 +14,7 @@
 #include "sim/results/wording.hpp"
 #include "sim/scenario/doubts.hpp"
 #include "sim/scenario/inherited_limits.hpp"
+#include "sim/scenario/inherited_values.hpp"
 #include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
 #include "sim/scenario/resolved_network.hpp"
@@ -158,17 +159,6 @@ void replace_other_network(TopologySettings& topology, const Settings& settings)
     const bool sets_file = flag_of("topology.file", settings) != nullptr;
     if (sets_generator && !sets_file && !topology.generator.empty()) topology.file.clear();
     if (sets_file && !sets_generator && !topology.file.empty()) topology.generator.clear();
-}
-
-/// Drops the keys of a built-in scenario that would override what a flag sets.
-void drop_displaced_keys(Scenario& scenario, const Settings& settings) {
-    const auto displaces = [&](std::string_view key, std::string_view other) {
-        return flag_of(key, settings) != nullptr && flag_of(other, settings) == nullptr;
-    };
-    if (displaces("mining.law", "mining.shares")) scenario.mining.shares.clear();
-    if (displaces("network.block_interval_seconds", "network.hashes_per_block") &&
-        scenario.network.block_interval_seconds)
-        scenario.network.hashes_per_block.reset();
 }
 
 /// Raises the allocation of a built-in scenario to what its workload needs, unless a flag sets it
@@ -366,7 +356,10 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
     replace_other_network(scenario.topology, *settings);
-    if (source->is_built_in) drop_displaced_keys(scenario, *settings);
+    const auto is_flagged = [&](std::string_view key) {
+        return flag_of(key, *settings) != nullptr;
+    };
+    if (source->is_built_in) drop_displaced_keys(scenario, is_flagged, loaded.remarks);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -380,6 +373,9 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = check_topology_settings(scenario); !checked) return wrong(checked.error());
     if (auto taken = take_network(loaded, choice, access, *source, texts); !taken)
         return unexpected(taken.error());
+    if (source->is_built_in && !loaded.topology.regions.empty() &&
+        (choice.topology || is_flagged("topology.generator") || is_flagged("topology.file")))
+        drop_inherited_links(scenario, is_flagged);
     if (follows_network(scenario, choice, *settings))
         scenario.participants = loaded.topology.graph.node_count();
     if (auto checked = check_network(scenario, loaded.topology); !checked)
@@ -390,9 +386,6 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
-    const auto is_flagged = [&](std::string_view key) {
-        return flag_of(key, *settings) != nullptr;
-    };
     if (source->is_built_in) lift_inherited_limits(scenario, is_flagged);
     lift_time_limit(scenario);
     std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));

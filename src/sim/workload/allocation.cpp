@@ -40,6 +40,34 @@ LoadPerBlock stream_load(const Scenario& scenario, const Parameters& parameters)
             .blocks = expected_blocks(scenario)};
 }
 
+double payments_in(Duration span, const WorkloadSettings& workload) {
+    return static_cast<double>(span.microseconds) / 1e9 * workload.payments_per_1000_seconds;
+}
+
+/// Returns how many payments the faults of a mined network may keep from their blocks: those from
+/// the first fault or loss of hash rate until the last repair, or until the end without one. Churn
+/// counts if it can take all of a few miners away.
+double payments_in_outage(const Scenario& scenario, const LoadPerBlock& load) {
+    const WorkloadSettings& workload = scenario.workload;
+    std::vector<Duration> moments;
+    for (const Fault& fault : scenario.faults)
+        if (fault.kind != FaultKind::clock_skew) moments.push_back(fault.at);
+    for (const HashRateChange& change : scenario.hash_rate_changes) moments.push_back(change.at);
+    double payments = 0;
+    if (!moments.empty()) {
+        const auto [first, last] = std::ranges::minmax(moments);
+        const double until_end =
+            std::max(payments_in(workload.duration, workload), load.payments * load.blocks);
+        payments = (first == last ? until_end : payments_in(last, workload)) -
+                   payments_in(first, workload);
+    }
+    if (scenario.churn.until > Duration{} &&
+        (scenario.mining.miners || !scenario.mining.shares.empty()))
+        payments +=
+            payments_in(std::min(scenario.churn.until, scenario.churn.offline_mean * 6), workload);
+    return std::max(0.0, payments);
+}
+
 WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& parameters) {
     const LoadPerBlock load = stream_load(scenario, parameters);
     // The longest of n exponential gaps is above ln n + 4 times their mean in 2 % of all runs.
@@ -50,17 +78,23 @@ WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& pa
         2 * load.payments > load.capacity ? 3 * load.capacity * std::sqrt(load.blocks) : 0;
     const WorkloadSettings& workload = scenario.workload;
     double all = workload.payments_max > 0 ? workload.payments_max : HUGE_VAL;
-    if (workload.duration > Duration{} && scenario.attack.kind == AttackKind::none) {
-        const double mean = static_cast<double>(workload.duration.microseconds) / 1e9 *
-                            workload.payments_per_1000_seconds;
+    const bool is_signed = scenario.network.signers > 0;
+    if (workload.duration > Duration{} && (is_signed || scenario.attack.kind == AttackKind::none)) {
+        const double mean = payments_in(workload.duration, workload);
         all = std::min(all, mean + 4 * std::sqrt(mean));
     }
-    const double queued = load.backlog() + wandering;
+    // Signers may wait from the first moment to the last.
+    if (is_signed) return {.often = all, .at_most = all};
+    const double queued = load.backlog() + wandering + 1.1 * payments_in_outage(scenario, load);
     return {.often = std::min(all, 4 * load.payments + queued),
             .at_most = std::min(all, longest_gap * load.payments + queued)};
 }
 
 WaitingPayments waiting_in_rounds(const WorkloadSettings& workload, const Parameters& parameters) {
+    if (parameters.is_signed()) {
+        const double all = static_cast<double>(workload.rounds) * workload.payments_per_round;
+        return {.often = all, .at_most = all};
+    }
     const LoadPerBlock load{.payments = static_cast<double>(workload.payments_per_round),
                             .capacity = parameters.block_bytes_max / typical_payment_bytes,
                             .blocks = static_cast<double>(workload.rounds)};
@@ -106,6 +140,12 @@ double expected_blocks(const Scenario& scenario) {
     const double blocks = std::max<double>(
         workload.blocks, static_cast<double>(workload.duration_min.microseconds) / interval_us);
     return workload.blocks > 0 && (in_time == 0 || blocks < in_time) ? blocks : in_time;
+}
+
+Duration stall_min_of(const Scenario& scenario) {
+    if (scenario.finality.stall_min) return *scenario.finality.stall_min;
+    if (scenario.network.signers > 0) return seconds(10);
+    return std::min(expected_block_interval(scenario), scenario.virtual_time_max) * 10;
 }
 
 Amount allocation_for_workload(const Scenario& scenario) {

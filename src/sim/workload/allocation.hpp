@@ -11,12 +11,16 @@ namespace bezant::sim {
 /// Returns how many blocks a stream has at that pace until one of its limits ends it.
 [[nodiscard]] double expected_blocks(const Scenario& scenario);
 
+/// Returns `finality.stall_min`, or its default: a time that a healthy network seldom needs.
+[[nodiscard]] Duration stall_min_of(const Scenario& scenario);
+
 /// Returns `network.allocation`, or more if the workload needs that.
 [[nodiscard]] Amount allocation_for_workload(const Scenario& scenario);
 
 /// Raises `network.allocation` and `network.allocation_coins` to what the workload needs, except
 /// where the scenario sets them. A payment holds its coin until a block confirms it, so a workload
-/// needs as many coins as payments can wait at once. It gives at most a million coins in all.
+/// needs as many coins as payments can wait at once, also during an outage. It gives at most a
+/// million coins in all.
 void allocate_for_workload(Scenario& scenario);
 
 }  // namespace bezant::sim

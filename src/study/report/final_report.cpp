@@ -233,6 +233,29 @@ void print_compact_blocks(std::ostream& out, const TextStyle& style,
     out << compact_row("then fetched whole", compact.fetched_whole, "");
 }
 
+void print_times(std::ostream& out, const TextStyle& style, const sim::Summary& summary) {
+    const sim::Summary::Propagation& spread = summary.propagation;
+    if (spread.samples > 0) {
+        out << fmt::format("  block propagation time: median {}, 90th percentile {}\n",
+                           sim::span_text(spread.p50), sim::span_text(spread.p90));
+    }
+    if (spread.offline + spread.unobserved > 0)
+        out << wrapped(style, "    ", population_text(spread));
+    const sim::Summary::Finality& finality = summary.finality;
+    const bool do_some_wait = summary.confirmation.censored > 0 && summary.transactions.pending > 0;
+    if (do_some_wait && finality.confirmations) {
+        out << wrapped(style, "  ", "time to confirmation: " + quantiles_text(summary.confirmation))
+            << wrapped(style, "    ", population_text(summary.confirmation));
+    }
+    if (has_time_to_show(finality))
+        out << wrapped(style, "  ",
+                       finality_words(finality) + ": " + quantiles_text(finality.times));
+    if (do_some_wait && !finality.confirmations)
+        out << wrapped(style, "    ", population_text(finality.times));
+    if (summary.stalls.count > 0) out << wrapped(style, "  ", stalls_text(summary.stalls));
+    if (finality.undone > 0) out << wrapped(style, "  ", undone_text(finality), Tone::bad);
+}
+
 void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summary& summary,
                       bool is_signed) {
     const auto& payments = summary.transactions;
@@ -242,25 +265,19 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summ
         style, agreed ? Tone::good : Tone::bad,
         agreed ? fmt::format("  All {} agree on block {}, {}\n", summary.participants,
                              summary.agreement.height.value, short_hash(summary.agreement.tip))
-               : fmt::format("  No agreement: {} different tips\n", summary.agreement.tips));
+               : fmt::format("  No agreement: {} different tips{}\n", summary.agreement.tips,
+                             summary.agreement.is_halted ? ", and the chain has stopped" : ""));
     out << fmt::format("  {}: {} confirmed, {} pending, {} rejected\n",
                        counted(payments.created, "payment", "payments"), payments.confirmed,
                        payments.pending, payments.rejected);
     out << fmt::format(
         "  {} {}: {} in the main chain, {} {}{}\n",
         counted(summary.blocks.mined, "block", "blocks"), is_signed ? "proposed" : "mined",
-        summary.blocks.main_chain, summary.blocks.stale, is_signed ? "without a quorum" : "stale",
+        summary.blocks.main_chain, summary.blocks.stale,
+        is_signed && !summary.agreement.is_halted ? "without a quorum" : "stale",
         summary.blocks.invalid == 0 ? std::string{}
                                     : fmt::format(", {} invalid", summary.blocks.invalid));
-    out << fmt::format("  block propagation time: median {}, 90th percentile {}\n",
-                       sim::span_text(summary.propagation.p50),
-                       sim::span_text(summary.propagation.p90));
-    if (summary.propagation.offline + summary.propagation.unobserved > 0)
-        out << wrapped(style, "    ", population_text(summary.propagation));
-    if (summary.confirmation.censored > 0 && payments.pending > 0) {
-        out << wrapped(style, "  ", "time to confirmation: " + quantiles_text(summary.confirmation))
-            << wrapped(style, "    ", population_text(summary.confirmation));
-    }
+    print_times(out, style, summary);
     if (summary.digest.empty()) {  // real nodes: the run cannot be repeated
         out << fmt::format("  seed {}, {} of real nodes\n", summary.seed,
                            seconds_text(summary.virtual_time));

@@ -59,13 +59,28 @@ private:
     std::vector<Measure> measures_;
 };
 
+/// Returns a summary in which each statistic of both models has a sample, so that none is null.
+template <class Summary>
+Summary sampled_summary() {
+    Summary summary;
+    summary.blocks.mined = summary.chain.blocks = summary.propagation.samples = 1;
+    summary.chain.reorganisations = sim::Reorganisations{.count = 1};
+    return summary;
+}
+
+sim::Summary sampled_ledger_summary() {
+    auto summary = sampled_summary<sim::Summary>();
+    summary.confirmation.samples = summary.finality.times.samples = 1;
+    summary.finality.confirmations = 1;
+    summary.stalls.longest.emplace();
+    return summary;
+}
+
 /// Returns a summary that has all optional parts.
 sim::Summary full_summary() {
-    sim::Summary summary;
-    summary.attack.emplace();
-    summary.attack->theory_odds = 0;
-    summary.compact_blocks.emplace();
-    summary.confirmation.samples = 1;
+    sim::Summary summary = sampled_ledger_summary();
+    summary.attack.emplace().theory_odds = 0;
+    summary.compact_blocks = sim::CompactBlocks{.first = 1, .incomplete = 1};
     return summary;
 }
 
@@ -98,10 +113,15 @@ std::vector<Measure> measures_of(const sim::RelaySummary& summary) {
     return measures_in(summary_object(summary, {}, 0));
 }
 
+std::vector<Measure> usual_measures(sim::Model model) {
+    return model == sim::Model::relay ? measures_of(sampled_summary<sim::RelaySummary>())
+                                      : measures_of(sampled_ledger_summary());
+}
+
 MeasureName look_up_measure(std::string_view name) {
     std::vector<std::string> known;
     for (const Measure& measure : measures_of(full_summary())) known.push_back(measure.name);
-    for (const Measure& measure : measures_of(sim::RelaySummary{})) known.push_back(measure.name);
+    for (const Measure& measure : usual_measures(sim::Model::relay)) known.push_back(measure.name);
     const std::vector<std::string_view> candidates{known.begin(), known.end()};
     if (std::ranges::find(candidates, name) != candidates.end()) return {true, false, {}};
     const std::size_t dot = name.find('.');

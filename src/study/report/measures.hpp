@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/relay/relay_summary.hpp"
+#include "sim/scenario.hpp"
 #include "sim/summary.hpp"
 
 namespace bezant::report {
@@ -29,6 +30,10 @@ struct Measure {
 [[nodiscard]] std::vector<Measure> measures_of(const sim::Summary& summary);
 /// Returns the same for a run that only relays blocks.
 [[nodiscard]] std::vector<Measure> measures_of(const sim::RelaySummary& summary);
+
+/// Returns the measures that any run of a model has if it has samples for them. Their values mean
+/// nothing.
+[[nodiscard]] std::vector<Measure> usual_measures(sim::Model model);
 
 /// Whether a measure of this name can exist, and a similar name if not.
 struct MeasureName {

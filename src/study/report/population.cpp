@@ -38,6 +38,29 @@ std::string quantiles_text(const sim::Summary::Confirmation& times) {
     return fmt::format("median {}, 90th percentile {}", text(times.p50, 0.5), text(times.p90, 0.9));
 }
 
+bool has_time_to_show(const sim::Summary::Finality& finality) {
+    const sim::Summary::Confirmation& times = finality.times;
+    return times.samples + times.censored > 0 && (!finality.confirmations || !times.is_bound(0.5));
+}
+
+std::string finality_words(const sim::Summary::Finality& finality) {
+    if (!finality.confirmations) return "time to finality";
+    return "time to " + counted(*finality.confirmations, "confirmation", "confirmations");
+}
+
+std::string undone_text(const sim::Summary::Finality& finality) {
+    return fmt::format("{} final and then undone; {} of them {} lost",
+                       counted(finality.undone, "payment was", "payments were"),
+                       grouped(finality.lost), finality.lost == 1 ? "is" : "are");
+}
+
+std::string stalls_text(const sim::Summary::Stalls& stalls) {
+    const std::string longest = sim::span_text(stalls.longest.value_or(Duration{}));
+    if (stalls.count == 1) return fmt::format("1 stall without a confirmed payment: {}", longest);
+    return fmt::format("{} stalls without a confirmed payment: {} in all, the longest {}",
+                       grouped(stalls.count), sim::span_text(stalls.total), longest);
+}
+
 std::optional<PopulationMeasures> population_measures(std::string_view measure) {
     const std::size_t dot = measure.rfind('.');
     const std::string group{measure.substr(0, dot)};
@@ -49,6 +72,11 @@ std::optional<PopulationMeasures> population_measures(std::string_view measure) 
         names.explanation =
             "Censored payments were unconfirmed at the end, and count with their wait so far. "
             "Those left out were invalid or kept secret.";
+    } else if (group == "finality" && name.ends_with("_seconds")) {
+        names.left_out = {group + ".left_out.refused"};
+        names.explanation =
+            "Censored payments were not final at the end, and count with their wait so far. Those "
+            "left out were invalid or kept secret.";
     } else if (group == "propagation" && name.ends_with("_ms")) {
         names.left_out = {group + ".left_out.offline", group + ".left_out.unobserved"};
         names.explanation =

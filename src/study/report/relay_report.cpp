@@ -84,6 +84,10 @@ json::object summary_object(const RelaySummary& summary, std::string_view versio
          {"half_ms", milliseconds_of(summary.half)},
          {"nine_tenths_ms", milliseconds_of(summary.nine_tenths)},
          {"spread", spread}});
+    if (summary.propagation.samples == 0) {
+        for (const char* name : {"mean_ms", "half_ms", "nine_tenths_ms"})
+            object["propagation"].as_object()[name] = nullptr;
+    }
     // The theory is that of honest miners.
     if (summary.attack) object["stale_share_expected"] = nullptr;
     add_common_members(object, summary.blocks, summary.chain, summary.attack);

@@ -142,8 +142,7 @@ void RoundReport::print_spread(const sim::ObservedWorld& world, BlockIndex block
     const std::string way =
         hops == 0 ? "" : fmt::format(", the farthest {} away", counted(hops, "hop", "hops"));
     if (world.archive().parameters().is_signed()) {
-        Duration first = slowest;
-        for (const auto& moment : history->reached) first = std::min(first, moment.value_or(first));
+        const Duration first = history->confirmed_at(world.archive().parameters()) - history->mined;
         fields_.text("waited", span_text(first) + " for the votes of a quorum");
     }
     fields_.text("spread", fmt::format("{} had it after {}{}", who, span_text(slowest), way));

@@ -18,6 +18,11 @@ json::array counts(const std::vector<sim::Count>& list, std::string_view name_ke
     return array;
 }
 
+/// Returns a mean, a share or a quantile, or null if it has no samples.
+json::value if_any(std::uint64_t samples, double value) {
+    return samples > 0 ? json::value(value) : json::value();
+}
+
 json::object ledger_of(const sim::Summary::Ledger& ledger) {
     json::array by_participant;
     for (const Amount amount : ledger.by_participant) by_participant.push_back(amount.value);
@@ -51,8 +56,7 @@ json::object confirmation_of(const sim::Summary::Confirmation& confirmation) {
     json::object object{{"samples", confirmation.samples}};
     json::object more_than;
     const auto time = [&](std::string_view name, Duration value, double share) {
-        object[name] = nullptr;
-        if (confirmation.samples + confirmation.censored > 0) object[name] = seconds_of(value);
+        object[name] = if_any(confirmation.samples + confirmation.censored, seconds_of(value));
         more_than[name] = confirmation.is_bound(share);
     };
     time("mean_seconds", confirmation.mean, 1);
@@ -65,6 +69,25 @@ json::object confirmation_of(const sim::Summary::Confirmation& confirmation) {
     return object;
 }
 
+json::object finality_of(const sim::Summary::Finality& finality) {
+    json::object object = confirmation_of(finality.times);
+    object["confirmations"] = nullptr;
+    if (finality.confirmations) object["confirmations"] = *finality.confirmations;
+    object["undone"] = finality.undone;
+    object["lost"] = finality.lost;
+    return object;
+}
+
+json::object stalls_of(const sim::Summary::Stalls& stalls) {
+    json::object object{
+        {"count", nullptr}, {"total_seconds", nullptr}, {"longest_seconds", nullptr}};
+    if (!stalls.longest) return object;
+    object["count"] = stalls.count;
+    object["total_seconds"] = seconds_of(stalls.total);
+    object["longest_seconds"] = seconds_of(*stalls.longest);
+    return object;
+}
+
 json::object revenue_of(const sim::ChainFigures& chain) {
     constexpr std::size_t listed_max = 20;
     json::object object;
@@ -73,7 +96,7 @@ json::object revenue_of(const sim::ChainFigures& chain) {
         if (who >= listed_max && !revenue.is_attacker) continue;
         object[std::to_string(who)] = {{"hash_share", revenue.hash_share},
                                        {"blocks", revenue.blocks},
-                                       {"share", chain.share_of(revenue)},
+                                       {"share", if_any(chain.blocks, chain.share_of(revenue))},
                                        {"per_hour", chain.per_hour(revenue)}};
     }
     return object;
@@ -83,14 +106,14 @@ json::object compact_blocks_of(const sim::CompactBlocks& compact) {
     return {{"arrived", compact.arrived},
             {"first", compact.first},
             {"incomplete", compact.incomplete},
-            {"failure_share", compact.failure_share()},
+            {"failure_share", if_any(compact.first, compact.failure_share())},
             {"fetched_whole", compact.fetched_whole},
             {"missing", compact.missing},
-            {"missing_mean", compact.missing_mean()},
-            {"missing_share", compact.missing_share()},
+            {"missing_mean", if_any(compact.incomplete, compact.missing_mean())},
+            {"missing_share", if_any(compact.incomplete, compact.missing_share())},
             {"bytes", compact.bytes},
-            {"bytes_mean", compact.bytes_mean()},
-            {"whole_bytes_mean", compact.whole_bytes_mean()},
+            {"bytes_mean", if_any(compact.first, compact.bytes_mean())},
+            {"whole_bytes_mean", if_any(compact.first, compact.whole_bytes_mean())},
             {"missing_bytes", compact.missing_bytes}};
 }
 
@@ -115,9 +138,9 @@ json::object whole(const sim::RunFailure& failure, const sim::World& world,
 json::object propagation_object(const sim::Summary::Propagation& propagation) {
     return {
         {"samples", propagation.samples},
-        {"p50_ms", milliseconds_of(propagation.p50)},
-        {"p90_ms", milliseconds_of(propagation.p90)},
-        {"p99_ms", milliseconds_of(propagation.p99)},
+        {"p50_ms", if_any(propagation.samples, milliseconds_of(propagation.p50))},
+        {"p90_ms", if_any(propagation.samples, milliseconds_of(propagation.p90))},
+        {"p99_ms", if_any(propagation.samples, milliseconds_of(propagation.p99))},
         {"left_out", {{"offline", propagation.offline}, {"unobserved", propagation.unobserved}}}};
 }
 
@@ -128,16 +151,13 @@ void add_common_members(json::object& summary, const sim::Summary::Blocks& block
                          {"main_chain", blocks.main_chain},
                          {"stale", blocks.stale},
                          {"invalid", blocks.invalid}};
-    summary["stale_share"] = blocks.stale_share();
-    summary["block_interval_seconds"] = chain.block_interval_seconds();
-    if (chain.blocks == 0 && chain.span() > Duration{}) summary["block_interval_seconds"] = nullptr;
+    summary["stale_share"] = if_any(blocks.mined, blocks.stale_share());
+    summary["block_interval_seconds"] = if_any(chain.blocks, chain.block_interval_seconds());
     summary["reorganisations"] = nullptr;
     if (const auto& undone = chain.reorganisations) {
         summary["reorganisations"] = {{"count", undone->count},
-                                      {"depth_mean", undone->depth_mean()},
+                                      {"depth_mean", if_any(undone->count, undone->depth_mean())},
                                       {"depth_max", undone->depth_max}};
-        if (undone->count == 0 && chain.blocks > 0)
-            summary["reorganisations"].as_object()["depth_mean"] = nullptr;
     }
     summary["revenue"] = revenue_of(chain);
     summary["attack"] = attack_of(attack);
@@ -181,6 +201,8 @@ json::object summary_object(const sim::Summary& summary, std::string_view versio
                         {"ledger", ledger_of(summary.ledger)},
                         {"propagation", propagation_object(summary.propagation)},
                         {"confirmation", confirmation_of(summary.confirmation)},
+                        {"finality", finality_of(summary.finality)},
+                        {"stalls", stalls_of(summary.stalls)},
                         {"rejections", counts(summary.rejections, "reason")},
                         {"dropped_peers", counts(summary.dropped_peers, "misconduct")},
                         {"messages", counts(summary.messages, "kind")},

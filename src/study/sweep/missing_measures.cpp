@@ -16,8 +16,7 @@ namespace bezant::sweep {
 namespace {
 
 bool is_fixed_measure(sim::Model model, std::string_view name) {
-    const auto measures = model == sim::Model::relay ? report::measures_of(sim::RelaySummary{})
-                                                     : report::measures_of(sim::Summary{});
+    const auto measures = report::usual_measures(model);
     return std::ranges::find(measures, name, &report::Measure::name) != measures.end();
 }
 
@@ -28,7 +27,7 @@ std::string_view need_for(std::string_view measure, const RunKind& kind) {
     const bool is_compact = measure.starts_with("compact_blocks.");
     if (kind.model == sim::Model::relay) {
         const bool needs_ledger = is_compact || is_fixed_measure(sim::Model::ledger, measure) ||
-                                  measure.starts_with("confirmation.") ||
+
                                   report::look_up_measure(measure).is_count;
         return needs_ledger ? "model = \"ledger\"" : "";
     }
@@ -104,7 +103,7 @@ std::vector<std::string> lower_bounds(const Plan& plan, const Results& results) 
         std::uint32_t first = 0;
         while (!results.populations[i].is_bound(first)) ++first;
         warnings.push_back(
-            fmt::format("'{}' is only a lower bound in {}, because payments were unconfirmed at "
+            fmt::format("'{}' is only a lower bound in {}, because payments still waited at "
                         "the end; the first is in {}",
                         name, sim::counted(runs, "run"), cell_text(plan, first)));
     }

@@ -69,10 +69,10 @@ void link_one_attacker(NodeIndex attacker, PartsPerMillion connections, const Ra
 void link_attacker(const Scenario& scenario, Graph& graph) {
     if (!scenario.attack.connections || scenario.attack.has_its_links) return;
     const Random random = Random{scenario.seed}.stream("attacker's links");
-    link_one_attacker(scenario.attack.attacker, *scenario.attack.connections, random, graph);
-    for (const FurtherAttacker& further : scenario.attack.further) {
-        link_one_attacker(further.participant, *scenario.attack.connections,
-                          random.stream("further", further.participant), graph);
+    for (const std::uint32_t who : attackers_of(scenario.attack)) {
+        link_one_attacker(who, *scenario.attack.connections,
+                          who == scenario.attack.attacker ? random : random.stream("further", who),
+                          graph);
     }
 }
 

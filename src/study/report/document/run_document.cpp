@@ -49,6 +49,17 @@ void add_propagation(Page::Table& table, const sim::Summary::Propagation& times)
     table.rows.push_back({"… population", population_text(times)});
 }
 
+void add_finality(Page::Table& table, const sim::Summary& summary) {
+    const sim::Summary::Finality& finality = summary.finality;
+    if (has_time_to_show(finality)) {
+        std::string label = finality_words(finality);
+        label.front() = 'T';
+        table.rows.push_back({label, quantiles_text(finality.times)});
+    }
+    if (finality.undone > 0) table.rows.push_back({"Undone", undone_text(finality)});
+    if (summary.stalls.count > 0) table.rows.push_back({"Stalls", stalls_text(summary.stalls)});
+}
+
 std::string outcome_text(const sim::Summary& summary) {
     const auto& payments = summary.transactions;
     const std::string agreement =
@@ -140,6 +151,7 @@ std::string run_document(const sim::Summary& summary, const People& people,
         table.rows.push_back({"Time to confirmation", quantiles_text(times)});
         table.rows.push_back({"… population", population_text(times)});
     }
+    add_finality(table, summary);
     table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
     table.rows.push_back({"Events", grouped(summary.events)});
     page.table(table);

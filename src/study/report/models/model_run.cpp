@@ -62,7 +62,7 @@ public:
             if (steps % steps_between == 0 && now_and_then) now_and_then();
         summary_ = world_.finish();
         RunOutcome outcome = outcome_of(summary_);
-        if (summary_ && summary_->agreement.tips != 1) {
+        if (summary_ && summary_->agreement.tips != 1 && !summary_->agreement.is_halted) {
             outcome.error =
                 fmt::format("agreement: {} different best blocks", summary_->agreement.tips);
         } else if (summary_ && !summary_->ledger.balanced) {

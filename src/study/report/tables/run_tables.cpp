@@ -8,6 +8,7 @@
 #include "core/ledger/target.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "core/text/csv.hpp"
+#include "sim/checkers/delivery_check.hpp"
 #include "sim/results/measurement.hpp"
 #include "study/report/blocks/payment_text.hpp"
 
@@ -56,7 +57,7 @@ void add_blocks(sim::ChainFigures& figures, const sim::World& world, BlockIndex 
     const Time start = world.now() - world.elapsed();
     for (BlockIndex block = tip; block != after; block = archive.blocks()[block].parent) {
         if (const sim::BlockHistory* history = world.history(block))
-            figures.add(history->miner.value(), history->published_at() - start,
+            figures.add(history->miner.value(), history->confirmed_at(archive.parameters()) - start,
                         sim::reward_of(archive.sums(block)));
     }
 }
@@ -106,13 +107,11 @@ void RunTables::note_arrival(const sim::ObservedWorld& world, ArrivalRow row,
         row.payment = to_hex_reversed(world.archive().transactions()[paid->payment].id.view());
         return arrivals_(line_of(row));
     }
-    const auto* whole = std::get_if<BlockMessage>(&message);
-    const auto* compact = std::get_if<CompactBlock>(&message);
-    if (whole == nullptr && compact == nullptr) return;
-    const BlockIndex block = whole != nullptr ? whole->block : compact->block;
-    row.block = number_of(block);
-    if (row.block && is_first_copy(block_holders_, block.value, row.participant, world.size()))
-        arrivals_(line_of(row));
+    for (const BlockIndex block : sim::blocks_in(message, world.archive())) {
+        row.block = number_of(block);
+        if (row.block && is_first_copy(block_holders_, block.value, row.participant, world.size()))
+            arrivals_(line_of(row));
+    }
 }
 
 std::optional<std::int64_t> RunTables::number_of(BlockIndex block) const {
@@ -209,21 +208,30 @@ Table RunTables::payments_table(const sim::World& world, std::span<const BlockRo
         known.emplace(fact.id, &fact.transaction);
     });
     std::string text = csv_line_of("payment", "payer", "payee", "amount", "fee", "bytes", "made_us",
-                                   "block", "height", "confirmation_us");
+                                   "block", "height", "confirmation_us", "finality_us", "undone");
+    const Time start = world.now() - world.elapsed();
     archive.transactions().for_each_known([&](TransactionIndex payment,
                                               const TransactionFact& fact) {
         if (fact.transaction.is_coinbase()) return;
         const auto [payer, payee, amount, fee] = fields_of_payment(fact.transaction, known, world);
-        std::optional<std::int64_t> made, block, height, took;
-        if (const auto at = world.made_at(payment)) made = at->microseconds;
+        const auto made = world.made_at(payment);
+        const auto wait_until = [&](std::optional<Time> end) {
+            if (!made || !end) return std::string{};
+            return field_of(std::max(Duration{}, *end - start - *made).microseconds);
+        };
+        std::optional<std::int64_t> block, height;
+        std::optional<Time> confirmed_at, final_at;
         if (const std::size_t number = numbers[payment.value]; number > 0) {
+            const sim::BlockHistory& history = *world.history(mined_[number - 1]);
             block = static_cast<std::int64_t>(number);
             height = rows[number - 1].height;
-            if (made)
-                took = std::max<std::int64_t>(0, rows[number - 1].published_us.value_or(0) - *made);
+            confirmed_at = history.confirmed_at(archive.parameters());
+            final_at = history.final_at;
         }
         text += csv_line_of(to_hex_reversed(fact.id.view()), payer, payee, amount, fee, fact.bytes,
-                            field_of(made), field_of(block), field_of(height), field_of(took));
+                            made ? field_of(made->microseconds) : "", field_of(block),
+                            field_of(height), wait_until(confirmed_at), wait_until(final_at),
+                            world.was_undone(payment) ? 1 : 0);
     });
     return {"payments.csv", std::move(text)};
 }

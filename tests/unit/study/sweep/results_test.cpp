@@ -242,9 +242,9 @@ TEST_F(SweepResults, AreDrawnAtTheirTrueXWithALegendThatSaysEachThingOnce) {
 
 TEST(MeasureWords, NoFigureShowsTheNameOfAMeasureOrKey) {
     std::vector<Words> all;
-    for (const auto& measure : report::measures_of(sim::Summary{}))
+    for (const auto& measure : report::usual_measures(sim::Model::ledger))
         all.push_back(words_of_measure(measure.name));
-    for (const auto& measure : report::measures_of(sim::RelaySummary{}))
+    for (const auto& measure : report::usual_measures(sim::Model::relay))
         all.push_back(words_of_measure(measure.name));
     for (const sim::ScenarioKey& key : sim::scenario_keys()) all.push_back(words_of_key(key.path));
     for (const Words& words : all)

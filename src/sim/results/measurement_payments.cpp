@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// When payments are confirmed, final and undone (docs/method.md, "Finality and stalls").
+#include <algorithm>
+
+#include "sim/results/measurement.hpp"
+#include "sim/results/waiting_times.hpp"
+#include "sim/workload/payment_outcomes.hpp"
+
+namespace bezant::sim {
+
+/// Marks the blocks that a new tip of an honest participant makes final.
+void Measurement::note_final(BlockIndex tip, Time at) {
+    const BlockTree& blocks = archive_.blocks();
+    const std::uint32_t height = blocks[tip].height.value;
+    if (height < final_depth_) return;
+    for (BlockIndex block = blocks.ancestor(tip, Height{height + 1 - final_depth_});
+         block != genesis_index; block = blocks[block].parent) {
+        const auto found = by_block_.find(block.value);
+        if (found == by_block_.end()) continue;
+        std::optional<Time>& final_at = histories_[found->second].final_at;
+        if (final_at) return;
+        final_at = at;
+    }
+}
+
+/// Notes the payments that were final before a reorganisation, and that the new branch lacks.
+void Measurement::note_undone(const TipChange& change) {
+    const BlockTree& blocks = archive_.blocks();
+    std::set<TransactionIndex> gone;
+    for (const BlockIndex block : change.disconnected) {
+        if (blocks[change.from].height.value + 1 - blocks[block].height.value < final_depth_)
+            continue;
+        for (const TransactionIndex payment : payments_of(block)) gone.insert(payment);
+    }
+    for (const BlockIndex block : change.connected)
+        for (const TransactionIndex payment : payments_of(block)) gone.erase(payment);
+    undone_.merge(gone);
+}
+
+std::span<const TransactionIndex> Measurement::payments_of(BlockIndex block) const {
+    const auto found = by_block_.find(block.value);
+    if (found == by_block_.end()) return {};
+    return bodies_[found->second];
+}
+
+/// Adds to the undone payments those that were final and are not on the chain of this tip, and
+/// returns their number. No reorganisation has shown them if their participant has stopped.
+std::uint64_t Measurement::close_undone(BlockIndex tip) {
+    std::set<TransactionIndex> lost;
+    std::vector<std::size_t> main_chain;
+    for (std::size_t i = 0; i < histories_.size(); ++i) {
+        if (archive_.blocks().is_ancestor(histories_[i].block, tip))
+            main_chain.push_back(i);
+        else if (histories_[i].final_at)
+            lost.insert(bodies_[i].begin(), bodies_[i].end());
+    }
+    for (const std::size_t i : main_chain)
+        for (const TransactionIndex payment : bodies_[i]) lost.erase(payment);
+    undone_.insert(lost.begin(), lost.end());
+    return lost.size();
+}
+
+void Measurement::add_payment_times(Summary& summary, BlockIndex tip, Time end,
+                                    Duration stall_min) {
+    std::vector<Wait> to_block;
+    std::vector<Wait> to_finality;
+    for (std::size_t i = 0; i < histories_.size(); ++i) {
+        const BlockHistory& history = histories_[i];
+        if (!archive_.blocks().is_ancestor(history.block, tip)) continue;
+        const Time confirmed = history.confirmed_at(archive_.parameters());
+        end = std::max(end, confirmed);
+        for (const TransactionIndex payment : bodies_[i]) {
+            const auto since = made_at(payment);
+            if (!since) continue;
+            to_block.push_back({*since, confirmed});
+            to_finality.push_back({*since, history.final_at});
+        }
+    }
+    for (const TransactionIndex payment : confirmable_payments(archive_, tip)) {
+        const auto since = made_at(payment);
+        if (!since) continue;
+        to_block.push_back({*since, std::nullopt});
+        to_finality.push_back({*since, std::nullopt});
+    }
+
+    Summary::Finality& finality = summary.finality;
+    summary.confirmation = waiting_times(to_block, end);
+    finality.times = waiting_times(to_finality, end);
+    const std::uint64_t created = summary.transactions.created;
+    finality.times.refused = summary.confirmation.refused =
+        created - std::min<std::uint64_t>(created, to_block.size());
+    if (!archive_.parameters().is_signed()) finality.confirmations = final_depth_;
+    finality.lost = close_undone(tip);
+    finality.undone = undone_.size();
+    summary.stalls = stalls_among(std::move(to_block), end, stall_min);
+}
+
+}  // namespace bezant::sim
