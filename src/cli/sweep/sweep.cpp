@@ -83,7 +83,7 @@ Result<Port> connect_to_processes() {
 
 std::string folder_of(const SweepOptions& options) {
     if (!options.out.empty()) return options.out;
-    return plan_name(options.choice.file) + ".sweep";
+    return plan_name(options.choice.source()) + ".sweep";
 }
 
 /// Checks that the sweep can have the charts that are asked for. Without `measures`, any measure
@@ -221,7 +221,15 @@ Command add_sweep(CLI::App& program) {
         return app->add_option(name, value, meaning)->option_text(type);
     };
     option("plan", options->choice.file, "NAME|FILE",
-           "Plan of the sweep: a built-in one, or a TOML file (default: latency)");
+           "A plan or a scenario: a built-in one, or a TOML file (default: the plan latency; with "
+           "--grid, the scenario classroom)");
+    option("--grid", options->choice.changes.grid, "KEY=VALUES",
+           "Run each of these values of a key, with commas between them; may be repeated for all "
+           "combinations")
+        ->allow_extra_args(false);
+    option("--measure", options->choice.changes.measures, "NAME",
+           "Keep and print only this measure, such as finality.p50_seconds; may be repeated")
+        ->allow_extra_args(false);
     option("--threads", options->threads, "NUMBER",
            "Number of runs at the same time (default: one per processor)")
         ->check(allow_whole_number(1, 1'024));
@@ -229,17 +237,17 @@ Command add_sweep(CLI::App& program) {
            "Write the results to this folder (default: NAME.sweep, after the plan)")
         ->check(allow_name_of("folder"));
     add_text_flag(
-        *app, "--seeds", options->choice.seeds, "NUMBER",
+        *app, "--seeds", options->choice.changes.seeds, "NUMBER",
         "Number of runs, each with its own seed, for each combination of settings (default: as "
-        "in the plan)");
-    option("--set", options->choice.settings, "KEY=VALUE",
+        "in the plan, or 10)");
+    option("--set", options->choice.changes.settings, "KEY=VALUE",
            "Set any key of the scenario for all runs; may be repeated")
         ->allow_extra_args(false);
     option("--show", options->show, "FOLDER",
            "Run nothing: print, report or plot the results that any version has written to this "
            "folder")
         ->check(allow_name_of("folder"))
-        ->excludes("plan", "--threads", "--out", "--seeds", "--set");
+        ->excludes("plan", "--threads", "--out", "--seeds", "--set", "--grid", "--measure");
     add_figure_flags(*app, options->figures);
     app->add_flag("--json", options->json, "Print only the results, as JSON");
     app->add_flag("--list", options->list, "List the built-in plans");
@@ -247,7 +255,7 @@ Command add_sweep(CLI::App& program) {
     app->footer(
         "The same command continues an interrupted sweep, and with more seeds it adds\n"
         "runs to a finished one. Under mpirun it uses several machines.\n"
-        "Example: bezant sweep latency --threads 2");
+        "Example: bezant sweep selfish --grid attack.hash_share=0.2,0.3,0.4 --seeds 20");
     return {app, [options] { return run_sweep(*options); }};
 }
 

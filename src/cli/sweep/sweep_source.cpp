@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include <sstream>
 #include "core/base/suggestion.hpp"
 #include "core/text/shell_word.hpp"
 #include "core/text/toml_reader.hpp"
@@ -19,6 +20,12 @@ namespace {
 
 constexpr std::string_view plan_ending = ".sweep.toml";
 
+/// A plan cannot have a network of its own, and a scenario needs one.
+bool is_scenario(std::string_view text) {
+    const auto table = parse_toml(text);
+    return table && table->contains("topology") && !table->contains("scenario");
+}
+
 Error no_such_plan(const std::string& name) {
     const auto plans = built_in_plans();
     std::vector<std::string_view> candidates;
@@ -27,9 +34,12 @@ Error no_such_plan(const std::string& name) {
         candidates.emplace_back(plan.name);
         advice += " " + plan.name;
     }
+    advice += "; 'bezant simulate --list' shows the scenarios";
+    for (const sim::BuiltInFile& file : sim::built_in_files())
+        if (is_scenario(file.text)) candidates.push_back(file.name.substr(0, file.name.rfind('.')));
     if (const auto similar = nearest(name, candidates))
         advice = fmt::format("did you mean {}?", *similar);
-    return input_error(fmt::format("there is no plan or file '{}'", name), advice);
+    return input_error(fmt::format("there is no plan, scenario or file '{}'", name), advice);
 }
 
 struct PlanText {
@@ -38,10 +48,18 @@ struct PlanText {
     std::filesystem::path folder;
 };
 
+/// Returns the plan that runs a scenario and varies nothing.
+PlanText plan_of_scenario(const std::string& name) {
+    std::ostringstream text;
+    text << toml::table{{"scenario", name}} << '\n';
+    return {text.str(), name, {}};
+}
+
 Result<PlanText> read_plan(const std::string& name) {
     const std::string built_in = name + std::string{plan_ending};
     if (const auto text = sim::built_in_file(built_in))
         return PlanText{std::string{*text}, built_in, {}};
+    if (is_scenario(sim::built_in_file(name + ".toml").value_or(""))) return plan_of_scenario(name);
     if (!std::filesystem::exists(name)) return unexpected(no_such_plan(name));
     if (std::filesystem::is_directory(name)) {
         return unexpected(
@@ -51,6 +69,7 @@ Result<PlanText> read_plan(const std::string& name) {
     }
     auto text = read_text(system::read_named_file, name, toml_bytes_max);
     if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
+    if (is_scenario(*text)) return plan_of_scenario(name);
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }
 
@@ -70,18 +89,17 @@ Result<sim::LoadedScenario> load_run(const sweep::Plan& plan, const std::filesys
 
 /// Reads a plan with the changes of the flags. A failure is blamed on the flags if the plan and its
 /// first run are good without them.
-Result<sweep::Plan> changed_plan(const PlanText& source, const SweepChoice& choice) {
+Result<sweep::Plan> changed_plan(const PlanText& source, const sweep::PlanChanges& changes) {
     const auto plain = sweep::plan_from_toml(source.text, source.name);
-    auto plan = sweep::plan_from_toml(source.text, source.name,
-                                      {.seeds = choice.seeds, .settings = choice.settings});
+    auto plan = sweep::plan_from_toml(source.text, source.name, changes);
     if (!plan && !plain) return unexpected(plain.error());
     if (!plan) {
         // The limit on runs is checked for the whole plan, so its error does not name the flag.
-        if (choice.seeds && plan.error().where.starts_with(source.name))
-            plan.error().where = "--seeds " + *choice.seeds;
+        if (plan.error().where.starts_with(source.name))
+            plan.error().where = changes.seeds ? "--seeds " + *changes.seeds : "--grid";
         return unexpected(as_kind(ErrorKind::usage, plan.error()));
     }
-    if (plain && !choice.settings.empty()) {
+    if (plain && !changes.settings.empty()) {
         const auto first = load_run(*plan, source.folder, 0, plan->first_seed);
         if (!first && load_run(*plain, source.folder, 0, plain->first_seed))
             return unexpected(first.error());
@@ -102,9 +120,12 @@ sweep::Preparation preparation(const std::filesystem::path& folder) {
 
 /// Returns the command `bezant sweep` with this choice, for a shell.
 std::string sweep_command_of(const SweepChoice& choice) {
-    std::string command = "bezant sweep " + shell_word(choice.file);
-    if (choice.seeds) command += " --seeds " + shell_word(*choice.seeds);
-    for (const std::string& setting : choice.settings) command += " --set " + shell_word(setting);
+    const sweep::PlanChanges& changes = choice.changes;
+    std::string command = "bezant sweep " + shell_word(choice.source());
+    for (const std::string& axis : changes.grid) command += " --grid " + shell_word(axis);
+    if (changes.seeds) command += " --seeds " + shell_word(*changes.seeds);
+    for (const std::string& setting : changes.settings) command += " --set " + shell_word(setting);
+    for (const std::string& name : changes.measures) command += " --measure " + shell_word(name);
     return command;
 }
 
@@ -128,9 +149,9 @@ std::string plan_name(const std::string& file) {
 }
 
 Result<sweep::Task> load_sweep(const SweepChoice& choice) {
-    const auto source = read_plan(choice.file);
+    const auto source = read_plan(choice.source());
     if (!source) return unexpected(source.error());
-    auto plan = changed_plan(*source, choice);
+    auto plan = changed_plan(*source, choice.changes);
     if (!plan) return unexpected(plan.error());
     if (const auto table = parse_toml(source->text); table && table->empty()) {
         print_warning(fmt::format("{} is empty: this runs the scenario {} {} times", source->name,

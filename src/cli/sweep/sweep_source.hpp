@@ -6,15 +6,21 @@
 #include <vector>
 
 #include "cli/common/failure.hpp"
+#include "study/sweep/plan_file.hpp"
 #include "study/sweep/sweep.hpp"
 
 namespace bezant::cli {
 
 /// The plan that the command line chooses, and its changes. Values are as the user wrote them.
 struct SweepChoice {
-    std::string file = "latency";  ///< name of a built-in plan, or a file
-    std::optional<std::string> seeds;
-    std::vector<std::string> settings;  ///< KEY=VALUE
+    /// A built-in plan or scenario, or a file with either. Empty: the plan "latency" or, with a
+    /// grid, the scenario "classroom".
+    std::string file;
+    sweep::PlanChanges changes;
+
+    [[nodiscard]] std::string source() const {
+        return !file.empty() ? file : changes.grid.empty() ? "latency" : "classroom";
+    }
 };
 
 struct PlanHelp {

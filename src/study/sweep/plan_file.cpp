@@ -11,9 +11,11 @@
 #include <numeric>
 #include <set>
 
+#include <list>
 #include "core/text/toml_reader.hpp"
 #include "core/text/toml_value.hpp"
 #include "study/report/measures.hpp"
+#include "study/sweep/grid_flag.hpp"
 #include "study/sweep/plan_dimension.hpp"
 
 namespace bezant::sweep {
@@ -340,10 +342,52 @@ private:
             }
             plan_.seeds = static_cast<std::uint32_t>(*value);
         }
+        for (const std::string& axis : changes.grid) {
+            if (auto done = change_grid(axis); !done)
+                return at_flag("--grid " + axis, done.error());
+        }
+        if (auto done = change_measures(changes.measures); !done) return done;
         for (const std::string& setting : changes.settings) {
             if (auto done = change_setting(setting); !done) return done;
         }
         return {};
+    }
+
+    /// Adds a key to the grid, in place of its values under [grid] or [set].
+    Outcome change_grid(const std::string& axis) {
+        auto table = grid_table_of(axis);
+        if (!table) return unexpected(table.error());
+        const KeyNode item = keys_below(flag_tables_.emplace_back(*std::move(table))).front();
+        auto dimension = tied_dimension({&item, 1});
+        if (!dimension) return unexpected(dimension.error());
+        std::erase_if(plan_.settings, [&](const Setting& each) { return each.key == item.key; });
+        if (!flagged_keys_.insert(item.key).second)
+            return change_error({}, "this key has a --grid already", "list all values in one");
+        for (const Dimension* other : all_dimensions()) {
+            if (std::ranges::count(other->keys, item.key, &KeyNode::key) > 0 &&
+                (other->keys.size() > 1 || other == &hypercube_))
+                return change_error({}, "the plan varies this key with others", "change the plan");
+        }
+        std::erase_if(dimensions_, [&](const auto& each) {
+            return std::ranges::count(each.second.keys, item.key, &KeyNode::key) > 0;
+        });
+        // Flags follow the plan's text.
+        dimensions_.emplace(toml::source_position{UINT32_MAX, 0}, *std::move(dimension));
+        return {};
+    }
+
+    Outcome change_measures(const std::vector<std::string>& names) {
+        if (!names.empty()) plan_.measures.clear();
+        for (const std::string& name : names) {
+            const auto known = measure_of("measures", toml::value<std::string>{name});
+            if (!known) return at_flag("--measure " + name, known.error());
+            if (std::ranges::count(plan_.measures, name) == 0) plan_.measures.push_back(name);
+        }
+        return {};
+    }
+
+    [[nodiscard]] static std::unexpected<Error> at_flag(std::string flag, const Error& error) {
+        return change_error(std::move(flag), error.what, error.advice);
     }
 
     Outcome change_setting(const std::string& setting) {
@@ -411,6 +455,8 @@ private:
     Dimension hypercube_{.keys = {}, .steps = {std::vector<KeyValue>{}}};
     std::set<std::string> claimed_;
     std::vector<KeyNode> baseline_;
+    std::list<toml::table> flag_tables_;  ///< they own the nodes of the flags' dimensions
+    std::set<std::string> flagged_keys_;
 };
 
 }  // namespace

@@ -15,7 +15,9 @@ namespace bezant::sweep {
 /// Changes to a plan from the command line, as they were written there.
 struct PlanChanges {
     std::optional<std::string> seeds;
-    std::vector<std::string> settings;  ///< KEY=VALUE, for all runs
+    std::vector<std::string> settings;    ///< KEY=VALUE, for all runs
+    std::vector<std::string> grid{};      ///< KEY=VALUE,VALUE,…; it replaces the plan's values
+    std::vector<std::string> measures{};  ///< they replace the plan's
 };
 
 /// Reads a plan (docs/sweeps.md). `source` is the name of the text in errors, such as a file's

@@ -110,6 +110,29 @@ std::string remarks_text(const report::TextStyle& style, const Plan& plan, const
     return text;
 }
 
+/// Returns the measures that the plan names. If it keeps all, returns the usual first results:
+/// those of an attack, and those that are not 0 in every cell.
+std::vector<std::size_t> shown_measures(const Plan& plan, const Results& results) {
+    std::vector<std::size_t> shown;
+    if (!plan.measures.empty()) {
+        shown.resize(results.measures.size());
+        std::iota(shown.begin(), shown.end(), std::size_t{0});
+        return shown;
+    }
+    for (const std::string_view name :
+         {"attack.figures.revenue_share", "attack.succeeded", "stale_share", "propagation.p50_ms",
+          "finality.p50_seconds", "finality.undone", "stalls.total_seconds"}) {
+        for (std::size_t i = 0; i < results.measures.size(); ++i) {
+            const auto is_zero = [](const Estimate& each) { return each.mean.value_or(0) == 0; };
+            if (results.measures[i].name == name &&
+                (name.starts_with("attack.") ||
+                 !std::ranges::all_of(results.estimates[i], is_zero)))
+                shown.push_back(i);
+        }
+    }
+    return shown;
+}
+
 std::uint64_t sum_of(const std::vector<std::uint32_t>& runs) {
     return std::accumulate(runs.begin(), runs.end(), std::uint64_t{0});
 }
@@ -185,13 +208,17 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
     if (!result.is_finished) text += "the sweep is not finished: runs are missing\n";
     if (has_differences(plan))
         text += fmt::format("change: from {}, in runs with the same seeds\n", baseline_text(plan));
-    for (std::size_t i = 0; i < result.results.measures.size(); ++i) {
+    const std::vector<std::size_t> shown = shown_measures(plan, result.results);
+    for (const std::size_t i : shown) {
         text += '\n' + report::toned(style, report::Tone::strong, result.results.measures[i].name);
         text += '\n' + table_of(plan, result.results, i);
         if (const Population& population = result.results.populations[i]; population.is_partial())
             text += report::wrapped(style, "  ",
                                     population_note(population, result.results.measures[i].name));
     }
+    if (const std::size_t others = result.results.measures.size() - shown.size(); others > 0)
+        text +=
+            fmt::format("\ncells.csv has {} more measures; --measure NAME prints one.\n", others);
     return text + remarks_text(style, plan, result.results.remarks) +
            failed_text(style, result.results.failed);
 }
