@@ -54,14 +54,17 @@ struct UpFlags {
 std::optional<std::string> why_unsuitable(const sim::Scenario& scenario) {
     if (scenario.workload.kind != sim::WorkloadKind::rounds)
         return "its workload is a stream, and nodes need rounds";
-    if (scenario.network.proof_of_work != ProofOfWork::searched)
+    const bool is_signed = scenario.network.signers > 0;
+    if (!is_signed && scenario.network.proof_of_work != ProofOfWork::searched)
         return "its proof of work is sampled, and nodes need a real one";
-    if (scenario.network.signers > 0) return "its blocks are signed, and these nodes mine";
+
     if (scenario.discovery.on) return "its participants discover their peers, and nodes need links";
     if (scenario.attack.kind != sim::AttackKind::none) return "it has an attack";
-    if (!scenario.faults.empty() || scenario.chaos.until > Duration{} ||
-        scenario.churn.until > Duration{})
-        return "it has faults";
+    if (scenario.chaos.until > Duration{} || scenario.churn.until > Duration{})
+        return "it has random faults";
+    if (!scenario.faults.empty() && !is_signed) return "it has faults, and no signers";
+    if (std::ranges::count(scenario.faults, sim::FaultKind::clock_skew, &sim::Fault::kind) > 0)
+        return "it sets clocks, and nodes have the clock of this machine";
     if (!scenario.actions.empty()) return "it has actions at given moments";
     if (scenario.participants > processes_max) {
         return fmt::format("it has {} participants, each is a process, and {} is the maximum",
@@ -239,6 +242,7 @@ private:
         folder_.keep();
         std::cout << '\n' << report::heading(style_, "Nodes");
         for (sim::ParticipantId id = 0; id < fleet.world().size(); ++id) {
+            if (!fleet.is_running(id)) continue;
             const auto& at = fleet.node(id).answers_at();
             std::cout << fmt::format("  {:<10} http://{}:{}/rest/chaininfo.json   --data {}\n",
                                      people.numbered(id), at.host, at.port,

@@ -64,6 +64,8 @@ Result<bool> wait_for_quiet(Fleet& fleet) {
 
 Result<void> mine_above(Fleet& fleet, Height height, const std::function<bool()>& is_enough) {
     const auto agree = [&] { return is_enough() && fleet.world().all_agree_above(height); };
+    if (fleet.world().archive().parameters().is_signed())
+        return fleet.wait_until(agree, "all agree", std::nullopt);
     while (true) {
         if (auto begun = set_mining(fleet, true); !begun) return begun;
         if (auto agreed = fleet.wait_until(agree, "all agree", std::nullopt); !agreed)

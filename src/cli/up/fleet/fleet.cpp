@@ -47,16 +47,23 @@ Result<std::unique_ptr<Fleet>> Fleet::start(const sim::Scenario& scenario, const
                                             const FleetOptions& options) {
     auto preparation = prepare(scenario, options.names, options.folder, options.others);
     if (!preparation) return unexpected{preparation.error()};
-    std::unique_ptr<Fleet> fleet{new Fleet{scenario, *std::move(preparation)}};
-    if (auto launched = fleet->launch(options); !launched) return unexpected{launched.error()};
+    std::unique_ptr<Fleet> fleet{new Fleet{scenario, *std::move(preparation), options}};
+    for (const auto step : {&Fleet::launch, &Fleet::await}) {
+        for (ParticipantId who = 0; who < scenario.participants; ++who)
+            if (auto done = std::invoke(step, fleet, who); !done) return unexpected{done.error()};
+    }
     if (auto connected = fleet->connect(graph); !connected) return unexpected{connected.error()};
     return fleet;
 }
 
-Fleet::Fleet(const sim::Scenario& scenario, Preparation preparation)
-    : preparation_(std::move(preparation)),
+Fleet::Fleet(const sim::Scenario& scenario, Preparation preparation, FleetOptions options)
+    : options_(std::move(options)),
+      preparation_(std::move(preparation)),
       started_at_(system::time_of_day()),
-      world_(scenario, preparation_, started_at_) {
+      world_(scenario, preparation_, started_at_),
+      nodes_(scenario.participants),
+      addresses_(scenario.participants),
+      streams_(scenario.participants) {
     signals_.add(SIGINT);
     signals_.add(SIGTERM);
     signals_.async_wait([this](const boost::system::error_code& cancelled, int) {
@@ -66,59 +73,83 @@ Fleet::Fleet(const sim::Scenario& scenario, Preparation preparation)
 
 Fleet::~Fleet() { stop(); }
 
-Result<void> Fleet::launch(const FleetOptions& options) {
-    const auto rates = sim::hash_rates(world_.scenario());
-    for (ParticipantId who = 0; who < world_.size(); ++who) {
-        const Member& member = preparation_.members[who];
-        auto node = NodeProcess::start(
-            {.program = options.program,
-             .folder = member.folder,
-             .network = preparation_.network,
-             .wallet = member.wallet,
-             .hashes_per_second =
-                 static_cast<double>(rates[who].per_million_seconds) * microhertz});
-        if (!node) return unexpected{node.error()};
-        nodes_.push_back(*std::move(node));
-    }
-    for (ParticipantId who = 0; who < world_.size(); ++who) {
-        const auto answers = [&] {
-            const auto so = nodes_[who].answers();
-            if (!so) failure_ = so.error();
-            return so && *so;
-        };
-        if (auto ready = wait_until(answers, "all nodes answer", start_wait_max); !ready)
-            return ready;
-        if (!options.listens) continue;
-        if (auto listening = listen(who); !listening) return listening;
-    }
+Result<void> Fleet::launch(ParticipantId who) {
+    const Member& member = preparation_.members[who];
+    const sim::HashRate rate = preparation_.parameters.is_signed()
+                                   ? sim::HashRate{}
+                                   : sim::hash_rates(world_.scenario())[who];
+    auto process = NodeProcess::start(
+        {.program = options_.program,
+         .folder = member.folder,
+         .network = preparation_.network,
+         .wallet = member.wallet,
+         .hashes_per_second = static_cast<double>(rate.per_million_seconds) * microhertz,
+         .signing_key = member.signing_key});
+    if (!process) return unexpected{process.error()};
+    nodes_[who].emplace(*std::move(process));
+    return {};
+}
+
+/// Waits until a node that was launched answers, learns its address, and follows its events.
+Result<void> Fleet::await(ParticipantId who) {
+    const auto answers = [&] {
+        const auto so = node(who).answers();
+        if (!so) failure_ = so.error();
+        return so && *so;
+    };
+    if (auto ready = wait_until(answers, "all nodes answer", start_wait_max); !ready) return ready;
+    const auto info = call(who, "getnetworkinfo");
+    if (!info) return unexpected{info.error()};
+    addresses_[who] = fmt::format("127.0.0.1:{}", port_in(*info).value_or(0));
+    return options_.listens ? listen(who) : Result<void>{};
+}
+
+Result<void> Fleet::stop_node(ParticipantId who, bool leaves) {
+    streams_[who].reset();
+    NodeProcess process = std::move(node(who));  // its destructor kills it
+    nodes_[who].reset();
+    world_.stopped(who);
+    if (!leaves) return {};
+    process.ask_to_end();
+    return wait_until([&] { return process.has_ended(); }, "a node has left", start_wait_max);
+}
+
+Result<void> Fleet::restart_node(ParticipantId who) {
+    if (auto launched = launch(who); !launched) return launched;
+    if (auto ready = await(who); !ready) return ready;
+    const auto tip = call(who, "getbestblockhash");
+    if (!tip) return unexpected{tip.error()};
+    return world_.started(who, fixed_from_hex_reversed<BlockHash>(*tip).value_or(BlockHash{}),
+                          [this, who](const BlockHash& hash) { return fetch(who, hash); });
+}
+
+Result<void> Fleet::set_link(sim::Edge link, bool is_wanted) {
+    if (!is_running(link.low)) return {};
+    const std::string& address = addresses_[link.high];
+    const auto called =
+        call(link.low, "addnode", std::array{address, std::string{is_wanted ? "add" : "remove"}});
+    if (!called) return unexpected{called.error()};
+    // The connection may have ended already.
+    if (!is_wanted) std::ignore = call(link.low, "disconnectnode", std::array{address});
     return {};
 }
 
 Result<void> Fleet::listen(ParticipantId who) {
     auto stream = rpc::EventClient::connect(
-        loop_.get_executor(), nodes_[who].answers_at(),
+        loop_.get_executor(), node(who).answers_at(),
         {.told = [this, who](std::string_view event) { on_event(who, event); },
          .ended =
-             [this](const std::string& why) {
-                 if (!is_ending_ && !failure_) failure_ = environment_error(why);
+             [this, who](const std::string& why) {
+                 if (!is_ending_ && is_running(who) && !failure_) failure_ = environment_error(why);
              }});
     if (!stream) return unexpected{stream.error()};
-    streams_.push_back(*std::move(stream));
+    streams_[who] = *std::move(stream);
     return {};
 }
 
 Result<void> Fleet::connect(const sim::Graph& graph) {
-    std::vector<std::string> addresses;
-    for (ParticipantId who = 0; who < world_.size(); ++who) {
-        const auto info = call(who, "getnetworkinfo");
-        if (!info) return unexpected{info.error()};
-        addresses.push_back(fmt::format("127.0.0.1:{}", port_in(*info).value_or(0)));
-    }
-    for (const sim::Edge& edge : graph.edges()) {
-        const auto called =
-            call(edge.low, "addnode", std::array{addresses[edge.high], std::string{"add"}});
-        if (!called) return unexpected{called.error()};
-    }
+    for (const sim::Edge& edge : graph.edges())
+        if (auto linked = set_link(edge, true); !linked) return linked;
     return wait_for_links(graph);
 }
 
@@ -137,13 +168,22 @@ Result<void> Fleet::wait_for_links(const sim::Graph& graph) {
 
 Result<std::string> Fleet::call(ParticipantId who, std::string_view method,
                                 std::span<const std::string> words) {
-    auto answer = nodes_[who].call(method, words);
-    if (!answer) return unexpected{answer.error()};
-    return *std::move(answer);
+    if (!is_running(who)) return unexpected{check_error(fmt::format("participant {} is off", who))};
+    return node(who).call(method, words);
+}
+
+std::optional<TransactionIndex> Fleet::fetch_payment(ParticipantId who, const std::string& id) {
+    const auto digits = call(who, "getrawtransaction", std::array{id});
+    const auto bytes = digits ? from_hex(*digits) : std::nullopt;
+    if (!bytes) return std::nullopt;
+    auto payment = transaction_from_bytes(*bytes);
+    if (!payment) return std::nullopt;
+    return world_.add_payment(*std::move(payment));
 }
 
 Result<void> Fleet::call_all(std::string_view method, std::span<const std::string> words) {
     for (ParticipantId who = 0; who < world_.size(); ++who) {
+        if (!is_running(who)) continue;
         if (auto called = call(who, method, words); !called) return unexpected{called.error()};
     }
     return {};
@@ -151,7 +191,7 @@ Result<void> Fleet::call_all(std::string_view method, std::span<const std::strin
 
 void Fleet::on_event(ParticipantId who, std::string_view event) {
     const auto reported = reported_event_from(event);
-    if (!reported || failure_) return;
+    if (!reported || failure_ || !is_running(who)) return;
     const auto processed = world_.process(
         who, *reported, [this, who](const BlockHash& hash) { return fetch(who, hash); });
     if (!processed) failure_ = check_error(processed.error().what);
@@ -160,7 +200,7 @@ void Fleet::on_event(ParticipantId who, std::string_view event) {
 
 Result<Block> Fleet::fetch(ParticipantId who, const BlockHash& hash) {
     const std::string shown = to_hex_reversed(hash.view());
-    const auto answer = nodes_[who].call("getblock", std::array{shown, std::string{"0"}});
+    const auto answer = call(who, "getblock", std::array{shown, std::string{"0"}});
     if (!answer) return unexpected{answer.error()};
     if (const auto bytes = from_hex(*answer)) {
         if (auto block = block_from_bytes(*bytes)) return *std::move(block);
@@ -171,8 +211,8 @@ Result<Block> Fleet::fetch(ParticipantId who, const BlockHash& hash) {
 
 std::optional<Error> Fleet::first_failure() {
     if (failure_) return failure_;
-    for (NodeProcess& node : nodes_) {
-        if (auto ended = node.end()) return environment_error(*ended);
+    for (std::optional<NodeProcess>& process : nodes_) {
+        if (auto ended = process ? process->end() : std::nullopt) return environment_error(*ended);
     }
     return std::nullopt;
 }
@@ -202,10 +242,11 @@ Duration Fleet::elapsed() const { return system::time_of_day() - started_at_; }
 void Fleet::stop() {
     is_ending_ = true;
     streams_.clear();
-    for (NodeProcess& node : nodes_) node.ask_to_end();
+    for (std::optional<NodeProcess>& process : nodes_)
+        if (process) process->ask_to_end();
     const auto end = std::chrono::steady_clock::now() + as_chrono(end_wait_max);
-    for (const NodeProcess& node : nodes_) {
-        while (!node.has_ended() && std::chrono::steady_clock::now() < end)
+    for (const std::optional<NodeProcess>& process : nodes_) {
+        while (process && !process->has_ended() && std::chrono::steady_clock::now() < end)
             std::this_thread::sleep_for(look_interval);
     }
     nodes_.clear();

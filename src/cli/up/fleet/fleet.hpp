@@ -48,14 +48,28 @@ public:
 
     [[nodiscard]] ObservedFleet& world() { return world_; }
     [[nodiscard]] const Preparation& preparation() const { return preparation_; }
-    [[nodiscard]] NodeProcess& node(sim::ParticipantId who) { return nodes_[who]; }
+    [[nodiscard]] bool is_running(sim::ParticipantId who) const { return nodes_[who].has_value(); }
+    /// The node must be running.
+    [[nodiscard]] NodeProcess& node(sim::ParticipantId who) { return nodes_[who].value(); }
 
     /// Calls a method of one node; see NodeProcess::call.
     [[nodiscard]] Result<std::string> call(sim::ParticipantId who, std::string_view method,
                                            std::span<const std::string> words = {});
-    /// Calls a method of every node.
+    /// Calls a method of every node that runs.
     [[nodiscard]] Result<void> call_all(std::string_view method,
                                         std::span<const std::string> words = {});
+
+    /// Fetches a payment from a node's mempool, and adds it to `world`. Returns nothing if the node
+    /// no longer has it there.
+    std::optional<TransactionIndex> fetch_payment(sim::ParticipantId who, const std::string& id);
+
+    /// Ends a node: in good order if it `leaves`, otherwise by SIGKILL. Its links must be ended
+    /// too.
+    [[nodiscard]] Result<void> stop_node(sim::ParticipantId who, bool leaves);
+    /// Starts a node that was stopped, and waits until it answers. It has no links yet.
+    [[nodiscard]] Result<void> restart_node(sim::ParticipantId who);
+    /// Lets the lower end of a link dial the other one, or hang up and stay away. It does not wait.
+    [[nodiscard]] Result<void> set_link(sim::Edge link, bool is_wanted);
 
     /// Sets the function that is called with each event of a node, after `world` has taken it in.
     /// It may be null.
@@ -79,9 +93,10 @@ public:
     void stop();
 
 private:
-    Fleet(const sim::Scenario& scenario, Preparation preparation);
+    Fleet(const sim::Scenario& scenario, Preparation preparation, FleetOptions options);
 
-    [[nodiscard]] Result<void> launch(const FleetOptions& options);
+    [[nodiscard]] Result<void> launch(sim::ParticipantId who);
+    [[nodiscard]] Result<void> await(sim::ParticipantId who);
     [[nodiscard]] Result<void> listen(sim::ParticipantId who);
     [[nodiscard]] Result<void> connect(const sim::Graph& graph);
     [[nodiscard]] Result<void> wait_for_links(const sim::Graph& graph);
@@ -91,10 +106,13 @@ private:
 
     boost::asio::io_context loop_{1};
     boost::asio::signal_set signals_{loop_};
+    FleetOptions options_;
     Preparation preparation_;
     Time started_at_;
     ObservedFleet world_;
-    std::vector<NodeProcess> nodes_;
+    // By participant
+    std::vector<std::optional<NodeProcess>> nodes_;
+    std::vector<std::string> addresses_;  ///< at which peers dial it
     std::vector<std::unique_ptr<rpc::EventClient>> streams_;
     std::function<void(sim::ParticipantId, const ReportedEvent&)> watcher_;
     std::optional<Error> failure_;

@@ -14,7 +14,7 @@ using sim::Summary;
 Summary::Blocks blocks_of(const ObservedFleet& world) {
     const std::uint64_t mined = world.measurement().blocks_mined();
     const std::uint64_t main_chain = world.archive().blocks()[world.common_tip()].height.value;
-    return {.mined = mined, .main_chain = main_chain, .stale = mined - main_chain};
+    return {.mined = mined, .main_chain = main_chain, .stale = mined - std::min(mined, main_chain)};
 }
 
 /// Returns each participant's balance, by a count of all coins.
@@ -25,7 +25,7 @@ std::vector<Amount> counted_balances(const ObservedFleet& world, const sim::Ledg
     return balances;
 }
 
-Result<Summary::Ledger> ledger_of(Fleet& fleet) {
+Result<Summary::Ledger> ledger_of(Fleet& fleet, bool do_payments_wait) {
     const ObservedFleet& world = fleet.world();
     const Archive& archive = world.archive();
     const BlockIndex tip = world.common_tip();
@@ -40,14 +40,17 @@ Result<Summary::Ledger> ledger_of(Fleet& fleet) {
     ledger.coins = audit.recount();
     ledger.coin_count = audit.coin_count();
     ledger.fees = audit.fees();
+    const std::vector<Amount> counted = counted_balances(world, audit);
     for (ParticipantId who = 0; who < world.size(); ++who) {
-        const auto balance = balance_of(fleet, who);
+        // A wallet has its balance on this tip only if its node is there, and no payment waits.
+        const bool is_settled = world.tip_of(who) == tip && !do_payments_wait;
+        const auto balance = is_settled ? balance_of(fleet, who) : counted[who];
         if (!balance) return unexpected{balance.error()};
         ledger.by_participant.push_back(*balance);
         ledger.balances.value += balance->value;
     }
     ledger.balanced = ledger.issued == ledger.coins && ledger.balances == ledger.coins &&
-                      ledger.by_participant == counted_balances(world, audit);
+                      ledger.by_participant == counted;
     return ledger;
 }
 
@@ -76,13 +79,16 @@ Result<Summary> summarise(Fleet& fleet, std::uint64_t payments) {
                             .pending = payments - confirmed};
     const BlockNode& tip = world.archive().blocks()[world.common_tip()];
     summary.agreement = {.tips = world.agreement().tips(), .height = tip.height, .tip = tip.hash};
-    auto ledger = ledger_of(fleet);
+    auto ledger =
+        ledger_of(fleet, confirmed < payments && world.archive().parameters().is_signed());
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *std::move(ledger);
     summary.propagation = world.measurement().propagation(world.common_tip());
     summary.chain =
         world.measurement().chain_figures(world.common_tip(), world.scenario(), world.started_at());
     summary.chain.reorganisations.reset();
+    for (const auto& [id, holder] : world.unknown_payments()) fleet.fetch_payment(holder, id);
+    fleet.world().add_payment_times(summary);
     return summary;
 }
 

@@ -54,6 +54,7 @@ Result<NodeProcess> NodeProcess::start(const NodeLaunch& launch) {
                                    "--log-file",
                                    launch.folder / "node.log",
                                    "--until-input-ends"};
+    if (!launch.signing_key.empty()) words.insert(words.end(), {"--sign", launch.signing_key});
     if (launch.hashes_per_second > 0) {
         words.emplace_back("--hash-rate");
         words.push_back(fmt::format("{}", launch.hashes_per_second));

@@ -21,7 +21,8 @@ struct NodeLaunch {
     std::filesystem::path folder;   ///< the node's own data folder
     std::filesystem::path network;  ///< ledger file that defines its network
     std::filesystem::path wallet;
-    double hashes_per_second = 0;  ///< limit on its mining; 0: the default
+    double hashes_per_second = 0;         ///< limit on its mining; 0: the default
+    std::filesystem::path signing_key{};  ///< empty unless it is a signer
 };
 
 /// A `bezant node` process that listens on loopback, at free ports.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/hex.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::fleet {
 
@@ -24,9 +25,9 @@ ObservedFleet::ObservedFleet(sim::Scenario scenario, const Preparation& preparat
     : scenario_(std::move(scenario)),
       archive_(preparation.parameters, verifier_),
       agreement_(scenario_.participants, archive_.blocks()),
-      measurement_(archive_, scenario_.participants),
+      measurement_(archive_, scenario_.participants, scenario_.finality.confirmations),
       tips_(scenario_.participants, genesis_index),
-      reported_tips_(tips_),
+      reported_tips_(scenario_.participants, genesis_index),
       started_at_(started_at) {
     for (ParticipantId who = 0; who < scenario_.participants; ++who) {
         agreement_.set(who, genesis_index);
@@ -39,7 +40,14 @@ Result<void> ObservedFleet::process(ParticipantId who, const ReportedEvent& even
                                     const Fetch& fetch) {
     ++events_;
     if (event.kind == Kind::payment_accepted) {
-        holders_[event.payment].insert(who);
+        ReportedPayment& payment = payments_.try_emplace(event.payment, event.at).first->second;
+        payment.first = std::min(payment.first, event.at);
+        payment.holders.insert(who);
+        return {};
+    }
+    if (event.kind == Kind::block_mined && archive_.parameters().is_signed()) {
+        proposals_[event.block] = {
+            .who = who, .kind = event.kind, .at = event.at, .block = no_block};
         return {};
     }
     if (event.kind == Kind::block_refused) {
@@ -53,6 +61,21 @@ Result<void> ObservedFleet::process(ParticipantId who, const ReportedEvent& even
         tips_[who] = *block;
         agreement_.set(who, *block);
     }
+    return {};
+}
+
+void ObservedFleet::stopped(ParticipantId who) {
+    tips_[who].reset();
+    agreement_.set(who, std::nullopt);
+    measurement_.stopped(who);
+}
+
+Result<void> ObservedFleet::started(ParticipantId who, const BlockHash& tip, const Fetch& fetch) {
+    const auto block = learn(tip, fetch);
+    if (!block) return unexpected{block.error()};
+    tips_[who] = reported_tips_[who] = *block;
+    agreement_.set(who, *block);
+    measurement_.started(who);
     return {};
 }
 
@@ -98,6 +121,11 @@ void ObservedFleet::learn_owners(TransactionIndex payment) {
 }
 
 void ObservedFleet::notify(const std::vector<sim::Observer*>& observers) {
+    std::erase_if(proposals_, [&](const auto& proposal) {
+        const auto block = archive_.blocks().find(proposal.first);
+        if (block) steps_.insert(steps_.begin(), proposal.second)->block = *block;
+        return block.has_value();
+    });
     std::ranges::stable_sort(steps_, {}, &Step::at);
     for (const Step& step : std::exchange(steps_, {})) notify_of(step, observers);
 }
@@ -128,12 +156,38 @@ void ObservedFleet::forward(const Step& step, const Notice& notice,
 }
 
 std::size_t ObservedFleet::holders_of(const std::string& payment) const {
-    const auto found = holders_.find(payment);
-    return found == holders_.end() ? 0 : found->second.size();
+    const auto found = payments_.find(payment);
+    return found == payments_.end() ? 0 : found->second.holders.size();
+}
+
+std::vector<std::pair<std::string, ParticipantId>> ObservedFleet::unknown_payments() const {
+    std::set<std::string> known;
+    archive_.transactions().for_each_known([&](TransactionIndex, const TransactionFact& fact) {
+        known.insert(to_hex_reversed(fact.id.view()));
+    });
+    std::vector<std::pair<std::string, ParticipantId>> unknown;
+    for (const auto& [id, payment] : payments_) {
+        const auto holder = std::ranges::find_if(
+            payment.holders, [&](ParticipantId who) { return tips_[who].has_value(); });
+        if (!known.contains(id) && holder != payment.holders.end())
+            unknown.emplace_back(id, *holder);
+    }
+    return unknown;
+}
+
+void ObservedFleet::add_payment_times(sim::Summary& summary) {
+    archive_.transactions().for_each_known(
+        [&](TransactionIndex index, const TransactionFact& fact) {
+            const auto found = payments_.find(to_hex_reversed(fact.id.view()));
+            if (found != payments_.end())
+                measurement_.noticed(0, PaymentAccepted{std::nullopt, index}, found->second.first);
+        });
+    measurement_.add_payment_times(summary, common_tip(), started_at_ + elapsed_,
+                                   sim::stall_min_of(scenario_));
 }
 
 bool ObservedFleet::all_agree_above(Height height) const {
-    return agreement_.tips() == 1 && archive_.blocks()[tips_.front()].height > height;
+    return agreement_.tips() == 1 && archive_.blocks()[common_tip()].height > height;
 }
 
 std::optional<ParticipantId> ObservedFleet::owner_of(const PublicKeyHash& owner) const {

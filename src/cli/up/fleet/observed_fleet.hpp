@@ -31,6 +31,10 @@ public:
     [[nodiscard]] Result<void> process(sim::ParticipantId who, const ReportedEvent& event,
                                        const Fetch& fetch);
 
+    /// A node has stopped, or has started again with this tip.
+    void stopped(sim::ParticipantId who);
+    [[nodiscard]] Result<void> started(sim::ParticipantId who, const BlockHash& tip,
+                                       const Fetch& fetch);
     /// Adds a payment that waits for a block, without checking it.
     TransactionIndex add_payment(Transaction payment);
 
@@ -40,7 +44,13 @@ public:
 
     /// Returns how many nodes have this payment in their pool.
     [[nodiscard]] std::size_t holders_of(const std::string& payment) const;
-    /// Returns whether all nodes have the same tip, above this height.
+    /// Returns the ids of the reported payments that the archive lacks, each with a node that had
+    /// it.
+    [[nodiscard]] std::vector<std::pair<std::string, sim::ParticipantId>> unknown_payments() const;
+    /// Fills in the times of payments (Measurement::add_payment_times). To be called once, at the
+    /// end.
+    void add_payment_times(sim::Summary& summary);
+    /// Returns whether all running nodes have the same tip, above this height.
     [[nodiscard]] bool all_agree_above(Height height) const;
     [[nodiscard]] const sim::Agreement& agreement() const { return agreement_; }
     [[nodiscard]] const sim::Measurement& measurement() const { return measurement_; }
@@ -85,11 +95,16 @@ private:
     sim::Agreement agreement_;
     sim::Measurement measurement_;
     boost::unordered_flat_map<PublicKeyHash, sim::ParticipantId, DigestHasher> owners_;
-    std::vector<BlockIndex> tips_;           ///< by participant
-    std::vector<BlockIndex> reported_tips_;  ///< as last reported to observers
-    std::vector<Step> steps_;                ///< not yet passed to observers
-    /// Participants that have a payment, by its id.
-    std::map<std::string, std::set<sim::ParticipantId>> holders_;
+    std::vector<std::optional<BlockIndex>> tips_;  ///< by participant
+    std::vector<BlockIndex> reported_tips_;        ///< as last reported to observers
+    std::vector<Step> steps_;                      ///< not yet passed to observers
+    /// Proposals of signers by their hashes, until they are certified. A node serves no others.
+    std::map<BlockHash, Step> proposals_;
+    struct ReportedPayment {
+        Time first;  ///< when a node first had it
+        std::set<sim::ParticipantId> holders{};
+    };
+    std::map<std::string, ReportedPayment> payments_;  ///< by id
     std::size_t events_ = 0;
     Time started_at_;
     Duration elapsed_;

@@ -4,6 +4,7 @@
 #include "core/base/check.hpp"
 #include "core/keys/wallet_file.hpp"
 #include "core/ledger/ledger_file.hpp"
+#include "node/driver/signing_files.hpp"
 #include "node/key_file.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "system/entropy.hpp"
@@ -40,14 +41,18 @@ PublicKeyHash first_owner(const keys::Keyring& keyring) {
     return public_key_hash(keyring.public_key({.branch = keys::KeyBranch::receiving, .index = 0}));
 }
 
-Result<Member> make_member(const std::filesystem::path& folder, const keys::Keyring& keyring) {
+Result<Member> make_member(const std::filesystem::path& folder, const keys::Keyring& keyring,
+                           bool is_signer) {
     if (auto made = system::make_private_folder(folder); !made) return unexpected{made.error()};
-    const auto miner = node::load_or_make_key(folder / "miner.key");
+    const std::filesystem::path key = folder / (is_signer ? "signer.key" : "miner.key");
+    const auto miner =
+        is_signer ? node::load_or_make_signing_key(key) : node::load_or_make_key(key);
     if (!miner) return unexpected{miner.error()};
     return Member{.folder = folder,
                   .wallet = folder / "wallet.bzw",
                   .miner = SigningKey::from_seed(*miner).public_key(),
-                  .owner = first_owner(keyring)};
+                  .owner = first_owner(keyring),
+                  .signing_key = is_signer ? key : std::filesystem::path{}};
 }
 
 Result<void> write(const std::filesystem::path& path, const Bytes& bytes) {
@@ -81,14 +86,19 @@ Result<Preparation> prepare(const sim::Scenario& scenario, std::span<const std::
     Preparation preparation;
     std::vector<NewWallet> wallets;
     std::vector<PublicKeyHash> owners;
+    Signers signers;
     for (const std::string& name : names) {
         wallets.push_back(new_wallet(prefix));
-        auto member = make_member(folder / name, wallets.back().keyring);
+        const bool is_signer = signers.size() < scenario.network.signers;
+        auto member = make_member(folder / name, wallets.back().keyring, is_signer);
         if (!member) return unexpected{member.error()};
+        if (is_signer) signers.push_back(member->miner);
         owners.push_back(member->owner);
         preparation.members.push_back(*std::move(member));
     }
-    preparation.parameters = sim::parameters_of(scenario, owners, others);
+    preparation.parameters =
+        signers.empty() ? sim::parameters_of(scenario, owners, others)
+                        : sim::signed_parameters(scenario.network, signers, owners, others);
     preparation.network = folder / "network.bzt";
     if (auto written = write_network(preparation.network, preparation.parameters); !written)
         return unexpected{written.error()};

@@ -22,8 +22,9 @@ struct Member {
     std::filesystem::path folder;
     std::filesystem::path wallet;
     PublicKey miner;  ///< its key for blocks
-    /// Receives its share of the genesis block's coins, and its mining rewards.
+                      /// Receives its share of the genesis block's coins, and its mining rewards.
     PublicKeyHash owner;
+    std::filesystem::path signing_key{};  ///< of a signer; that key is its `miner`
 };
 
 /// What the nodes of a scenario start with.

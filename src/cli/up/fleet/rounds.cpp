@@ -6,7 +6,9 @@
 
 #include "cli/up/fleet/common_mining.hpp"
 #include "cli/up/fleet/fleet_summary.hpp"
+#include "cli/up/fleet/timed_faults.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
+#include "core/participant/signing/signed_chain.hpp"
 #include "sim/workload/round_payments.hpp"
 
 namespace bezant::fleet {
@@ -18,6 +20,10 @@ using sim::ParticipantId;
 /// Pause between rounds, for those who watch.
 constexpr Duration pause_between = milliseconds(500);
 constexpr Duration spread_wait_max = seconds(60);
+/// With faults, rounds keep the pace of a simulation, so that each fault meets the same round.
+constexpr Duration simulated_pause = seconds(1);
+/// Signers whose chain has not grown for so long after the last fault are taken to wait for ever.
+constexpr Duration signers_patience = seconds(20);
 
 class Rounds {
 public:
@@ -28,13 +34,23 @@ public:
           observers_(observers),
           pay_others_(pay_others),
           planner_(graph, world_.scenario().workload,
-                   Random{world_.scenario().seed}.stream("payments")) {}
+                   Random{world_.scenario().seed}.stream("payments")),
+          faults_(fleet, graph, observers) {}
 
     Result<sim::Summary> run() {
         if (auto unlocked = unlock_wallets(fleet_); !unlocked) return unexpected{unlocked.error()};
+        if (auto paused = pause(has_faults() ? simulated_pause : Duration{}); !paused)
+            return unexpected{paused.error()};
         const std::uint32_t rounds = world_.scenario().workload.rounds;
         for (std::uint32_t round = 1; round <= rounds; ++round) {
             if (auto done = run_round(round); !done) return unexpected{done.error()};
+        }
+        if (has_faults()) {
+            auto done = wait_until([&] { return !faults_.any_to_come(); });
+            if (done) done = await_signers();
+            if (!done) return unexpected{done.error()};
+            world_.notify(observers_);
+            world_.set_elapsed(fleet_.elapsed());
         }
         return summarise(fleet_, payments_);
     }
@@ -44,13 +60,50 @@ private:
         world_.set_elapsed(fleet_.elapsed());
         for (sim::Observer* const observer : observers_) observer->round_started(world_, round);
         const Height before = world_.archive().blocks()[world_.common_tip()].height;
+        const Duration begun = fleet_.elapsed();
         if (auto paid = pay(); !paid) return paid;
-        if (auto agreed = mine_above(fleet_, before, [&] { return is_all_confirmed(); }); !agreed)
-            return agreed;
+        const Duration rest = begun + world_.scenario().workload.spread_time - fleet_.elapsed();
+        if (auto paused = pause(has_faults() ? rest : Duration{}); !paused) return paused;
+        auto agreed = is_signed() ? await_signers()
+                                  : mine_above(fleet_, before, [&] { return is_all_confirmed(); });
+        if (!agreed) return agreed;
         world_.notify(observers_);
         world_.set_elapsed(fleet_.elapsed());
         for (sim::Observer* const observer : observers_) observer->round_ended(world_, round);
-        return fleet_.pause(pause_between);
+        return pause(has_faults() ? simulated_pause : pause_between);
+    }
+
+    [[nodiscard]] bool is_signed() const { return world_.archive().parameters().is_signed(); }
+    [[nodiscard]] bool has_faults() const { return !world_.scenario().faults.empty(); }
+
+    /// Waits for a condition, and inflicts the faults that become due meanwhile.
+    Result<void> wait_until(const std::function<bool()>& is_so) {
+        Result<void> struck;
+        const auto waited = fleet_.wait_until(
+            [&] {
+                struck = faults_.strike_due();
+                return !struck || is_so();
+            },
+            "the round goes on", std::nullopt);
+        return struck ? waited : struck;
+    }
+
+    Result<void> pause(Duration length) {
+        return wait_until([&, end = fleet_.elapsed() + length] { return fleet_.elapsed() >= end; });
+    }
+
+    /// Waits until all running nodes have all payments in their chains, or the signers have
+    /// stopped.
+    Result<void> await_signers() {
+        std::uint64_t changes = world_.agreement().changes();
+        Duration changed_at = fleet_.elapsed();
+        return wait_until([&] {
+            const std::uint64_t now = world_.agreement().changes();
+            if (std::exchange(changes, now) != now || faults_.any_to_come())
+                changed_at = fleet_.elapsed();
+            return (is_all_confirmed() && world_.agreement().tips() <= 1) ||
+                   (has_faults() && fleet_.elapsed() - changed_at > signers_patience);
+        });
     }
 
     /// Makes all payments of the round, each at its time, and waits until all nodes have them.
@@ -62,12 +115,15 @@ private:
         const Duration begun = fleet_.elapsed();
         for (const sim::RoundPayment& payment : *planned) {
             const Duration left = payment.delay - (fleet_.elapsed() - begun);
-            if (auto waited = fleet_.pause(std::max(left, Duration{})); !waited) return waited;
+            if (auto waited = pause(left); !waited) return waited;
+            if (!fleet_.is_running(payment.payer)) continue;
             auto id = send(fleet_, payment);
             if (!id) return unexpected{id.error()};
             sent.push_back(*std::move(id));
             ++payments_;
         }
+        // Signers do not wait until a payment has spread.
+        if (is_signed()) return {};
         const auto have_spread = [&] {
             return std::ranges::all_of(sent, [&](const std::string& payment) {
                 return world_.holders_of(payment) == world_.size();
@@ -77,13 +133,14 @@ private:
     }
 
     Result<std::vector<sim::RoundPayment>> plan() {
-        std::vector<ParticipantId> all(world_.size());
-        std::iota(all.begin(), all.end(), ParticipantId{0});
-        std::vector<Amount> spendable;
-        for (const ParticipantId who : all) {
+        std::vector<ParticipantId> all;
+        std::vector<Amount> spendable(world_.size());
+        for (ParticipantId who = 0; who < world_.size(); ++who) {
+            if (!fleet_.is_running(who)) continue;
             const auto balance = spendable_of(fleet_, who);
             if (!balance) return unexpected{balance.error()};
-            spendable.push_back(*balance);
+            all.push_back(who);
+            spendable[who] = *balance;
         }
         return plan_round(planner_, world_.scenario().workload, all,
                           [&](ParticipantId who) { return spendable[who]; })
@@ -92,8 +149,8 @@ private:
 
     /// Payments of others may come at any time while the nodes mine.
     bool is_all_confirmed() {
-        if (!pay_others_) return true;
-        payments_ += pay_others_();
+        if (!pay_others_ && !is_signed()) return true;
+        if (pay_others_) payments_ += pay_others_();
         return confirmed_payments(world_) >= payments_;
     }
 
@@ -102,6 +159,7 @@ private:
     const std::vector<sim::Observer*>& observers_;
     const OtherPayments& pay_others_;
     sim::PaymentPlanner planner_;
+    TimedFaults faults_;
     std::uint64_t payments_ = 0;
 };
 
@@ -110,6 +168,10 @@ private:
 Result<sim::Summary> run_rounds(Fleet& fleet, const sim::Graph& graph,
                                 const std::vector<sim::Observer*>& observers,
                                 const OtherPayments& pay_others) {
+    // A real signer listens to its peers before its first vote, which no payment should wait for.
+    if (fleet.world().archive().parameters().is_signed()) {
+        if (auto paused = fleet.pause(listening_time); !paused) return unexpected{paused.error()};
+    }
     return Rounds{fleet, graph, observers, pay_others}.run();
 }
 

@@ -60,6 +60,25 @@ void FleetRecorder::round_ended(const sim::ObservedWorld& world, std::uint32_t r
     keep(world.elapsed(), [this, round] { recorder_.round_ended(world_, round); });
 }
 
+void FleetRecorder::started(const sim::ObservedWorld& world, ParticipantId who) {
+    keep(world.elapsed(), [this, who] { recorder_.started(world_, who); });
+}
+
+void FleetRecorder::stopped(const sim::ObservedWorld& world, ParticipantId who) {
+    keep(world.elapsed(), [this, who] { recorder_.stopped(world_, who); });
+}
+
+void FleetRecorder::connection_changed(const sim::ObservedWorld& world, ParticipantId one,
+                                       ParticipantId other, bool is_open) {
+    keep(world.elapsed(), [this, one, other, is_open] {
+        recorder_.connection_changed(world_, one, other, is_open);
+    });
+}
+
+void FleetRecorder::fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) {
+    keep(world.elapsed(), [this, event] { recorder_.fault(world_, event); });
+}
+
 void FleetRecorder::rounds_over(Duration at) {
     keep(at, [this] { recorder_.rounds_over(); });
 }

@@ -35,6 +35,11 @@ public:
     /// A visitor wanted a participant to pay, and it could not.
     void payment_failed(sim::ParticipantId who, const std::string& why, Duration at);
     void round_started(const sim::ObservedWorld& world, std::uint32_t round) override;
+    void started(const sim::ObservedWorld& world, sim::ParticipantId who) override;
+    void stopped(const sim::ObservedWorld& world, sim::ParticipantId who) override;
+    void connection_changed(const sim::ObservedWorld& world, sim::ParticipantId one,
+                            sim::ParticipantId other, bool is_open) override;
+    void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
     void round_ended(const sim::ObservedWorld& world, std::uint32_t round) override;
     void rounds_over(Duration at);
 

@@ -74,13 +74,8 @@ void VisitedFleet::on_event(sim::ParticipantId who, const fleet::ReportedEvent& 
 std::optional<TransactionIndex> VisitedFleet::find_payment(sim::ParticipantId who,
                                                            const std::string& id) {
     if (const auto known = payments_.find(id); known != payments_.end()) return known->second;
-    const auto digits = fleet_.call(who, "getrawtransaction", std::array{id});
-    const auto bytes = digits ? from_hex(*digits) : std::nullopt;
-    if (!bytes) return std::nullopt;
-    auto payment = transaction_from_bytes(*bytes);
-    if (!payment) return std::nullopt;
-    const TransactionIndex index = fleet_.world().add_payment(*std::move(payment));
-    payments_.emplace(id, index);
+    const auto index = fleet_.fetch_payment(who, id);
+    if (index) payments_.emplace(id, *index);
     return index;
 }
 
