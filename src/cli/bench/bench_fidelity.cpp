@@ -72,6 +72,8 @@ json::object as_json(const Check& check, const Finding& finding) {
                         {"agrees", finding.agrees()},
                         {"known_to_differ", finding.known_to_differ}};
     if (finding.p_value) object["p_value"] = *finding.p_value;
+    object["tolerance"] = nullptr;
+    if (finding.tolerance) object["tolerance"] = *finding.tolerance;
     object["wrong_model"] = nullptr;
     if (finding.wrong) {
         object["wrong_model"] = {{"what", finding.wrong->what},
@@ -88,9 +90,10 @@ std::string verdict(const report::TextStyle& style, const Finding& finding) {
 }
 
 void print_row(const report::TextStyle& style, const Check& check, const Finding& finding) {
-    const std::string fit = finding.p_value ? fmt::format("p = {:.3f}", *finding.p_value)
-                                            : fmt::format("{:.4g} to {:.4g}", finding.interval.low,
-                                                          finding.interval.high);
+    std::string fit = fmt::format("{:.4g} to {:.4g}", finding.interval.low, finding.interval.high);
+    if (finding.p_value) fit = fmt::format("p = {:.3f}", *finding.p_value);
+    if (finding.tolerance)
+        fit = fmt::format("{:+.1f} %", 100 * (finding.simulated / finding.expected - 1));
     fmt::print("  {:<36}{:>9.4g} {:<1}{:>10.4g}  {:<18}{}\n", finding.what, finding.expected,
                check.unit, finding.simulated, fit, verdict(style, finding));
 }
@@ -105,7 +108,8 @@ void print_check(const report::TextStyle& style, const Check& check,
                  const std::vector<Finding>& findings) {
     fmt::print("\n{}", report::heading(style, check.title));
     fmt::print("{}", report::wrapped(style, "  Against: ", std::string{check.source}));
-    fmt::print("  {:<36}{:>9}  {:>10}  {:<18}\n", "", "expected", "simulated", "99.9 % interval");
+    fmt::print("  {:<36}{:>9}  {:>10}  {:<18}\n", "", "expected", "simulated",
+               findings.front().tolerance ? "difference" : "99.9 % interval");
     for (const Finding& finding : findings) print_row(style, check, finding);
     if (const auto power = fidelity::power_of(findings)) {
         fmt::print("{}",

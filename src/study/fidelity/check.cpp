@@ -44,7 +44,7 @@ Finding zero_of_line(std::string what, double expected, std::array<double, 2> pl
 }
 
 std::span<const Check> checks() {
-    static constexpr std::array<Check, 13> all{{
+    static constexpr std::array<Check, 15> all{{
         {"intervals", "Time between blocks",
          "the exponential distribution, by a Kolmogorov-Smirnov test", "s", check_block_intervals},
         {"revenue", "Blocks won by hash rate",
@@ -79,6 +79,12 @@ std::span<const Check> checks() {
          check_two_attackers},
         {"eclipse", "Buckets of an address book that an attacker reaches",
          "Heilman et al. 2015, section 4", "", check_eclipse},
+        {"finality", "Mean time to finality in ms, by the number of signers",
+         "the order statistics of three phases of votes on a matrix of latencies, within 5 %", "",
+         check_finality},
+        {"quorum", "Share of the time with a quorum under churn",
+         "the binomial distribution of signers who are online for 90 minutes of 120", "%",
+         check_quorum},
     }};
     return all;
 }

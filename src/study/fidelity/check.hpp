@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <array>
+#include <cmath>
 #include "sim/scenario.hpp"
 #include "study/statistics/interval.hpp"
 #include "study/statistics/sample_mean.hpp"
@@ -46,8 +47,13 @@ struct Finding {
     /// does not agree is no failure.
     bool known_to_differ = false;
 
+    /// If set, it decides: the largest difference from `expected`, as a part of that. It is for a
+    /// closed form that leaves out small effects.
+    std::optional<double> tolerance{};
+
     /// Returns whether simulation and theory agree.
     [[nodiscard]] bool agrees() const {
+        if (tolerance) return std::abs(simulated - expected) <= *tolerance * expected;
         if (p_value) return *p_value >= 1 - confidence;
         return interval.low <= expected && expected <= interval.high;
     }
@@ -111,5 +117,7 @@ struct Check {
 [[nodiscard]] std::vector<Finding> check_profit_lag(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_two_attackers(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_eclipse(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_finality(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_quorum(const Plan& plan);
 
 }  // namespace bezant::fidelity
