@@ -6,12 +6,13 @@ import json
 import os
 import sys
 from collections.abc import Callable, Mapping
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from . import _core
 from ._behaviour import Behaviour, ForkChoice, Strategy, Workload
 from ._display import html_of
+from ._graph import PackedNetwork
 from ._page import Page
 from ._setup import Prepared, Request
 from ._tables import frame_of
@@ -20,6 +21,7 @@ from ._waiting import ProgressBar, in_background, is_notebook
 from .errors import InputError, RunError, warn
 
 if TYPE_CHECKING:
+    import networkx
     import pandas
 
 
@@ -38,6 +40,7 @@ class Run:
         self._texts = simulation.tables()
         self._frames: dict[str, pandas.DataFrame] = {}
         self._charts = {name: (caption, svg) for name, caption, svg in simulation.charts()}
+        self._network = PackedNetwork(**simulation.network())
         self._request = prepared.request
         self._behaviour = prepared.behaviour
         self._why_no_page = ""
@@ -71,6 +74,19 @@ class Run:
     def arrivals(self) -> pandas.DataFrame:
         """When and from which peer each participant first got each block and payment. It needs `messages=True`."""
         return self._table("arrivals")
+
+    @cached_property
+    def graph(self) -> networkx.Graph:
+        """The network at the start, with the values that the run used, also drawn ones. It needs NetworkX.
+
+        Nodes are the participants' numbers, with `name` and `hash_share`, and perhaps `region_number`, `upload_bps` and
+        `download_bps`. A link has `latency_ms` and, unless it is unlimited, `bandwidth_bps`. If the way from the higher number to
+        the lower has another bandwidth, that is `bandwidth_back_bps`. With discovery a link has only the values that its file or
+        its regions gave it.
+        """
+        if not hasattr(self, "_network"):
+            raise InputError("an earlier release pickled this run without its network; simulate it again")
+        return self._network.graph(self.names)
 
     def _table(self, name: str) -> pandas.DataFrame:
         if name not in self._frames:
@@ -107,10 +123,10 @@ class Run:
         return page
 
     def __getstate__(self) -> dict[str, Any]:
+        state = {name: value for name, value in self.__dict__.items() if name != "graph"}  # it must open without NetworkX
         if not self._behaviour:
-            return self.__dict__
-        return {**self.__dict__, "_behaviour": Behaviour({}, None, None),
-                "_why_no_page": "a copy lacks its functions; simulate it again"}
+            return state
+        return {**state, "_behaviour": Behaviour({}, None, None), "_why_no_page": "a copy lacks its functions; simulate it again"}
 
     def __repr__(self) -> str:
         return f"<run of {self.summary['scenario']!r}, seed {self.summary['seed']}, digest {self.digest or 'none'}>"

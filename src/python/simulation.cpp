@@ -10,6 +10,7 @@
 
 #include "core/version/version.hpp"
 #include "python/behaviour.hpp"
+#include "python/network.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/tables/run_tables.hpp"
 
@@ -95,6 +96,8 @@ py::dict Simulation::tables() {
     return all;
 }
 
+py::dict Simulation::network() const { return packed_network(finished()); }
+
 py::str Simulation::summary_json() const {
     return text_of(finished().summary_json(program_version(),
                                            std::chrono::duration<double>(worked_).count(),
@@ -179,6 +182,7 @@ void bind_simulation(py::module_& module) {
         .def("finish", &Simulation::finish)
         .def("table_so_far", &Simulation::table_so_far)
         .def("tables", &Simulation::tables)
+        .def("network", &Simulation::network)
         .def("error", [](const Simulation& self) { return self.result().error; })
         .def("failure", &Simulation::failure)
         .def("attack_detail", &Simulation::attack_detail)

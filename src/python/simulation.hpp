@@ -39,6 +39,7 @@ public:
     [[nodiscard]] py::bytes table_so_far(const std::string& name);
     // Only after `finish`
     [[nodiscard]] py::dict tables();
+    [[nodiscard]] py::dict network() const;
     [[nodiscard]] sweep::RunResult result() const { return sweep::result_of(finished(), outcome_); }
     [[nodiscard]] sim::Sentence failure() const { return outcome_.error; }
     [[nodiscard]] sim::Sentence attack_detail() const {

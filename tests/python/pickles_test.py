@@ -23,6 +23,10 @@ class OfCommitBecb13a(TestCase):
         self.assertEqual(run._request.load().names(), run.names, "the page can load its scenario")
         self.assertEqual(pickle.loads(pickle.dumps(run)).summary, run.summary)
 
+    def test_a_run_says_why_it_has_no_graph(self):
+        with self.refuses("earlier release.*simulate it again"):
+            self.sample["run"].graph
+
     def test_a_block_has_its_fields(self):
         block = self.sample["block"]
         self.assertIsInstance(block, bezant.Block)

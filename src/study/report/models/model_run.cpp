@@ -44,6 +44,7 @@ public:
     RunProgress progress() const override {
         return {world_.progress(), world_.elapsed(), world_.events()};
     }
+    const sim::Scenario& scenario() const override { return world_.scenario(); }
     sim::Topology network() const override {
         const sim::Scenario& scenario = world_.scenario();
         sim::Topology drawn = topology_;
@@ -112,6 +113,7 @@ public:
         return {world_.progress(), Duration{static_cast<std::int64_t>(world_.engine().now_us())},
                 world_.engine().events()};
     }
+    const sim::Scenario& scenario() const override { return world_.scenario(); }
     sim::Topology network() const override {
         sim::Topology drawn = topology_;
         drawn.graph =

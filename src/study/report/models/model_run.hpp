@@ -56,6 +56,8 @@ public:
     /// tables.
     [[nodiscard]] virtual RunTables* run_tables() = 0;
     [[nodiscard]] virtual RunProgress progress() const = 0;
+    /// Returns the scenario as it runs, with what its attack has changed.
+    [[nodiscard]] virtual const sim::Scenario& scenario() const = 0;
     /// Returns the network with the latencies that the run drew.
     [[nodiscard]] virtual sim::Topology network() const = 0;
     [[nodiscard]] virtual std::vector<Table> tables() const = 0;
