@@ -36,7 +36,7 @@ class World(WorldControl):
     def __init__(self, scenario: str | os.PathLike[str] = "classroom", *, seed: int | None = None, network: Any = None,
                  settings: Settings | None = None, strategies: Mapping[Any, Strategy] | None = None,
                  fork_choice: ForkChoice | None = None, workload: Workload | None = None, automatic: bool = True,
-                 progress: bool | None = None) -> None:
+                 messages: bool = False, progress: bool | None = None) -> None:
         behaviour = Behaviour.checked(strategies, fork_choice, workload)
         request = Request.of_run(scenario, seed, network, settings).steered()
         if not automatic and (strategies or workload is not None):
@@ -44,7 +44,8 @@ class World(WorldControl):
         prepared = in_background(lambda: Prepared(request if automatic else request.then(*_NOBODY_ACTS), behaviour))
         prepared.need_ledger("a World")
         warn(*prepared.setup.warnings())
-        self._running = in_background(lambda: Running(prepared, tables=True, messages=False))
+        self._running = in_background(lambda: Running(prepared, tables=True, messages=messages))
+        self._has_arrivals = bool(messages)
         self._simulation = self._running.simulation
         self._progress = progress
         self._stepping = threading.Lock()
@@ -142,6 +143,13 @@ class World(WorldControl):
     def participants(self) -> pandas.DataFrame:
         """Run.participants so far."""
         return self._table("participants")
+
+    @property
+    def arrivals(self) -> pandas.DataFrame:
+        """Run.arrivals so far. It needs `messages=True`."""
+        if not self._has_arrivals:
+            raise InputError("this world has no table of arrivals; make it with messages=True")
+        return self._table("arrivals")
 
     def _table(self, name: str) -> pandas.DataFrame:
         return frame_of(name, self._simulation.table_so_far(name), self._roster.names)

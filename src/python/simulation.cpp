@@ -76,6 +76,10 @@ void Simulation::finish(const py::object& tick) {
 
 py::bytes Simulation::table_so_far(const std::string& name) {
     if (state_ != State::finished) need_ready();
+    if (name == "arrivals") {
+        CHECK(arrivals_, "the caller has asked for messages");
+        return arrivals_->text;
+    }
     const sim::World& world = *run_->world();
     report::RunTables* tables = run_->run_tables();
     CHECK(tables != nullptr, "a World has tables");

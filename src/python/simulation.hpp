@@ -35,7 +35,8 @@ public:
                                                        const py::object& tick);
     void finish(const py::object& tick);
 
-    /// Returns "blocks", "payments" or "participants" of a world with tables.
+    /// Returns "blocks", "payments" or "participants" of a world with tables, or "arrivals" of one
+    /// with messages.
     [[nodiscard]] py::bytes table_so_far(const std::string& name);
     // Only after `finish`
     [[nodiscard]] py::dict tables();

@@ -42,7 +42,7 @@ class Documents(TestCase):
         names.update(payer="Alice", payee="Bob", amount=1, fee=0, who="Bob", one="Carol", other="Dave", side=[0], span=1, height=0,
                      message="hello", ours=names["race"].ours, theirs=names["race"].theirs, error=bezant.RunError(),
                      world=bezant.World(), latency="30 ms", bandwidth_bps=10**6)
-        for owner in (bezant.World(), names["world"]["Bob"]):
+        for owner in (bezant.World(messages=True), names["world"]["Bob"]):
             names.update(inspect.getmembers(owner, inspect.ismethod))
         if "env" in names:
             names["info"] = [names["env"].step(action % 2) for action in range(20)][-1][-1]

@@ -51,6 +51,22 @@ class Steps(TestCase):
         world.mend("Dave", "Carol")
         self.assertGreater(world.finish().summary["reorganisations"]["count"], 0)
 
+    def test_arrivals_tell_when_a_block_came_from_which_peer_also_over_a_new_link(self):
+        world = bezant.World(network=[(0, 1, 500), (1, 2, 500)], automatic=False, messages=True)
+        self.assertTrue(world.arrivals.empty)
+        world.mine(0)
+        world.run_for("1 h")
+        world.add_link(0, 2, latency="10 ms")
+        world.run_for(5)
+        world.mine(0)
+        world.run_for("1 h")
+        rows = world.arrivals.merge(world.blocks, on="block")
+        self.assertEqual(list(zip(rows.block, rows.participant, rows["from"])), [(1, 1, 0), (1, 2, 1), (2, 2, 0), (2, 1, 0)])
+        self.assertEqual(list((rows.time_us - rows.found_us) // 500_000 > 0), [True, True, False, True])
+        self.assertTrue(world.arrivals.equals(world.finish().arrivals))
+        with self.refuses("messages=True"):
+            bezant.World().arrivals
+
     def test_links_come_and_go(self):
         world = bezant.World(network="line", settings={"participants": 3, "network.proof_of_work": "sampled"})
         world.remove_link(0, 1)
