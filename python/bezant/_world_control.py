@@ -56,6 +56,9 @@ class WorldControl:
     def mine(self, who: Who) -> None:
         """Lets a participant mine until its next block, even while the others do not mine. For two blocks, ask again then."""
         miner = self[who]
+        if self._control.has_signers():
+            raise InputError("nobody mines on a signed network: its signers propose blocks by themselves when a payment waits; "
+                             "pay, and let time pass")
         if not self._control.mine(miner._running()):
             raise InputError(f"{miner.name} has no hash rate; give it one with mining.shares")
 

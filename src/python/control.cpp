@@ -107,6 +107,8 @@ void bind_questions(py::class_<Control, std::shared_ptr<Control>>& control) {
              })
         .def("has_discovery",
              [](const Control& self) { return self.world().scenario().discovery.on; })
+        .def("has_signers",
+             [](const Control& self) { return self.world().archive().parameters().is_signed(); })
         .def("is_running",
              [](const Control& self, ParticipantId who) {
                  return self.world().participant(who) != nullptr;

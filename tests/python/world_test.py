@@ -67,6 +67,11 @@ class Steps(TestCase):
         with self.refuses("messages=True"):
             bezant.World().arrivals
 
+    def test_nobody_mines_on_a_signed_network(self):
+        for who in "Alice", "Judy":
+            with self.refuses("signers propose blocks by themselves when a payment waits"):
+                bezant.World("signed").mine(who)
+
     def test_links_come_and_go(self):
         world = bezant.World(network="line", settings={"participants": 3, "network.proof_of_work": "sampled"})
         world.remove_link(0, 1)
