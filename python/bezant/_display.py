@@ -8,11 +8,16 @@ from html import escape
 from typing import Any
 
 
-def _population(times: dict[str, Any], samples: str) -> str:
+def _population(times: dict[str, Any], samples: str, censored: str = "unconfirmed") -> str:
     """The pickled results of some releases have only the samples."""
-    others = {"unconfirmed at the end": times.get("censored")}
+    others = {f"{censored} at the end": times.get("censored")}
     others |= {f"left out as {reason}": count for reason, count in times.get("left_out", {}).items()}
     return ", ".join([f"{times['samples']:,} {samples}", *(f"{count:,} {what}" for what, count in others.items() if count)])
+
+
+def _median(waits: dict[str, Any], samples: str, censored: str) -> str:
+    bound = "more than " if waits.get("more_than", {}).get("p50_seconds") else ""
+    return f"{bound}{waits['p50_seconds']:,.1f} s ({_population(waits, samples, censored)})"
 
 
 def _key_figures(summary: dict[str, Any]) -> Iterator[tuple[str, str]]:
@@ -23,11 +28,13 @@ def _key_figures(summary: dict[str, Any]) -> Iterator[tuple[str, str]]:
         yield "failed", f"{summary['failure']['check']}: {summary['failure']['detail']}"
         return
     yield "blocks", f"{summary['blocks']['main_chain']:,} on the main chain, {summary['blocks']['stale']:,} stale"
-    spread, waits = summary["propagation"], summary.get("confirmation") or {}
-    yield "a block reaches half of them", f"after {spread['p50_ms']:,.0f} ms ({_population(spread, 'arrivals')})"
+    spread, waits, finality = summary["propagation"], summary.get("confirmation") or {}, summary.get("finality") or {}
+    if spread["p50_ms"] is not None:
+        yield "a block reaches half of them", f"after {spread['p50_ms']:,.0f} ms ({_population(spread, 'arrivals')})"
     if waits.get("p50_seconds") is not None:
-        bound = "more than " if waits.get("more_than", {}).get("p50_seconds") else ""
-        yield "median time to confirmation", f"{bound}{waits['p50_seconds']:,.1f} s ({_population(waits, 'confirmed')})"
+        yield "median time to confirmation", _median(waits, "confirmed", "unconfirmed")
+    if finality.get("samples") and finality["p50_seconds"] is not None:
+        yield "median time to finality", _median(finality, "final", "not final")
     if "transactions" in summary:
         yield "payments", f"{summary['transactions']['confirmed']:,} of {summary['transactions']['created']:,} confirmed"
         yield "ledger", "balanced, to the last unit" if summary["ledger"]["balanced"] else "not balanced"

@@ -9,12 +9,12 @@ if TYPE_CHECKING:
     import pandas
 
 _TEXTS = ("hash", "payment", "kind")
-_TRUTHS = ("main_chain", "valid", "attacker")
+_TRUTHS = ("main_chain", "valid", "attacker", "undone")
 _FRACTIONS = ("difficulty", "hash_share", "revenue_share", "revenue_per_hour")
 # Whole numbers that may be missing. pandas would read them as floats, which have too few digits for amounts.
 _WITH_GAPS = {
     "blocks": ("parent", "published_us"),
-    "payments": ("payer", "payee", "amount", "fee", "made_us", "block", "height", "confirmation_us"),
+    "payments": ("payer", "payee", "amount", "fee", "made_us", "block", "height", "confirmation_us", "finality_us"),
     "arrivals": ("block",),
 }
 

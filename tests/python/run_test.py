@@ -14,6 +14,7 @@ import numpy
 import pandas
 
 import bezant
+from bezant._tables import frame_of
 from common import SHORT, TestCase, program, selfish, summary_of_program
 
 
@@ -148,6 +149,23 @@ class Results(TestCase):
         self.assertEqual(len(re.findall("<img ", html)), len(run.charts))
         for svg in run.charts.values():
             ElementTree.fromstring(svg)
+
+    def test_a_notebook_gets_no_figure_without_samples(self):
+        run = bezant.simulate(settings={"workload.rounds": 1})
+        run.summary["propagation"].update(samples=0, p50_ms=None, p90_ms=None, p99_ms=None)
+        run.summary.update(stale_share=None, block_interval_seconds=None, finality={"samples": 0, "p50_seconds": None})
+        self.assertNotRegex(run._repr_html_(), "reaches half|time to finality")
+
+    def test_a_notebook_gets_the_time_to_finality(self):
+        run = bezant.simulate(settings={"workload.rounds": 1})
+        run.summary["finality"] = {"samples": 3, "p50_seconds": 61.27, "more_than": {"p50_seconds": True}, "censored": 4}
+        self.assertRegex(run._repr_html_(), r"time to finality</th><td[^>]*>more than 61.3 s \(3 final, 4 not final at the end\)")
+
+    def test_the_columns_of_finality_have_their_types(self):
+        for rows, times, undone in [(b"7,1\n,0\n", [7, pandas.NA], [True, False]), (b"", [], [])]:
+            expected = pandas.DataFrame({"finality_us": pandas.array(times, "Int64"), "undone": pandas.Series(undone, dtype=bool)})
+            table = frame_of("payments", b"finality_us,undone\n" + rows, [])
+            pandas.testing.assert_frame_equal(table, expected, check_index_type=False)
 
     def test_a_bar_shows_only_where_it_is_wanted(self):
         for wanted in (True, False, None):
