@@ -16,6 +16,7 @@ dependencies:
   - tqdm
   - networkx
   - gymnasium
+  - simpy
   - matplotlib-base
   - nbclient
   - ipykernel

@@ -66,6 +66,22 @@ class Documents(TestCase):
         self.assertGreater(len(named), 5)
         self.assertLessEqual(named, known)
 
+    @needs("simpy")
+    def test_the_model_in_simpy_agrees_with_bezant_also_without_jupyter(self):
+        cells = json.loads((ROOT / "python/notebooks/4-your-own-protocol.ipynb").read_bytes())["cells"]
+        names = {"__name__": __name__}
+        exec("\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "code"), names)
+
+        def checked_ghost(node, block):
+            """Its short cut must end where a walk from the genesis block does."""
+            tip = names["ghost"](node, block)
+            self.assertFalse(node.children[tip])
+            for each in names["chain_of"](tip):
+                self.assertEqual(names["weight"](node, each), max(names["weight"](node, one) for one in node.children[each.parent]))
+            return tip
+
+        names["simulate"](names["graph"], checked_ghost, interval=0.5, blocks=100)
+
     def test_all_that_is_public_has_a_docstring(self):
         for name in bezant.__all__:
             item = getattr(bezant, name)
@@ -90,12 +106,12 @@ class Notebooks(TestCase):
                            resources={"metadata": {"path": self.folder}}).execute()
         return [output for cell in notebook.cells for output in cell.get("outputs", [])]
 
-    @needs("gymnasium", "matplotlib")
+    @needs("gymnasium", "matplotlib", "simpy")
     def test_they_run_and_their_assertions_hold(self):
         import nbformat
 
         paths = sorted(ROOT.glob("python/notebooks/*.ipynb"))
-        self.assertEqual(len(paths), 3)
+        self.assertEqual(len(paths), 4)
         for path in paths:
             with self.subTest(path.name):
                 notebook = nbformat.read(path, 4)
