@@ -14,6 +14,8 @@ STREAM = 'workload.kind = "stream"\nnetwork.proof_of_work = "sampled"\nworkload.
 LONG = STREAM.replace("30", "150") + 'workload.payments_per_1000_seconds = 10\ntopology.generator = "complete"\n'
 CHURN = 'churn.until = "3 h"\nchurn.online_mean = "10 min"\nchurn.offline_mean = "10 min"\n'
 ASERT = 'network.schedule = "asert"\nnetwork.block_interval_seconds = 60\n'
+SIGNED_STREAM = ('workload.kind = "stream"\nworkload.duration = "1 h"\nworkload.payments_per_1000_seconds = 10\nfault = []\n'
+                 'topology.generator = "complete"\n')
 # Scenario, seeds and settings. Short runs are the harder case, because their counts are small.
 CASES = [
     ("classroom", 500, 'network.proof_of_work = "sampled"'),
@@ -36,6 +38,10 @@ CASES = [
     ("withholding", 200, ""),
     ("empty-blocks", 100, "workload.blocks = 50"),
     ("flood", 100, ""),
+    ("signed", 300, ""),
+    ("signed", 200, SIGNED_STREAM + CHURN),
+    ("double-sign", 100, ""),
+    ("censor", 100, "attack.signers = 2"),
 ]
 
 

@@ -56,6 +56,23 @@ class UpTest(ProgramTest):
             return text in self.output.read_text()
         wait_until(is_printed, text)
 
+    def test_signers_wait_without_a_quorum_and_go_on_with_it(self):
+        for away, back in (("partition", "heal"), ("crash", "restart")):
+            with self.subTest(away):
+                faults = f'fault=[{{kind="{away}", at=0.5, participants=[0, 1]}}, {{kind="{back}", at=6, participants=[0, 1]}}]'
+                run = json.loads(self.run_good("up", "signed", "--participants=5", "--topology=complete", "--rounds=1", "--json",
+                                               "--set", faults))
+                self.assertEqual((run["agreement"]["tips"], run["transactions"]["pending"], run["ledger"]["balanced"]), (1, 0, True))
+                self.assertEqual(run["finality"]["samples"], run["transactions"]["created"])
+                # A busy machine may make the payments late, and the repair too, but never early.
+                self.assertGreater(run["virtual_seconds"], 6)
+                self.assertGreater(run["finality"]["samples"], 0)
+
+    def test_without_a_quorum_for_good_payments_stay_pending(self):
+        run = json.loads(self.run_good("up", "signed", "--participants=5", "--topology=complete", "--rounds=1", "--json",
+                                       "--set", 'fault=[{kind="partition", at=0, participants=[0, 1]}]'))
+        self.assertEqual((run["blocks"]["main_chain"], run["finality"]["censored"], run["ledger"]["balanced"]), (0, 4, True))
+
     def test_ten_nodes_agree_in_every_round(self):
         report = self.run_good("up", "--rounds", "2", *QUICK)
         self.assertIn("(0 Alice)", report)

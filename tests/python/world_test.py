@@ -67,6 +67,30 @@ class Steps(TestCase):
         with self.refuses("messages=True"):
             bezant.World().arrivals
 
+    def test_a_manual_world_signs_while_it_has_a_quorum(self):
+        world = bezant.World("signed", network="complete", settings={"fault": []}, automatic=False)
+        world.pay("Ivan", "Judy", 1)
+        world.run_for(1)
+        self.assertEqual(world["Judy"].balance, 11)
+        world.partition("Alice", "Bob")
+        world.pay("Judy", "Ivan", 1)
+        world.run_for(100)
+        self.assertEqual(world.payments.finality_us.isna().tolist(), [False, True])
+        world.heal()
+        self.assertAlmostEqual(world.finish().summary["stalls"]["total_seconds"], 100, delta=5)
+
+    def test_signers_sign_twice_in_a_partition_that_a_program_makes(self):
+        world = bezant.World("double-sign", settings={"fault": [{"kind": "partition", "at": 50, "participants": [9]},
+                                                                {"kind": "heal", "at": 51}]})
+        world.run_for(2)
+        world.partition(1, 3, 5, 7, 9)
+        world.run_for(30)
+        self.assertNotEqual(world[8].block(world[8].height).hash, world[9].block(world[9].height).hash)
+        world.heal()
+        run = world.finish()
+        self.assertEqual(run.payments.undone.sum(), run.summary["finality"]["undone"])
+        self.assertTrue(run.summary["attack"]["succeeded"] and run.payments.undone.any())
+
     def test_nobody_mines_on_a_signed_network(self):
         for who in "Alice", "Judy":
             with self.refuses("signers propose blocks by themselves when a payment waits"):

@@ -187,13 +187,13 @@ std::vector<Finding> check_quorum(const Plan& plan) {
         plan.runner(runs, [&](std::size_t i) {
             counts[i] = prompt_payments(signers, plan.seed_of("churn of " + what, i), plan);
         });
-        statistics::SampleMean shares;
-        for (const auto& [prompt, all] : counts) shares.add(percent * prompt / all);
+        statistics::SampleMean prompt_shares;
+        for (const auto& [prompt, all] : counts) prompt_shares.add(percent * prompt / all);
         findings.push_back(
             {.what = what,
              .expected = percent * chance_of_quorum(signers, online),
-             .simulated = shares.mean(),
-             .interval = interval_of_shares(shares),
+             .simulated = prompt_shares.mean(),
+             .interval = interval_of_shares(prompt_shares),
              .samples = runs,
              .wrong = WrongModel{"signers who are online for a tenth less",
                                  percent * chance_of_quorum(signers, 0.9 * online)}});

@@ -49,7 +49,8 @@ VALUES = {
     "churn.until": ["3 h"], "churn.share": [0.5], "churn.online_mean": ["20 min"], "churn.offline_mean": ["5 min", "3 h"],
     "attack.kind": STRATEGIES, "attack.attacker": [0, 7], "attack.victim": [3], "attack.hash_share": [0.2, 0.4],
     "attack.gamma": [0, 0.5, 1], "attack.trail": [2], "attack.branch_max": [4], "attack.connections": [0.5],
-    "attack.confirmations": [1, 6], "attack.groups": [4],
+    "attack.confirmations": [1, 6], "attack.groups": [4], "attack.signers": [2],
+    "finality.confirmations": [1, 20], "finality.stall_min": ["1 min"],
     "fault": [[{"kind": "partition", "at": 100, "participants": side}, {"kind": "heal", "at": 400}]
               for side in ([0, 1, 2], [1, 4], [7])]
     + [[{"kind": "leave", "at": 1, "participants": [1, 2, 3, 4]}, {"kind": "restart", "at": 10**5, "participants": [1, 2, 3, 4]}]],

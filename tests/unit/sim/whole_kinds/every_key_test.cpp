@@ -14,8 +14,14 @@ namespace bezant::sim::test {
 namespace {
 
 /// These say what a run is called, or how it is watched.
-const std::set<std::string_view> keys_of_no_run{
-    "name", "description", "names", "encode_messages", "checkers", "accept_deviations"};
+const std::set<std::string_view> keys_of_no_run{"name",
+                                                "description",
+                                                "names",
+                                                "encode_messages",
+                                                "checkers",
+                                                "accept_deviations",
+                                                "finality.confirmations",
+                                                "finality.stall_min"};
 
 /// Values for a key. A limit changes a run only where it is reached, so some are extreme.
 std::vector<std::string> values_of(const ScenarioKey& key) {

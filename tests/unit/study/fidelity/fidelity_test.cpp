@@ -119,6 +119,27 @@ TEST(Fidelity, FindsATenthMoreHashRate) {
         "");
 }
 
+TEST(Fidelity, AgreesOnTheFinalityOfSigners) {
+    EXPECT_EQ(disagreement_with("finality", quick), "");
+}
+
+TEST(Fidelity, FindsMessagesOfSignersThatTakeTenMillisecondsLonger) {
+    EXPECT_NE(
+        disagreement_with("finality", quick,
+                          [](sim::Scenario& scenario) { scenario.link.jitter = milliseconds(20); }),
+        "");
+}
+
+TEST(Fidelity, AgreesOnTheTimeWithAQuorum) { expect_good("quorum"); }
+
+TEST(Fidelity, FindsSignersWhoAreAwayForTwiceAsLong) {
+    EXPECT_NE(disagreement_with("quorum", quick,
+                                [](sim::Scenario& scenario) {
+                                    scenario.churn.offline_mean = scenario.churn.offline_mean * 2;
+                                }),
+              "");
+}
+
 TEST(Fidelity, AgreesOnRevenue) { expect_good("revenue"); }
 
 TEST(Fidelity, FindsAMinerThatWinsATenthMoreThanItsShare) {
