@@ -19,6 +19,9 @@ namespace bezant::python {
 Simulation::Simulation(const Setup& setup, const py::object& callbacks, bool tables,
                        bool messages) {
     sim::OwnBehaviour own = behaviour_of(callbacks, control_);
+    if (own.fork_choice && setup.loaded.scenario.network.signers > 0)
+        throw Raised{input_error("a signed chain has no forks to choose from",
+                                 "remove fork_choice, or set network.signers to 0")};
     own.pulse = [this] { pulse(); };
     work([&] {
         loaded_ = setup.loaded;

@@ -91,6 +91,10 @@ class Steps(TestCase):
         self.assertEqual(run.payments.undone.sum(), run.summary["finality"]["undone"])
         self.assertTrue(run.summary["attack"]["succeeded"] and run.payments.undone.any())
 
+    def test_a_rule_for_forks_is_not_ignored_on_a_signed_network(self):
+        with self.refuses("no forks to choose from"):
+            bezant.World("signed", fork_choice=lambda fork: True)
+
     def test_nobody_mines_on_a_signed_network(self):
         for who in "Alice", "Judy":
             with self.refuses("signers propose blocks by themselves when a payment waits"):

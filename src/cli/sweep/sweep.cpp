@@ -229,6 +229,7 @@ Command add_sweep(CLI::App& program) {
         ->allow_extra_args(false);
     option("--measure", options->choice.changes.measures, "NAME",
            "Keep and print only this measure, such as finality.p50_seconds; may be repeated")
+        ->delimiter(',')
         ->allow_extra_args(false);
     option("--threads", options->threads, "NUMBER",
            "Number of runs at the same time (default: one per processor)")

@@ -94,6 +94,26 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
     return deviation;
 }
 
+/// A round waits until a stall is over, so each stall meets the payments of only one round. Warns
+/// if those are too few for the 90th percentile, although the stalls took more than a tenth of the
+/// run.
+std::optional<Deviation> compare_payments_in_stalls(const EndedRun& run) {
+    const auto stalled =
+        ratio(static_cast<std::uint64_t>(run.stalls.total.microseconds),
+              static_cast<std::uint64_t>(run.census.hash_rates.span().microseconds));
+    const double met = ratio(run.stalls.count, run.census.rounds);
+    if (run.scenario.workload.kind != WorkloadKind::rounds || stalled <= 0.1 || met > 0.1)
+        return std::nullopt;
+    return Deviation{
+        .kind = DeviationKind::load,
+        .asked = stalled,
+        .happened = met,
+        .warning = sentence("the chain stalled for {:.0f} % of the run, but only {:.0f} % of the "
+                            "payments met a stall, because a round waits for the repair; "
+                            "set workload.kind = \"stream\" with a rate and a duration",
+                            100 * stalled, 100 * met)};
+}
+
 std::optional<Deviation> compare_user_payments(const EndedRun& run) {
     const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::user);
     if (tally.made == tally.due) return std::nullopt;

@@ -17,11 +17,13 @@ struct EndedRun {
     const Scenario& scenario;  ///< as the attack has prepared it
     const Census& census;
     std::uint64_t height = 0;  ///< of the main chain
+    Summary::Stalls stalls{};
 };
 
 // Each of these compares one quantity, and returns nothing if it is as asked.
 [[nodiscard]] std::optional<Deviation> compare_workload_payments(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_user_payments(const EndedRun& run);
+[[nodiscard]] std::optional<Deviation> compare_payments_in_stalls(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_block_interval(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_hash_shares(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_length(const EndedRun& run);
@@ -32,6 +34,7 @@ struct EndedRun {
     std::vector<Deviation> all;
     const bool is_mined = run.scenario.network.signers == 0;
     for (const auto& found : {compare_workload_payments(run), compare_user_payments(run),
+                              is_mined ? std::nullopt : compare_payments_in_stalls(run),
                               is_mined ? compare_block_interval(run) : std::nullopt,
                               is_mined ? compare_hash_shares(run) : std::nullopt,
                               run.census.faults.wrong_parts(), compare_length(run)})

@@ -128,7 +128,9 @@ void Measurement::accepted(ParticipantId who, BlockIndex block, Time at) {
     const Duration after = at - history.published_at();
     ++history.holders;
     if (history.holders == half_of(participants_)) history.half = after;
-    if (history.holders == nine_tenths_of(participants_)) history.nine_tenths = after;
+    // A participant whose event came later may have had a faster disk.
+    if (history.holders == nine_tenths_of(participants_))
+        history.nine_tenths = std::max(after, history.half);
 }
 
 void Measurement::refused(BlockIndex block, Reason reason) {

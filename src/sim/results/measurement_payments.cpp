@@ -92,7 +92,7 @@ void Measurement::add_payment_times(Summary& summary, BlockIndex tip, Time end,
     if (!archive_.parameters().is_signed()) finality.confirmations = final_depth_;
     finality.lost = close_undone(tip);
     finality.undone = undone_.size();
-    summary.stalls = stalls_among(std::move(to_block), end, stall_min);
+    summary.stalls = stalls_among(to_block, end, stall_min);
 }
 
 }  // namespace bezant::sim

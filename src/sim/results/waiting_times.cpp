@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace bezant::sim {
 
@@ -36,20 +37,29 @@ Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end) {
     return result;
 }
 
-Summary::Stalls stalls_among(std::vector<Wait> waits, Time end, Duration stall_min) {
-    const auto end_of = [end](const Wait& wait) { return wait.until.value_or(end); };
-    std::ranges::sort(waits, std::greater{}, end_of);
+Summary::Stalls stalls_among(std::span<const Wait> waits, Time end, Duration stall_min) {
+    std::map<Time, Time> oldest;  // the beginning of the oldest wait, by the moment of its end
+    for (const auto& [since, until] : waits) {
+        if (!until) continue;
+        Time& first = oldest.try_emplace(*until, since).first->second;
+        first = std::min(first, since);
+    }
     Summary::Stalls stalls;
-    Time oldest = end;  // the beginning of the oldest wait that lasts until this one's end
-    for (std::size_t i = 0; i < waits.size(); ++i) {
-        oldest = std::min(oldest, waits[i].since);
-        const Time begin = i + 1 < waits.size() ? std::max(oldest, end_of(waits[i + 1])) : oldest;
-        const Duration span = std::max(Duration{}, end_of(waits[i]) - begin);
-        stalls.longest = std::max(span, stalls.longest.value_or(span));
-        if (span < stall_min || span == Duration{}) continue;
+    const auto add = [&](Duration span) {
+        stalls.longest = std::max(span, stalls.longest.value_or(Duration{}));
+        if (span < stall_min || span <= Duration{}) return;
         ++stalls.count;
         stalls.total = stalls.total + span;
+    };
+    std::optional<Time> previous;
+    for (const auto& [until, since] : oldest) {
+        add(until - std::max(since, previous.value_or(since)));
+        previous = until;
     }
+    Duration last;
+    for (const auto& [since, until] : waits)
+        if (!until && previous <= since) last = std::max(last, end - since);
+    if (!waits.empty()) add(last);
     return stalls;
 }
 

@@ -94,6 +94,17 @@ void doubt_discovered_links(LoadedScenario& loaded) {
         span_text(scenario.link.latency_max)));
 }
 
+void doubt_announcements_of_signers(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.network.signers == 0 || scenario.participant.announce_interval <= Duration{} ||
+        std::ranges::count(scenario.keys_given, "participant.announce_interval") == 0)
+        return;
+    loaded.doubts.emplace_back(
+        "with signers a lone payment is announced at once; participant.announce_interval only "
+        "limits "
+        "the pause within a burst, of some milliseconds");
+}
+
 void doubt_small_messages(LoadedScenario& loaded) {
     const RelaySettings& relay = loaded.scenario.relay;
     if (relay.push != RelayPush::all) return;
@@ -115,6 +126,7 @@ void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
     doubt_long_search(loaded);
     doubt_idle_changes(loaded);
     doubt_discovered_links(loaded);
+    doubt_announcements_of_signers(loaded);
     const Scenario& scenario = loaded.scenario;
     if (scenario.model != Model::relay) return;
     doubt_unequal_links(loaded);

@@ -69,7 +69,7 @@ void check_dishonest_signers(Checks& checks, const Scenario& scenario) {
     checks.need(attack.attacker < all, "attack.attacker", "the attacker is no signer",
                 fmt::format("choose one from 0 to {}", all - 1));
     checks.need(attack.attacker + attack.signers <= all, "attack.signers",
-                fmt::format("there are only {} from attack.attacker on",
+                fmt::format("from attack.attacker on, the network has only {}",
                             counted(all - attack.attacker, "signer")),
                 "lower it, or raise network.signers");
     checks.need(attack.signers + 2 <= scenario.participants, "attack.signers",
@@ -82,7 +82,8 @@ void check_dishonest_signers(Checks& checks, const Scenario& scenario) {
 void check_signers(Checks& checks, const Scenario& scenario) {
     if (scenario.network.signers == 0) return;
     checks.need(scenario.network.signers <= scenario.participants, "network.signers",
-                "there are fewer participants", "lower it");
+                fmt::format("there are only {} participants", scenario.participants),
+                "lower it, or raise participants");
     const auto refuse = [&](bool is_so, std::string_view key) {
         checks.need(!is_so, key, "this needs mining, but network.signers lets blocks be signed",
                     "leave it out, as the scenario 'signed' does, or set network.signers = 0");
@@ -98,7 +99,7 @@ void check_signers(Checks& checks, const Scenario& scenario) {
     checks.need(
         scenario.workload.kind == WorkloadKind::rounds || scenario.workload.duration > Duration{},
         "workload.duration", "signers make no block without a payment, so the stream may never end",
-        "give it a duration");
+        "set workload.duration");
 }
 
 bool searches_nonces(const Scenario& scenario) {

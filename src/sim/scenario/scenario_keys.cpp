@@ -68,8 +68,9 @@ std::vector<KeyEntry> network_keys() {
     return {
         entry("network.rules", networks(), FIELD(network.rules),
               "The built-in network whose rules apply; the keys below change some of them."),
-        entry("network.signers", whole_number(0, signers_max), FIELD(network.signers),
-              "The number of signers, who are the first participants; 0: blocks are mined."),
+        entry(
+            "network.signers", whole_number(0, signers_max), FIELD(network.signers),
+            "How many of the first participants sign the blocks, at most 16; 0: blocks are mined."),
         entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
               "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
               "exact distribution."),

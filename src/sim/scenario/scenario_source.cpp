@@ -215,6 +215,7 @@ std::vector<std::string> doubts_about(const Scenario& scenario, const Source& so
                         "write \"{} ms\"",
                         location_of_key(key, source, settings), key, count, count));
     };
+    check("link.latency", scenario.link.latency_min);
     check("link.latency_min", scenario.link.latency_min);
     check("link.latency_max", scenario.link.latency_max);
     check("link.jitter", scenario.link.jitter);
@@ -387,6 +388,10 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
     if (source->is_built_in) lift_inherited_limits(scenario, is_flagged);
+    // A stream with signers may have lost its duration.
+    if (auto checked = scenario.network.signers > 0 ? check_scenario(scenario) : Result<void>{};
+        !checked)
+        return wrong(checked.error());
     lift_time_limit(scenario);
     std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
     if (source->is_built_in) raise_allocation(scenario, *settings);

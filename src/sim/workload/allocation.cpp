@@ -5,6 +5,7 @@
 #include <bit>
 #include <cmath>
 
+#include <set>
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/scenario_file.hpp"
@@ -45,27 +46,33 @@ double payments_in(Duration span, const WorkloadSettings& workload) {
 }
 
 /// Returns how many payments the faults of a mined network may keep from their blocks: those from
-/// the first fault or loss of hash rate until the last repair, or until the end without one. Churn
-/// counts if it can take all of a few miners away.
+/// the first fault or loss of hash rate until the end, or until the last fault if that is a repair.
+/// Churn counts if it can take all of a few miners away.
 double payments_in_outage(const Scenario& scenario, const LoadPerBlock& load) {
     const WorkloadSettings& workload = scenario.workload;
-    std::vector<Duration> moments;
-    for (const Fault& fault : scenario.faults)
-        if (fault.kind != FaultKind::clock_skew) moments.push_back(fault.at);
-    for (const HashRateChange& change : scenario.hash_rate_changes) moments.push_back(change.at);
-    double payments = 0;
-    if (!moments.empty()) {
-        const auto [first, last] = std::ranges::minmax(moments);
-        const double until_end =
-            std::max(payments_in(workload.duration, workload), load.payments * load.blocks);
-        payments = (first == last ? until_end : payments_in(last, workload)) -
-                   payments_in(first, workload);
+    const double all =
+        std::max(payments_in(workload.duration, workload), load.payments * load.blocks);
+    double first = all;
+    double last = 0;
+    if (!scenario.faults.empty()) {
+        using enum FaultKind;
+        const auto [earliest, latest] = std::ranges::minmax(scenario.faults, {}, &Fault::at);
+        const bool is_repair =
+            latest.kind == heal || latest.kind == restart || latest.kind == reconnect;
+        first = payments_in(earliest.at, workload);
+        last = is_repair ? payments_in(latest.at, workload) : all;
     }
+    for (const HashRateChange& change : scenario.hash_rate_changes) {
+        if (change.factor >= one_million) continue;
+        first = std::min(first, payments_in(change.at, workload));
+        last = std::max(last, all);
+    }
+    double payments = std::max(0.0, last - first);
     if (scenario.churn.until > Duration{} &&
         (scenario.mining.miners || !scenario.mining.shares.empty()))
         payments +=
             payments_in(std::min(scenario.churn.until, scenario.churn.offline_mean * 6), workload);
-    return std::max(0.0, payments);
+    return payments;
 }
 
 WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& parameters) {
@@ -101,6 +108,24 @@ WaitingPayments waiting_in_rounds(const WorkloadSettings& workload, const Parame
     return {.often = load.payments + load.backlog(), .at_most = 3 * load.payments + load.backlog()};
 }
 
+/// Returns how many participants make the payments of an outage. Those that are off make none.
+double payers_of(const Scenario& scenario) {
+    const std::vector<std::uint32_t> attackers = attackers_of(scenario.attack);
+    std::set<std::uint32_t> absent{attackers.begin(), attackers.end()};
+    for (const Fault& fault : scenario.faults) {
+        if (fault.kind == FaultKind::crash || fault.kind == FaultKind::leave)
+            absent.insert(fault.participants.begin(), fault.participants.end());
+    }
+    double payers = scenario.participants - static_cast<double>(absent.size());
+    if (const ChurnSettings& churn = scenario.churn;
+        scenario.network.signers > 0 && churn.until > Duration{}) {
+        const auto offline = static_cast<double>(churn.offline_mean.microseconds);
+        const auto cycle = offline + static_cast<double>(churn.online_mean.microseconds);
+        payers *= 1 - offline / cycle * churn.share / one_million;
+    }
+    return std::max(1.0, payers);
+}
+
 /// Returns how many coins each participant needs; 0 if nobody pays.
 double coins_needed(const Scenario& scenario) {
     const WorkloadSettings& workload = scenario.workload;
@@ -110,8 +135,7 @@ double coins_needed(const Scenario& scenario) {
                                         : waiting_in_rounds(workload, parameters);
     if (waiting.often == 0) return 0;
     const double all = scenario.participants;
-    const double payers =
-        std::max(1.0, all - static_cast<double>(attackers_of(scenario.attack).size()));
+    const double payers = payers_of(scenario);
     if (waiting.often <= payers) return 1;
     return std::max(
         1.0, std::min(std::ceil(waiting.at_most / payers), std::floor(allocated_coins_max / all)));
@@ -145,7 +169,10 @@ double expected_blocks(const Scenario& scenario) {
 Duration stall_min_of(const Scenario& scenario) {
     if (scenario.finality.stall_min) return *scenario.finality.stall_min;
     if (scenario.network.signers > 0) return seconds(10);
-    return std::min(expected_block_interval(scenario), scenario.virtual_time_max) * 10;
+    // Miners rest while the payments of a round spread.
+    const WorkloadSettings& workload = scenario.workload;
+    return std::min(expected_block_interval(scenario), scenario.virtual_time_max) * 10 +
+           (workload.kind == WorkloadKind::rounds ? workload.spread_time : Duration{});
 }
 
 Amount allocation_for_workload(const Scenario& scenario) {

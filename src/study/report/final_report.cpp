@@ -256,17 +256,27 @@ void print_times(std::ostream& out, const TextStyle& style, const sim::Summary& 
     if (finality.undone > 0) out << wrapped(style, "  ", undone_text(finality), Tone::bad);
 }
 
-void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summary& summary,
-                      bool is_signed) {
+std::string agreement_text(const sim::ObservedWorld& world, const sim::Summary::Agreement& end) {
+    if (end.tips != 1) {
+        return fmt::format("  No agreement: {} different tips{}\n", end.tips,
+                           end.is_halted ? ", and the chain has stopped" : "");
+    }
+    std::size_t off = 0;
+    for (sim::ParticipantId who = 0; who < world.size(); ++who) off += world.tip_of(who) ? 0U : 1U;
+    return fmt::format("  {} agree on block {}, {}{}\n",
+                       off == 0 ? fmt::format("All {}", world.size())
+                                : fmt::format("{} of {}", world.size() - off, world.size()),
+                       end.height.value, short_hash(end.tip),
+                       off == 0 ? "" : fmt::format("; {} off", counted(off, "is", "are")));
+}
+
+void print_conclusion(std::ostream& out, const TextStyle& style, const sim::ObservedWorld& world,
+                      const sim::Summary& summary) {
     const auto& payments = summary.transactions;
-    const bool agreed = summary.agreement.tips == 1;
+    const bool is_signed = world.archive().parameters().is_signed();
     out << '\n' << heading(style, "Outcome");
-    out << toned(
-        style, agreed ? Tone::good : Tone::bad,
-        agreed ? fmt::format("  All {} agree on block {}, {}\n", summary.participants,
-                             summary.agreement.height.value, short_hash(summary.agreement.tip))
-               : fmt::format("  No agreement: {} different tips{}\n", summary.agreement.tips,
-                             summary.agreement.is_halted ? ", and the chain has stopped" : ""));
+    out << toned(style, summary.agreement.tips == 1 ? Tone::good : Tone::bad,
+                 agreement_text(world, summary.agreement));
     out << fmt::format("  {}: {} confirmed, {} pending, {} rejected\n",
                        counted(payments.created, "payment", "payments"), payments.confirmed,
                        payments.pending, payments.rejected);
@@ -299,7 +309,7 @@ void print_final_report(std::ostream& out, const TextStyle& style, const People&
     if (!world.archive().parameters().is_signed()) print_lost(out, style, world, people, summary);
     print_counts(out, style, summary);
     if (summary.compact_blocks) print_compact_blocks(out, style, *summary.compact_blocks);
-    print_conclusion(out, style, summary, world.archive().parameters().is_signed());
+    print_conclusion(out, style, world, summary);
 }
 
 namespace {

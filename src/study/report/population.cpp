@@ -40,7 +40,8 @@ std::string quantiles_text(const sim::Summary::Confirmation& times) {
 
 bool has_time_to_show(const sim::Summary::Finality& finality) {
     const sim::Summary::Confirmation& times = finality.times;
-    return times.samples + times.censored > 0 && (!finality.confirmations || !times.is_bound(0.5));
+    return times.samples + times.censored > 0 &&
+           (!finality.confirmations || times.samples > times.censored);
 }
 
 std::string finality_words(const sim::Summary::Finality& finality) {

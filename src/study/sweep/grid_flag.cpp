@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include <algorithm>
+#include <cctype>
 #include "core/text/toml_reader.hpp"
 
 namespace bezant::sweep {
@@ -36,6 +38,16 @@ std::vector<std::string> split_values(std::string_view text) {
     return parts;
 }
 
+/// 0 needs no unit.
+bool is_bare_number(const std::string& value) {
+    return value.find_first_not_of("0123456789._") == value.npos && value != "0";
+}
+
+bool has_unit(const std::string& value) {
+    return std::isdigit(static_cast<unsigned char>(value.front())) != 0 &&
+           std::isalpha(static_cast<unsigned char>(value.back())) != 0;
+}
+
 }  // namespace
 
 Result<toml::table> grid_table_of(std::string_view flag) {
@@ -44,8 +56,12 @@ Result<toml::table> grid_table_of(std::string_view flag) {
     const std::size_t sign = flag.find('=');
     if (sign == flag.npos) return unexpected(wrong);
     std::vector<std::string> values = split_values(flag.substr(sign + 1));
+    if (std::ranges::any_of(values, &std::string::empty)) return unexpected(wrong);
+    if (std::ranges::any_of(values, is_bare_number) && std::ranges::any_of(values, has_unit)) {
+        return unexpected(Error{.what = "only some of the values have a unit",
+                                .advice = "give each its own, as in 10ms,50ms,1s"});
+    }
     for (std::string& value : values) {
-        if (value.empty()) return unexpected(wrong);
         // A shell may have removed the quotes.
         if (!parse_toml("value = " + value)) value = fmt::format("'''{}'''", value);
     }

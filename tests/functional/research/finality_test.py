@@ -55,6 +55,32 @@ class FinalityTest(ProgramTest):
                 self.assertGreater(run["transactions"]["created"], 90)
                 self.assertGreater(run["finality"]["p90_seconds"], 700)
 
+    def test_those_who_stay_have_the_coins_for_all_payments(self):
+        load = [*STREAM, "workload.duration=10min", "workload.payments_per_1000_seconds=300"]
+        fading = "hash_rate=[{at=50, participants=[0], factor=0.001}, {at=60, participants=[1], factor=0.001}]"
+        for outage in (["network.signers=4", 'fault=[{kind="crash", at=9, participants=[0, 1, 2, 3]}]'],
+                       ["network.proof_of_work=sampled", "mining.miners=2", fading]):
+            self.assertEqual(self.summary("classroom", *load, *outage)["warnings"], [], outage)
+
+    def test_rounds_that_hide_an_outage_warn(self):
+        cut = 'fault=[{kind="partition", at=0.5, participants=[0, 1, 6, 7]}, {kind="heal", at=600}]'
+        self.assertIn("a round waits for the repair", self.summary("signed", cut, "workload.rounds=12")["warnings"][0])
+
+    def test_a_victim_that_never_pays_is_no_proof_against_censorship(self):
+        run = self.summary("censor", "workload.duration=5s", 'fault=[{kind="crash", at=0, participants=[9]}]')
+        self.assertIn("made no payment", run["warnings"][0])
+
+    def test_one_that_is_off_is_not_said_to_agree_and_half_have_a_block_before_most(self):
+        text = self.run_good("simulate", "signed", "--topology=complete", "--set=link.latency=100ms", "--out=out",
+                             '--set=fault=[{kind="crash", at=4, participants=[9]}]')
+        self.assertRegex(text, r"9 of 10 agree on block \d+, \w+; 1 is off")
+        with open(self.folder / "out/blocks.csv", newline="") as file:
+            self.assertEqual([row for row in csv.DictReader(file) if int(row["half_us"]) > int(row["nine_tenths_us"])], [])
+
+    def test_an_interval_of_announcements_that_signers_ignore_gets_a_warning(self):
+        run = self.summary("censor", "workload.duration=30s", "participant.announce_interval=2s")
+        self.assertIn("announced at once", run["warnings"][0])
+
     def test_a_halted_chain_without_pings_comes_to_an_end(self):
         run = self.summary("signed", "topology.generator=complete", "participant.ping_interval=0", "participant.fee_floor_interval=0",
                            'fault=[{kind="crash", at=0.5, participants=[1, 2]}]')
@@ -70,6 +96,7 @@ class FinalityTest(ProgramTest):
 
     def test_an_attack_must_suit_the_network(self):
         self.assert_refused(USAGE, "needs mining", "simulate", "signed", "--attack", "majority")
+        self.assert_refused(USAGE, "set workload.duration", "simulate", "censor", "--set", "workload.blocks=10")
         self.assert_refused(USAGE, "needs signers", "simulate", "censor", "--set", "network.signers=0")
         self.assert_refused(USAGE, "only 4 signers", "simulate", "censor", "--set", "attack.signers=5")
         self.assert_refused(USAGE, "one of the dishonest", "simulate", "censor", "--set", "attack.signers=2", "--set", "attack.victim=1")

@@ -45,7 +45,7 @@ class GridTest(ProgramTest):
     def test_a_wrong_grid_is_blamed_on_its_flag(self):
         for grid, words in [("link.loss", "not KEY=VALUE"), ("link.loss=0.1,,0.2", "not KEY=VALUE"), ("link.los=0.1", "link.loss"),
                             ("link.loss=0.1,2", "wrong value"), ("link.loss=0.1,0.1", "twice"), ("seed=1,2", "same seeds"),
-                            ("link.loss=0.1\nlink.jitter=1", "--grid")]:
+                            ("link.loss=0.1\nlink.jitter=1", "--grid"), ("link.latency=10,50,100ms", "have a unit")]:
             with self.subTest(grid):
                 self.assert_refused(USAGE, words, "sweep", "classroom", "--grid", grid)
         self.assert_refused(USAGE, "already", "sweep", "--grid=link.loss=0,0.1", "--grid=link.loss=0.2")

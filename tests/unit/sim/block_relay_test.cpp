@@ -112,15 +112,22 @@ struct LackedCounts final : Observer {
 
     void delivered(const ObservedWorld&, ParticipantId, ParticipantId to,
                    const Message& message) override {
+        if (const auto* sent = std::get_if<PaymentMessage>(&message))
+            received.emplace(sent->payment.value, to);
         const auto* compact = std::get_if<CompactBlock>(&message);
         if (compact == nullptr || !asked.emplace(compact->block.value, to).second) return;
         const Participant& receiver = *world.participant(to);
         if (receiver.chain().has_body(compact->block)) return;
         ++incomplete;
-        for (const TransactionIndex payment : world.archive().body(compact->block).subspan(1))
-            missing += receiver.mempool().contains(payment) ? 0U : 1U;
+        for (const TransactionIndex payment : world.archive().body(compact->block).subspan(1)) {
+            const bool is_held =
+                receiver.mempool().contains(payment) || received.contains({payment.value, to});
+            missing += is_held ? 0U : 1U;
+        }
     }
 
+    std::set<std::pair<std::uint32_t, ParticipantId>>
+        received;  ///< an orphan waits outside the pool
     const World& world;
     std::set<std::pair<std::uint32_t, ParticipantId>> asked;
     std::uint64_t incomplete = 0;

@@ -244,6 +244,8 @@ TEST(CheckScenario, RefusesMiningStrategiesWithHalfOfTheHashRate) {
         Scenario scenario = read(*built_in_file("classroom.toml"));
         scenario.attack.kind = attack.kind;
         if (attack.kind == AttackKind::eclipse) continue;  // it needs discovery
+        if (attack.kind == AttackKind::double_sign || attack.kind == AttackKind::censor)
+            continue;  // nobody mines there
         const bool is_strategy =
             attack.kind >= AttackKind::selfish && attack.kind <= AttackKind::optimal_selfish;
         scenario.attack.hash_share = one_million / 2 - 1;

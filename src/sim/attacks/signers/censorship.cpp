@@ -129,12 +129,24 @@ AttackOutcome Censorship::outcome(const World& world) const {
                            quorum_of(all), counted(all, "signer"), honest),
         .story = story_.steps(),
         .theory_odds = {}};
-    if (honest < quorum_of(all))
+    if (payments_ == 0) {
+        outcome.detail += "Without a payment of the victim, the run shows nothing.";
+        outcome.deviations.push_back(
+            {.kind = DeviationKind::load,
+             .asked = 1,
+             .happened = 0,
+             .warning =
+                 sentence("{} made no payment that could be censored: it was off, or had no coin",
+                          named(victim_))});
+    } else if (honest < quorum_of(all)) {
         outcome.detail += "So no block is final without a dishonest signer's vote.";
-    else if (outcome.succeeded)
-        outcome.detail += "But faults or dishonest signers kept the payments or votes from them.";
-    else
+    } else if (outcome.succeeded) {
+        outcome.detail +=
+            "But the payments or the votes did not reach them: each path had a dishonest signer or "
+            "a fault.";
+    } else {
         outcome.detail += "So a payment only waits for the turn of an honest proposer.";
+    }
 
     const auto add = [&](const char* name, const char* meaning, double value) {
         outcome.figures.push_back({name, meaning, value, std::nullopt});

@@ -197,6 +197,8 @@ constexpr std::array key_entries{
     WordsEntry{"network.signers", "Signers"},
     WordsEntry{"finality.confirmations", "Confirmations that make a block final"},
     WordsEntry{"attack.signers", "Dishonest signers"},
+    WordsEntry{"attack.hash_share with attack.signers",
+               "Dishonest share of the hash rate, or of the signers"},
     WordsEntry{"attack.kind", "Attack"},
     WordsEntry{"attack.hash_share", "Attacker's share of the hash rate"},
     WordsEntry{"attack.gamma", "Others' hash rate on the attacker's block in a tie"},
@@ -258,6 +260,10 @@ Words words_of_measure(std::string_view measure) {
     if (auto words = words_in(measure_entries, measure)) return *std::move(words);
     if (measure.starts_with(figures_prefix)) measure.remove_prefix(figures_prefix.size());
     return words_from_name(measure);
+}
+
+std::optional<Words> words_of_tied_keys(std::string_view keys) {
+    return keys.contains(' ') ? words_in(key_entries, keys) : std::nullopt;
 }
 
 Words words_of_key(std::string_view key) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -28,5 +29,9 @@ struct Words {
 
 /// Whether a measure is the theory of another one.
 [[nodiscard]] bool is_theory(std::string_view measure);
+
+/// Returns the words for keys that vary together, "ONE with OTHER", if they have words of their
+/// own.
+[[nodiscard]] std::optional<Words> words_of_tied_keys(std::string_view keys);
 
 }  // namespace bezant::sweep

@@ -157,6 +157,7 @@ Result<CellLayout> layout_of(const Plan& plan) {
             series_keys.push_back(key);
         }
     }
+    if (const auto both = words_of_tied_keys(layout.keys)) layout.axis.label = both->text;
     layout.legend_title = legend_title_of(plan, series_keys, words);
     for (const auto& cell : plan.cells) {
         auto& categories = layout.axis.categories;

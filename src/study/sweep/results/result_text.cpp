@@ -120,8 +120,8 @@ std::vector<std::size_t> shown_measures(const Plan& plan, const Results& results
         return shown;
     }
     for (const std::string_view name :
-         {"attack.figures.revenue_share", "attack.succeeded", "stale_share", "propagation.p50_ms",
-          "finality.p50_seconds", "finality.undone", "stalls.total_seconds"}) {
+         {"attack.figures.revenue_share", "attack.succeeded", "finality.p50_seconds",
+          "finality.undone", "stalls.total_seconds", "stale_share", "propagation.p50_ms"}) {
         for (std::size_t i = 0; i < results.measures.size(); ++i) {
             const auto is_zero = [](const Estimate& each) { return each.mean.value_or(0) == 0; };
             if (results.measures[i].name == name &&

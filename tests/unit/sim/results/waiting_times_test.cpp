@@ -49,45 +49,30 @@ TEST(WaitingTimes, AreThePlainQuantilesIfAllHaveEnded) {
     }
 }
 
-/// Finds the stalls second by second.
-Summary::Stalls naive_stalls(const std::vector<Wait>& waits, Time end, Duration stall_min) {
-    Summary::Stalls stalls{.count = 0, .total = {}, .longest = Duration{}};
-    Duration span;
-    for (Time now; now < end; now = now + seconds(1)) {
-        const auto waits_now = [&](const Wait& each) {
-            return each.since <= now && now < each.until.value_or(end);
-        };
-        if (std::ranges::any_of(waits, waits_now)) span = span + seconds(1);
-        if (std::ranges::count(waits, now + seconds(1), &Wait::until) == 0 &&
-            now + seconds(1) < end)
-            continue;
-        stalls.longest = std::max(span, *stalls.longest);
-        if (span >= stall_min) {
-            ++stalls.count;
-            stalls.total = stalls.total + span;
-        }
-        span = {};
-    }
-    return stalls;
+Wait wait_of(std::int64_t since, std::optional<std::int64_t> until) {
+    const auto time_of = [](std::int64_t count) { return Time{} + seconds(count); };
+    return {time_of(since), until.transform(time_of)};
 }
 
-TEST(Stalls, AreTheSpansInWhichAWaitGoesOnAndNoneEnds) {
-    const Time end = Time{} + seconds(60);
+TEST(Stalls, LastFromTheFirstPaymentOfAnOutageUntilItsEnd) {
+    const Time end = Time{} + seconds(100);
     EXPECT_FALSE(stalls_among({}, end, seconds(5)).longest);
+    const std::array waits{wait_of(1, 2),   wait_of(10, 40), wait_of(30, 40), wait_of(35, 47),
+                           wait_of(50, 51), wait_of(80, {}), wait_of(90, {})};
+    const Summary::Stalls stalls = stalls_among(waits, end, seconds(5));
+    EXPECT_EQ(std::tuple(stalls.count, stalls.total, stalls.longest),
+              std::tuple(3U, seconds(30 + 7 + 20), seconds(30)));
+}
+
+TEST(Stalls, AreNotMadeOfIdleTimeByPaymentsThatOthersOvertake) {
     Random random{1};
-    for (int run = 0; run < 500; ++run) {
-        std::vector<Wait> waits(1 + random.index_below(8));
-        for (Wait& wait : waits) {
-            wait.since = Time{} + seconds(random.between(0, 59));
-            const Time until = wait.since + seconds(random.between(1, 20));
-            if (until <= end) wait.until = until;
-        }
-        const Summary::Stalls found = stalls_among(waits, end, seconds(5));
-        const Summary::Stalls expected = naive_stalls(waits, end, seconds(5));
-        EXPECT_EQ(std::tie(found.count, found.total, found.longest),
-                  std::tie(expected.count, expected.total, expected.longest))
-            << run;
+    std::vector<Wait> waits;
+    for (std::int64_t at = 0; at < 2'000; at += 20) {
+        waits.push_back(wait_of(at + 15, at + 16));
+        if (random.chance(1, 4)) waits.push_back(wait_of(at, {}));
     }
+    const Summary::Stalls stalls = stalls_among(waits, Time{} + seconds(2'060), seconds(5));
+    EXPECT_EQ(std::tuple(stalls.count, stalls.longest), std::tuple(0U, seconds(1)));
 }
 
 }  // namespace

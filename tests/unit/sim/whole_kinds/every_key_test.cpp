@@ -65,9 +65,13 @@ Settings pressure_on(std::string_view key, bool is_signed) {
     const Settings paying{"workload.kind=stream",
                           is_signed ? "workload.duration=80s" : "workload.blocks=8",
                           "workload.payments_max=90"};
-    const Settings crowd =
-        paying + Settings{"network.allocation_coins=50", "network.allocation=200",
-                          "workload.payments_per_1000_seconds=50000"};
+    Settings crowd = paying + Settings{"network.allocation_coins=50", "network.allocation=200",
+                                       "workload.payments_per_1000_seconds=50000"};
+    // Signers empty the pool within a second, so the payments must come faster.
+    if (is_signed)
+        crowd =
+            crowd + Settings{"workload.payments_per_1000_seconds=2000000", "workload.duration=2s"};
+    if (key == "participant.announce_interval" && is_signed) return crowd;
     if (key == "network.coinbase_maturity")
         return paying + Settings{"network.allocation=0", "workload.payments_per_1000_seconds=100"};
     if (key.ends_with("_staying")) return {"relay.churning_share=0.5"};
@@ -89,6 +93,7 @@ Settings shrunk(const Scenario& scenario) {
     if (scenario.mining.miners) settings.emplace_back("mining.miners=8");
     const WorkloadSettings& workload = scenario.workload;
     if (workload.kind == WorkloadKind::rounds) return settings + Settings{"workload.rounds=3"};
+    if (scenario.network.signers > 0) return settings + Settings{"workload.payments_max=25"};
     if (workload.blocks == 0 || workload.blocks > 20) settings.emplace_back("workload.blocks=20");
     if (workload.payments_per_1000_seconds > 0) settings.emplace_back("workload.payments_max=15");
     return settings;

@@ -106,8 +106,11 @@ TEST(EveryMeasure, MeansTheSameInBothModels) {
                 if (of_relay_only.contains(name)) continue;
                 if (name == "reorganisations.depth_mean" && whole.at("reorganisations.count") == 0)
                     continue;
-                if (name == "block_interval_seconds" && whole.at("blocks.main_chain") == 0)
-                    continue;
+                // Without a block these are null.
+                const bool needs_block =
+                    name == "block_interval_seconds" || name == "stale_share" ||
+                    name.starts_with("propagation.p") || name.ends_with(".share");
+                if (needs_block && whole.at("blocks.main_chain") == 0) continue;
                 ASSERT_TRUE(whole.contains(name)) << name;
                 differences[name].add(whole.at(name) - value);
             }

@@ -20,6 +20,7 @@ sim::Summary example() {
     summary.scenario = "example";
     summary.seed = 7;
     summary.blocks = {.mined = 5, .main_chain = 4, .stale = 1};
+    summary.propagation.samples = 9;
     summary.propagation.p50 = microseconds(123'456);
     summary.ledger.balanced = true;
     summary.ledger.by_participant = {bezants(1), bezants(2)};
