@@ -122,6 +122,8 @@ void World::Parts::step() {
     prefetch.advance();
     engine.step();
     workload->update();
+    // Halted signers may leave no event behind, after which the last phase could end.
+    if (engine.timeline().empty()) workload->update();
     actions.update();
     if (pruning.is_due()) prune();
 }

@@ -62,7 +62,8 @@ class UpTest(ProgramTest):
                 faults = f'fault=[{{kind="{away}", at=0.5, participants=[0, 1]}}, {{kind="{back}", at=6, participants=[0, 1]}}]'
                 run = json.loads(self.run_good("up", "signed", "--participants=5", "--topology=complete", "--rounds=1", "--json",
                                                "--set", faults))
-                self.assertEqual((run["agreement"]["tips"], run["transactions"]["pending"], run["ledger"]["balanced"]), (1, 0, True))
+                self.assertEqual((run["agreement"]["tips"], run["transactions"]["pending"], run["ledger"]["balanced"]),
+                                 (1, 0, True))
                 self.assertEqual(run["finality"]["samples"], run["transactions"]["created"])
                 # A busy machine may make the payments late, and the repair too, but never early.
                 self.assertGreater(run["virtual_seconds"], 6)

@@ -56,12 +56,17 @@ void RelayEngine::retire_blocks() {
     if (used_slots_.empty()) return;
     RelayBlockIndex common = common_ancestor();
     // A block of another branch that is under way may still become a tip, and needs its ancestors.
-    const RelayBlockIndex settled = common;
+    const auto is_under_way = [this, settled = blocks_[common].height](RelayBlockIndex index) {
+        const RelayBlock& block = blocks_[index];
+        if (!block.slot) return false;
+        const RelayedBlock& relayed = relayed_[*block.slot];
+        return (relayed.pending > 0 && block.height > settled) || !relayed.waiting.empty();
+    };
     for (const std::uint32_t slot : used_slots_) {
-        const RelayedBlock& relayed = relayed_[slot];
-        if ((relayed.pending > 0 && blocks_[relayed.block].height > blocks_[settled].height) ||
-            !relayed.waiting.empty())
-            common = fork_point(common, relayed.block);
+        // A child has the ancestors of its parent, so one walk serves a whole backlog.
+        const RelayBlockIndex block = relayed_[slot].block;
+        if (is_under_way(block) && !is_under_way(blocks_[block].parent))
+            common = fork_point(common, block);
     }
     std::erase_if(used_slots_, [&](std::uint32_t slot) {
         const RelayedBlock& relayed = relayed_[slot];

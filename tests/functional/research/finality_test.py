@@ -30,10 +30,12 @@ class FinalityTest(ProgramTest):
         with open(self.folder / "out/payments.csv", newline="") as file:
             rows = list(csv.DictReader(file))
         self.assertEqual([row["finality_us"] for row in rows], [row["confirmation_us"] for row in rows])
-        self.assertAlmostEqual(statistics.mean(int(row["finality_us"]) for row in rows) / 1e6, halted["finality"]["mean_seconds"], 5)
+        self.assertAlmostEqual(statistics.mean(int(row["finality_us"]) for row in rows) / 1e6,
+                               halted["finality"]["mean_seconds"], 5)
 
     def test_slower_links_delay_a_certificate(self):
-        fast, slow = (self.summary("signed", "fault=[]", f"link.latency={each}")["finality"]["p50_seconds"] for each in ("5ms", "50ms"))
+        fast, slow = (self.summary("signed", "fault=[]", f"link.latency={each}")["finality"]["p50_seconds"]
+                      for each in ("5ms", "50ms"))
         self.assertGreater(slow, 5 * fast)
 
     def test_statistics_without_samples_are_null(self):
@@ -82,8 +84,8 @@ class FinalityTest(ProgramTest):
         self.assertIn("announced at once", run["warnings"][0])
 
     def test_a_halted_chain_without_pings_comes_to_an_end(self):
-        run = self.summary("signed", "topology.generator=complete", "participant.ping_interval=0", "participant.fee_floor_interval=0",
-                           'fault=[{kind="crash", at=0.5, participants=[1, 2]}]')
+        run = self.summary("signed", "topology.generator=complete", "participant.ping_interval=0",
+                           "participant.fee_floor_interval=0", 'fault=[{kind="crash", at=0.5, participants=[1, 2]}]')
         self.assertEqual((run["failure"], run["transactions"]["pending"]), (None, 12))
 
     def test_settings_of_mining_change_no_signed_run_and_are_named(self):
@@ -99,7 +101,8 @@ class FinalityTest(ProgramTest):
         self.assert_refused(USAGE, "set workload.duration", "simulate", "censor", "--set", "workload.blocks=10")
         self.assert_refused(USAGE, "needs signers", "simulate", "censor", "--set", "network.signers=0")
         self.assert_refused(USAGE, "only 4 signers", "simulate", "censor", "--set", "attack.signers=5")
-        self.assert_refused(USAGE, "one of the dishonest", "simulate", "censor", "--set", "attack.signers=2", "--set", "attack.victim=1")
+        self.assert_refused(USAGE, "one of the dishonest", "simulate", "censor", "--set", "attack.signers=2",
+                            "--set", "attack.victim=1")
 
     def test_under_one_partition_miners_fork_and_signers_wait(self):
         small = ["--set=workload.payments_per_1000_seconds=8", "--seeds=2"]
@@ -114,7 +117,8 @@ class FinalityTest(ProgramTest):
 
 class DrawnValuesTest(ProgramTest):
     def test_fees_and_amounts_fill_their_ranges(self):
-        for number, (fees, amounts) in enumerate([((1_000, 15_000), (100_000, 9_000_000)), ((10_000, 30_000), (5_000_000, 15_000_000))]):
+        narrow = [((1_000, 15_000), (100_000, 9_000_000)), ((10_000, 30_000), (5_000_000, 15_000_000))]
+        for number, (fees, amounts) in enumerate(narrow):
             ranges = {"fee": fees, "amount": amounts}
             settings = [f"--set=workload.{name}_{end}={units / 1e8:.8f}" for name, both in ranges.items()
                         for end, units in zip(("min", "max"), both)]

@@ -86,7 +86,8 @@ class InheritedValuesTest(ProgramTest):
                 continue
             small = shrinking(keys)
             runs = [(value, self.simulate(name, small | {key: value}))
-                    for value in LADDERS.get(kind) or re.findall(r'"(.*?)"', kind) if (key, value) != ("network.proof_of_work", "real")]
+                    for value in LADDERS.get(kind) or re.findall(r'"(.*?)"', kind)
+                    if (key, value) != ("network.proof_of_work", "real")]
             for (low, one), (high, other) in itertools.pairwise((value, run) for value, run in runs if run):
                 if one["digest"] != other["digest"] or any(key in warning for warning in one["warnings"] + other["warnings"]):
                     continue
@@ -102,7 +103,8 @@ class InheritedValuesTest(ProgramTest):
             return None, []
         tree = ElementTree.parse(self.folder / out / "network.graphml")
         names = {key.get("id"): key.get("attr.name") for key in tree.iterfind("{*}key")}
-        return {name: [data.text for data in tree.iterfind(f".//{{*}}data[@key='{key}']")] for key, name in names.items()}, summary["warnings"]
+        return {name: [data.text for data in tree.iterfind(f".//{{*}}data[@key='{key}']")]
+                for key, name in names.items()}, summary["warnings"]
 
     def test_a_network_with_values_of_its_own_has_them_in_every_scenario(self):
         bare = {"workload.kind": "stream", "workload.blocks": 1, "network.proof_of_work": "sampled"}

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include <map>
 #include "core/participant/messages/message_codec.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/sim/scenarios.hpp"
@@ -110,12 +111,23 @@ Scenario while_payments_spread(Duration announce_interval, std::uint64_t seed) {
 struct LackedCounts final : Observer {
     explicit LackedCounts(const World& the_world) : world(the_world) {}
 
-    void delivered(const ObservedWorld&, ParticipantId, ParticipantId to,
+    [[nodiscard]] bool wants_messages() const override { return true; }
+    void sent(const ObservedWorld&, ParticipantId from, ParticipantId to, const Message& message,
+              Duration, Duration) override {
+        if (const auto* request = std::get_if<GetCompactBlock>(&message))
+            awaited_from[{request->block.value, from}] = to;
+    }
+
+    void delivered(const ObservedWorld&, ParticipantId from, ParticipantId to,
                    const Message& message) override {
-        if (const auto* sent = std::get_if<PaymentMessage>(&message))
-            received.emplace(sent->payment.value, to);
+        if (const auto* came = std::get_if<PaymentMessage>(&message))
+            received.emplace(came->payment.value, to);
         const auto* compact = std::get_if<CompactBlock>(&message);
-        if (compact == nullptr || !asked.emplace(compact->block.value, to).second) return;
+        if (compact == nullptr) return;
+        // Nobody asks two peers for one block.
+        const auto awaited = awaited_from.find({compact->block.value, to});
+        if (awaited != awaited_from.end() && awaited->second != from) return;
+        if (!asked.emplace(compact->block.value, to).second) return;
         const Participant& receiver = *world.participant(to);
         if (receiver.chain().has_body(compact->block)) return;
         ++incomplete;
@@ -126,10 +138,10 @@ struct LackedCounts final : Observer {
         }
     }
 
-    std::set<std::pair<std::uint32_t, ParticipantId>>
-        received;  ///< an orphan waits outside the pool
     const World& world;
     std::set<std::pair<std::uint32_t, ParticipantId>> asked;
+    std::set<std::pair<std::uint32_t, ParticipantId>> received;  ///< orphans are among these
+    std::map<std::pair<std::uint32_t, ParticipantId>, ParticipantId> awaited_from;
     std::uint64_t incomplete = 0;
     std::uint64_t missing = 0;
 };

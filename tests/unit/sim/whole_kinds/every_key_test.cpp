@@ -79,7 +79,8 @@ Settings pressure_on(std::string_view key, bool is_signed) {
         return {"mining.switch_off_above=0.5", "mining.switch_on_below=0.5"};
     if (key == "participant.mempool_bytes_max" || key == "network.block_bytes_max") return crowd;
     if (key == "participant.fee_floor_interval")
-        return crowd + Settings{"participant.mempool_bytes_max=10000"};
+        return crowd + Settings{"participant.mempool_bytes_max=10000"} +
+               (is_signed ? Settings{"link.latency=2s", "workload.duration=30s"} : Settings{});
     if (key == "workload.duration") return {"workload.blocks=0", "workload.duration=1s"};
     return {};
 }
