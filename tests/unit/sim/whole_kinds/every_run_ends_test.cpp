@@ -83,6 +83,9 @@ TEST(EveryRun, EndsWithEveryAttackAndEveryFault) {
             if (!random.chance(bezant::test::seeds_to_try(100),
                                std::max<std::uint64_t>(100, bezant::test::seeds_to_try(100))))
                 continue;
+            const bool is_signed = attack == "double-sign" || attack == "censor";
+            if (is_signed && !trouble.empty() && trouble.front().starts_with("hash_rate"))
+                continue;  // signers refuse that
             // A strategy turns rounds into a thousand blocks.
             const bool has_rounds = random.chance(1, 2) && !attack.contains("selfish") &&
                                     !attack.contains("stubborn") && attack != "time-warp";

@@ -116,6 +116,7 @@ TEST(EveryMeasure, MeansTheSameInBothModels) {
             }
         }
         for (const auto& [name, difference] : differences) {
+            if (difference.count() < 2) continue;  // it was null in nearly all runs
             const auto [low, high] = difference.interval(0.9999).value();
             // Whole participants take some milliseconds to write a block.
             const double allowed = name.ends_with("_ms") ? 10 : 1e-9;
