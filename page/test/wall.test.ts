@@ -135,7 +135,8 @@ void test("a cut has two ledgers, which stay after the healing until one is long
     waiting: [first],
     gone: [],
   });
-  assert.deepEqual(summaryOf(healed), { payments: 0, blocks: 2, miners: 2, cheats: 0, undone: 1, takenBack: 0 });
+  assert.deepEqual(summaryOf(healed), { payments: 0, blocks: 2, miners: 2, cheats: 0, undone: 1, takenBack: 0, longest: 1 });
+  assert.equal(summaryOf(cutScene(...tied)).longest, 2);
 });
 
 void test("a healing undoes nothing if only one side has mined", () => {

@@ -91,6 +91,8 @@ Reply ClassHost::answer(std::string_view target) const {
     }
     if (path == "/api/report")
         return {.form = Reply::Form::report, .body = class_report(room_.state(), *chronicle)};
+    if (path == "/api/results")
+        return {.form = Reply::Form::csv, .body = class_results(room_.state(), *chronicle)};
     if (path != "/api/ledger")
         return failure_reply(404, input_error("there is nothing at this path", "open /"));
     const Bytes bytes = report::ledger_file_of(chronicle->archive(), chronicle->common_tip());

@@ -184,7 +184,7 @@ export interface PhoneView {
 }
 
 // The wall and the teacher's program. Once the class has started, GET api/run gives parts as ../protocol.ts describes them.
-// A part has the world unless the parameter `run` is its edition. GET api/report and api/ledger give those files.
+// A part has the world unless the parameter `run` is its edition. GET api/report, api/results and api/ledger give those files.
 
 export interface Student {
   name: string;

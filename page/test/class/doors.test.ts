@@ -98,7 +98,7 @@ void test("the students' port has nothing of the teacher's, and floods on it do 
   const [phone] = await nodePhones(teacher, 1);
   context.after(() => phone.end());
   await beginMining(teacher, 3);
-  for (const path of ["api/class", "api/ledger", "wall.html", "wall.js", "class.json", "phone.js/..%2fwall.js"])
+  for (const path of ["api/class", "api/ledger", "api/results", "wall.html", "wall.js", "class.json", "phone.js/..%2fwall.js"])
     assert.equal((await fetch(teacher.address + path)).status, 404, path);
   assert.equal((await fetch(`${teacher.address}api/class`, { method: "POST", body: '{"kind":"split"}' })).status, 405);
   const fromPhonePage = { method: "POST", body: '{"kind":"split"}', headers: { Origin: new URL(teacher.address).origin } };

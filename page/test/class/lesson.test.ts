@@ -253,6 +253,11 @@ void test("a lesson", async (lesson) => {
   await look(wall, "wall-end");
   assert.match(command("verify", await save("Save ledger")), new RegExp(`${end.hash}`));
   assert.match(readFileSync(await save("Save report"), "utf8"), /&lt;b&gt;Omar&lt;\/b&gt;/);
+  const [head, ...rows] = readFileSync(await save("Save CSV"), "utf8").trimEnd().split("\n").map((line) => line.split(","));
+  const total = (column: string): number => rows.reduce((sum, row) => sum + Number(row[head.indexOf(column)]), 0);
+  assert.deepEqual([head[0], total("blocks"), Math.round(100 * total("balance_bzt"))], ["\ufeffstudent", end.height, 1000 * (names.length + end.height)]);
+  assert.deepEqual(["twice", "forge", "inflate", "tamper"].map((cheat) => total(`cheat_${cheat}`)), [1, 1, 1, 1]);
+  assert.ok(rows.some(([name]) => name === "Лиза") && total("stale_blocks") > 0);
   await press("Back");
   await shows("The team of Лиза took the payment back");
   await press("Network");

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/text/csv.hpp"
 #include "study/report/document/page.hpp"
 #include "study/report/text_style.hpp"
 
@@ -48,26 +49,31 @@ std::vector<Account> accounts_at(BlockIndex tip, std::size_t seats, const Chroni
     return accounts;
 }
 
-/// Lists the cheats of each student, and the blocks that the chain with this tip lacks.
+constexpr auto cheat_texts = std::to_array<std::pair<std::string_view, std::string_view>>(
+    {{"twice", "tried to spend a coin twice"},
+     {"forge", "tried to spend somebody's coin"},
+     {"inflate", "tried to take too large a reward"},
+     {"tamper", "tried to change an old payment"},
+     {"team", "was in a team that published a secret chain"}});
+
+/// Counts the blocks of a student that the chain with this tip lacks.
+std::ptrdiff_t stale_blocks_of(Seat seat, BlockIndex tip, const Chronicle& chronicle) {
+    return std::ranges::count_if(chronicle.deeds_of(seat).mined, [&](BlockIndex block) {
+        return !chronicle.archive().blocks().is_ancestor(block, tip);
+    });
+}
+
+/// Lists the cheats and the stale blocks of each student.
 report::Page::Table deeds_table(BlockIndex tip, const ClassState& state,
                                 const Chronicle& chronicle) {
-    constexpr auto cheats = std::to_array<std::pair<std::string_view, std::string_view>>(
-        {{"twice", "tried to spend a coin twice"},
-         {"forge", "tried to spend somebody's coin"},
-         {"inflate", "tried to take too large a reward"},
-         {"tamper", "tried to change an old payment"},
-         {"team", "was in a team that published a secret chain"}});
     report::Page::Table table{.head = {"student", "what", "times"}, .rows = {}};
     for (Seat seat = 0; seat < state.students.size(); ++seat) {
         const std::string& name = state.students[seat].name;
         const Chronicle::Deeds& deeds = chronicle.deeds_of(seat);
-        const auto stale = std::ranges::count_if(deeds.mined, [&](BlockIndex block) {
-            return !chronicle.archive().blocks().is_ancestor(block, tip);
-        });
-        if (stale > 0)
+        if (const auto stale = stale_blocks_of(seat, tip, chronicle); stale > 0)
             table.rows.push_back(
                 {name, "mined a block that the chain lacks", std::to_string(stale)});
-        for (const auto& [cheat, text] : cheats)
+        for (const auto& [cheat, text] : cheat_texts)
             if (const auto tried = deeds.cheats.find(cheat); tried != deeds.cheats.end())
                 table.rows.push_back({name, std::string{text}, std::to_string(tried->second)});
     }
@@ -80,6 +86,27 @@ std::string minutes_text(Duration at) {
 }
 
 }  // namespace
+
+std::string class_results(const ClassState& state, const Chronicle& chronicle) {
+    const BlockIndex tip = chronicle.common_tip();
+    const auto accounts = accounts_at(tip, state.students.size(), chronicle);
+    std::vector<std::string> row{"student", "blocks", "stale_blocks", "payments", "balance_bzt"};
+    for (const auto& cheat : cheat_texts) row.push_back(fmt::format("cheat_{}", cheat.first));
+    std::string text = "\ufeff" + csv_line(row);
+    for (Seat seat = 0; seat < state.students.size(); ++seat) {
+        const Account& account = accounts[seat];
+        row = {spreadsheet_text(state.students[seat].name), std::to_string(account.blocks),
+               std::to_string(stale_blocks_of(seat, tip, chronicle)),
+               std::to_string(account.payments), to_text(Amount{account.balance})};
+        const auto& tried = chronicle.deeds_of(seat).cheats;
+        for (const auto& cheat : cheat_texts) {
+            const auto times = tried.find(cheat.first);
+            row.push_back(times == tried.end() ? "0" : std::to_string(times->second));
+        }
+        text += csv_line(row);
+    }
+    return text;
+}
 
 std::string class_report(const ClassState& state, const Chronicle& chronicle) {
     const BlockIndex tip = chronicle.common_tip();

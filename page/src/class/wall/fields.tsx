@@ -37,6 +37,9 @@ export function SaveButtons(): ReactNode {
       <SaveButton path="api/report" file="class.html">
         {t("Save report")}
       </SaveButton>
+      <SaveButton path="api/results" file="class.csv">
+        {t("Save CSV")}
+      </SaveButton>
       <SaveButton path="api/ledger" file="class.bzt">
         {t("Save ledger")}
       </SaveButton>

@@ -8,7 +8,7 @@ import type { PictureProps } from "./parts";
 
 /** After the last task: what this class has done, and what each part shows. */
 export function EndingPicture(props: PictureProps): ReactNode {
-  const { payments, blocks, miners, cheats, undone, takenBack } = summaryOf(props);
+  const { payments, blocks, miners, cheats, undone, takenBack, longest } = summaryOf(props);
   const students = props.wall.state.students.filter(({ isRemoved }) => !isRemoved).length;
   const nodes = { big: (text: ReactNode) => <b className="count">{text}</b>, miners: plural("{count} miner", "{count} miners", miners) };
   const rows: [deed: ReactNode, lesson: string][] = [
@@ -37,7 +37,11 @@ export function EndingPicture(props: PictureProps): ReactNode {
   ];
   return (
     <>
-      <h2>{plural("{count} participant kept a ledger without a bank", "{count} participants kept a ledger without a bank", students)}</h2>
+      <h2>
+        {longest > 1
+          ? t("The class ends in a tie. The next block would decide")
+          : plural("{count} participant kept a ledger without a bank", "{count} participants kept a ledger without a bank", students)}
+      </h2>
       <ul className="tally summary-rows">
         {rows.map(([deed, lesson], index) => (
           <li key={index}>

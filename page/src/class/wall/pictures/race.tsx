@@ -25,8 +25,8 @@ function resultOf(publication: Publication, name: ReactNode): ReactNode {
   return publication.hasWon ? rich("The team of {name} won the race", { name }) : rich("The team of {name} has published its chain", { name });
 }
 
-const classTitle = (blocks: number): string => t("Class: {blocks}", { blocks });
-const teamTitle = (blocks: number): string => t("Team: {blocks}", { blocks });
+const classTitle = (blocks: number): string => plural("Class: {count} block", "Class: {count} blocks", blocks);
+const teamTitle = (blocks: number): string => plural("Team: {count} block", "Team: {count} blocks", blocks);
 const miningText = (share: number): string => t("{share} of mining", { share: shareText(share) });
 
 function Secret(props: PictureProps & { team: Team }): ReactNode {
