@@ -158,7 +158,27 @@ def _answer(node: object, event: Event) -> Answer:
     """Calls the node's method for the event: on_status for `status`, and so on."""
     method: Callable[[Event], Optional[Answer]] = getattr(node, "on_" + event["type"])
     try:
-        return method(event) or {}
+        answer = method(event)
     except NotImplementedError as missing:
         log(f"{missing} is not written yet")
         return {"value": None} if event["type"] == "compute" else {}
+    if event["type"] == "compute" and (answer or {}).get("value") is None:
+        name = _STARTER_NAMES.get(event["what"], event["what"])
+        raise MissingReturn(getattr(sys.modules[type(node).__module__], name, method) if answer else method)
+    if answer is None and event["type"] in ("status", "mine"):
+        raise MissingReturn(method)
+    return answer or {}
+
+
+# The starter's function for a `compute`, where it has another name.
+_STARTER_NAMES = {"owner": "owner_of", "id": "id_of", "sign": "sign_payment", "verify": "verify_payment"}
+
+
+class MissingReturn(Exception):
+    """A function of the node has ended without a value."""
+
+    def __init__(self, function: Callable[..., object]) -> None:
+        code = getattr(function, "__code__", None)
+        self.line: Optional[int] = code and code.co_firstlineno
+        name = f"{code.co_name} in line {self.line}" if code else "your function"
+        super().__init__(f"{name} has given None; does it lack a `return`?")

@@ -128,7 +128,10 @@ BlockPair wrong_root_without_payments(Scene& at) {
 }
 
 /// Changes the first transaction so that it is no coinbase, and signs it as if it were still one.
-Tweak unmarked(std::uint32_t index, std::size_t inputs) {
+/// The signed hash covers the first `hashed` inputs. A node that accepts several inputs may hash
+/// all or one, and only a signature of its own hash leaves the number of inputs as the single
+/// breach.
+Tweak unmarked(std::uint32_t index, std::size_t inputs, std::size_t hashed) {
     return [=](Scene& at, Block& block) {
         Transaction& reward = block.transactions.front();
         reward.inputs.front().previous = {{}, index};
@@ -136,7 +139,9 @@ Tweak unmarked(std::uint32_t index, std::size_t inputs) {
         Bytes message;
         Encoder out{message};
         out.fields(at.script.parameters().genesis_hash, block.header.previous);
-        encode_without_signatures(out, reward);
+        Transaction covered = reward;
+        covered.inputs.resize(hashed);
+        encode_without_signatures(out, covered);
         out.raw(payments_merkle_root(block).view());
         for (Input& input : reward.inputs)
             input.signature =
@@ -251,9 +256,10 @@ std::vector<Breach> block_breaches() {
                  before_signing([](Scene&, Block& b) { b.transactions.clear(); })),
         in_block("missing_coinbase",
                  after_signing([](Scene&, Block& b) { std::ranges::reverse(b.transactions); })),
-        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index - 1, 1))),
-        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index, 2))),
-        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index, 0))),
+        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index - 1, 1, 1))),
+        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index, 2, 2))),
+        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index, 2, 1))),
+        in_block("missing_coinbase", before_signing(unmarked(coinbase_output_index, 0, 0))),
         in_block("zero_output", before_signing(reward_with_output_of(0), reward_with_output_of(1)),
                  true),
         in_block("unknown_transaction_version", coinbase([](Transaction& t) { t.version = 2; })),

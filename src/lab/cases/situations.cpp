@@ -150,6 +150,15 @@ void as_an_orphan(Scene& at, const Pair<Block>& pair) {
     for (const Block& block : std::span{at.chain}.subspan(1)) s.give(block);
 }
 
+// The other order of arrival, for a node that takes its orphans from a stack.
+void as_a_later_orphan(Scene& at, const Pair<Block>& pair) {
+    Script& s = at.script;
+    s.give(pair.valid);
+    s.grow(s.give(pair.invalid), 1);
+    s.wait(seconds_until_judged);
+    for (const Block& block : std::span{at.chain}.subspan(1)) s.give(block);
+}
+
 void seen_on_another_branch(Scene& at, const Pair<Block>& pair) {
     Script& s = at.script;
     give_chain(at);
@@ -230,6 +239,11 @@ const std::vector<Situation> all_situations{
     {.stage = Stage::longest_chain,
      .rule = "orphans",
      .blocks = as_an_orphan,
+     .origin = Origin::block},
+    {.stage = Stage::longest_chain,
+     .rule = "orphans",
+     .blocks = as_a_later_orphan,
+     .positions = only_alone,
      .origin = Origin::block},
     {.stage = Stage::longest_chain,
      .rule = "side_branch",

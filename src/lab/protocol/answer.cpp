@@ -203,12 +203,12 @@ Mistake no_json(std::string_view line, const Error& error) {
         .what = "Your node wrote a line that is no JSON object: " + excerpt(line),
         .rule =
             "Standard output is only for answers. Write debugging text to "
-            "standard error, which the lab shows as your log. The starter's `log` does that."};
+            "standard error, which the lab shows as your log: with `plumbing.log` in Python, "
+            "`log` in Java, or `log_line` in C++."};
     if (text.starts_with("{'")) {
         mistake.rule =
             "JSON has double quotes. Write answers with a JSON library, such as "
-            "Python's json.dumps, and debugging text to standard error, as the starter's `log` "
-            "does.";
+            "Python's json.dumps, and debugging text to standard error, with `plumbing.log`.";
     } else if (text.find_first_not_of("{ \t") == std::string_view::npos) {
         mistake.rule = "An answer is a single line. Write the JSON without indentation.";
     } else if (text.starts_with("{\"")) {

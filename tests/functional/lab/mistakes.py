@@ -117,6 +117,10 @@ BLOCKS = [
     without(3, "insufficient_work", "meets_target(header)"),
     row("a coinbase may have several inputs", 3, "missing_coinbase", 'len(transaction["inputs"]) == 1 and',
         'len(transaction["inputs"]) >= 1 and'),
+    row("a coinbase may have several inputs, and only the first is hashed", 3, "missing_coinbase",
+        'len(transaction["inputs"]) == 1 and', 'len(transaction["inputs"]) >= 1 and',
+        'coinbase["inputs"][0]["transaction"] = NO_HASH',
+        'coinbase["inputs"] = [{**coinbase["inputs"][0], "transaction": NO_HASH}]'),
     without(3, "time_too_early", 'header["time"] > median_time(parent)'),
     without(3, "time_too_late", 'header["time"] <= now + FUTURE_SECONDS'),
     without(3, "merkle_root_mismatch", 'header["merkle_root"] == merkle_root(block["transactions"])'),
@@ -237,6 +241,8 @@ CHAINS = [
     row("an orphan replaces another of its hash", 5, "orphan_dropped", "siblings.append(block)",
         'siblings[:] = [each for each in siblings if each["header"] != block["header"]] + [block]'),
     row("an invalid orphan stops the others", 5, "orphan_dropped", "                continue\n", "                break\n"),
+    row("an invalid orphan stops the others on a stack", 5, "orphan_dropped", "                continue\n",
+        "                break\n", "waiting.pop(0)", "waiting.pop()"),
 ]
 
 GOSSIP = [
