@@ -2,6 +2,7 @@
 // What the student has before them, and what they can do with it.
 import { flushSync } from "react-dom";
 import { recall, remember } from "../../src/storage";
+import { Console } from "./console";
 import { Editor } from "./editor";
 import { stages, turnTo } from "./handout";
 import type { Spot } from "./protocol";
@@ -16,7 +17,7 @@ export const firstSimulatedStage = 7;
 
 interface State {
   stage: number;
-  side: "Handout" | "Results";
+  side: "Handout" | "Results" | "Console";
   file: FileName;
   /** Digits. Without any, each test has a new seed. */
   seed: string;
@@ -26,6 +27,7 @@ interface State {
 export class Desk extends Store<State> {
   readonly work = new Work();
   readonly tester = new Tester();
+  readonly console = new Console();
   readonly editors: Record<FileName, Editor> = {
     "node.py": new Editor("node.py", this.work.state().text, this.work.edit),
     "plumbing.py": new Editor("plumbing.py", starter["plumbing.py"]),
@@ -59,6 +61,8 @@ export class Desk extends Store<State> {
     const { stage, results } = this.tester.state();
     if (stage !== null && text === this.work.state().text) this.editors["node.py"].mark(results[stage]?.spot ?? null);
   }
+
+  readonly runLines = (): void => void this.console.run(this.work.state().text);
 
   readonly goTo = (spot: Spot): void => {
     flushSync(() => this.change({ file: "node.py" }));

@@ -2,6 +2,7 @@
 // The lab's screen: the stages above, handout or results on the left, and the code on the right.
 import { type ReactNode, useEffect, useSyncExternalStore } from "react";
 import { Logo, ThemeSwitch } from "../../src/header";
+import { ConsoleSheet } from "./console";
 import { type Desk, firstSimulatedStage } from "./desk";
 import { EditorBox } from "./editor";
 import { FileButtons, StorageTrouble } from "./files";
@@ -50,7 +51,7 @@ function Reading({ desk }: { desk: Desk }): ReactNode {
   return (
     <div className="card lab-pane">
       <div className="lab-tabs">
-        <Tabs names={["Handout", "Results"]} chosen={side} choose={(other) => desk.choose({ side: other })} />
+        <Tabs names={["Handout", "Results", "Console"]} chosen={side} choose={(other) => desk.choose({ side: other })} />
       </div>
       <p className="unseen" role="status">
         {result && `Stage ${stage} ${statusWords[result.status]}. ${result.failure?.what ?? ""}`}
@@ -68,6 +69,7 @@ function Reading({ desk }: { desk: Desk }): ReactNode {
             {stage >= firstSimulatedStage && <button onClick={() => desk.watch(firstSimulatedStage)}>Watch your ten nodes</button>}
           </Results>
         </section>
+        <ConsoleSheet console={desk.console} run={desk.runLines} isShown={side === "Console"} />
       </div>
     </div>
   );

@@ -7,7 +7,7 @@ import { prepareWorker } from "./node_worker";
 
 const desk = new Desk();
 const shortcuts = new Map([
-  ["Enter", () => void desk.test()],
+  ["Enter", () => (document.activeElement?.closest(".lab-console") ? desk.runLines() : void desk.test())],
   ["s", desk.work.save],
 ]);
 

@@ -4,7 +4,7 @@ import { loadCode, loadPart, compiledModule, type Code } from "../../src/channel
 import { RunWorker } from "../../src/channel/run_worker";
 import type { Failure } from "../../src/protocol";
 import type { FromWorker } from "../../src/worker/messages";
-import { answerSeconds, type LabParts, type Notice, type Rule, type Spot } from "./protocol";
+import { answerSeconds, type End, type LabParts, logCharactersShown, type Notice, type Rule, type Sources, type Spot } from "./protocol";
 
 /** Python cannot stop a node within one long call, such as time.sleep. The page then ends the worker with this failure. */
 export const stuck: Failure = {
@@ -16,6 +16,12 @@ export class NodeWorker extends RunWorker {
   /** Where a copy of the node has ended last. */
   spot: Spot | null = null;
   onProgress?: (rules: Rule[]) => void;
+  onLog?: () => void;
+  /** The end of what all copies have logged. */
+  log = "";
+  private finishLines?: (end: End | Failure | null) => void;
+  /** Resolves when the lines of the Sources have run, with the reason if they or the worker have ended early. */
+  readonly ran = new Promise<End | Failure | null>((resolve) => (this.finishLines = resolve));
   private becomeReady?: () => void;
   /** Resolves when Python has started, or the worker has ended. */
   private readonly ready = new Promise<void>((resolve) => (this.becomeReady = resolve));
@@ -25,15 +31,21 @@ export class NodeWorker extends RunWorker {
     if (this.busySeconds !== null && (this.busySeconds += 1) > 2 * answerSeconds) this.end(stuck);
   }, 1000);
 
-  async load(source: string): Promise<void> {
+  async load(sources: Sources): Promise<void> {
     await this.ready;
-    this.worker.postMessage(source);
+    this.worker.postMessage(sources);
   }
 
   override end(failure?: Failure): void {
     super.end(failure);
     clearInterval(this.ticks);
     this.becomeReady?.();
+    this.finishLines?.(failure ?? { kind: "stopped", spot: null });
+  }
+
+  private addLog(text: string): void {
+    this.log = (this.log + text).slice(-logCharactersShown);
+    this.onLog?.();
   }
 
   protected override receive(message: FromWorker | Notice): void {
@@ -41,6 +53,8 @@ export class NodeWorker extends RunWorker {
     if (message.notice === "ready") this.becomeReady?.();
     else if (message.notice === "progress") this.onProgress?.(message.rules);
     else if (message.notice === "end") this.spot = message.spot;
+    else if (message.notice === "log") this.addLog(message.text);
+    else if (message.notice === "ran") this.finishLines?.(message.end);
     else this.busySeconds = message.notice === "busy" ? 0 : null;
   }
 }
@@ -61,12 +75,12 @@ export function prepareWorker(): void {
 }
 
 /** Gives a new worker with this node.py. It ends with the signal. */
-export async function workerWith(source: string, signal: AbortSignal): Promise<NodeWorker> {
+export async function workerWith(sources: Sources, signal: AbortSignal): Promise<NodeWorker> {
   const coming = spare ?? newWorker();
   spare = null;
   const worker = await coming;
   signal.addEventListener("abort", () => worker.end());
   if (signal.aborted) worker.end();
-  await worker.load(source);
+  await worker.load(sources);
   return worker;
 }

@@ -8,7 +8,7 @@ import "./results.css";
 export const statusWords = { running: "is being tested …", passed: "has passed", failed: "has failed", stopped: "was stopped" };
 
 /** The judge writes names of the protocol in backticks. */
-const withCode = (text: string): ReactNode => text.split(/`(\w+)`/).map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
+const withCode = (text: string): ReactNode => text.split(/`([\w.]+)`/).map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
 
 function RuleRow({ name, cases, passed, failed }: Rule): ReactNode {
   const untried = ["untried", "", passed > 0 ? `${passed} of ${cases} so far` : "not yet tried"];
@@ -49,7 +49,7 @@ function Progress({ rules }: { rules: Rule[] }): ReactNode {
 }
 
 function Explanation({ mistake, children }: { mistake: Mistake; children: ReactNode }): ReactNode {
-  const { name, what, rule, history, log } = mistake;
+  const { name, what, rule, history } = mistake;
   return (
     <>
       <div className="mistake" data-name={name}>
@@ -61,8 +61,17 @@ function Explanation({ mistake, children }: { mistake: Mistake; children: ReactN
       </div>
       {history.length > 0 && <h3>What happened</h3>}
       {history.length > 0 && <pre className="mistake-history">{history.join("\n")}</pre>}
-      {log && <h3>The end of your node's log</h3>}
-      {log && <pre className="mistake-log">{log}</pre>}
+      </>
+  );
+}
+
+/** The log of the history that is shown, if there is one. Otherwise the last lines of the whole test. */
+function Log({ failure, log }: Result): ReactNode {
+  const text = failure && (failure.log || failure.history.length > 0) ? failure.log : log.trimEnd().split("\n").slice(-20).join("\n");
+  return (
+    <>
+      <h3>The end of your node's log</h3>
+      {text ? <pre className="lab-log">{text}</pre> : <p className="soft">{withCode("The log is empty. `plumbing.log` writes to it, as `print` would.")}</p>}
     </>
   );
 }
@@ -102,6 +111,7 @@ export function Results({ stage, result, source, goTo, children }: Props): React
           )}
         </Explanation>
       )}
+      <Log {...result} />
       <Rules title="The rules of this stage" rules={rules.filter(({ isEarlier }) => !isEarlier)} />
       <Rules title="Rules of earlier stages" rules={rules.filter(({ isEarlier }) => isEarlier)} />
     </>

@@ -12,6 +12,8 @@ export interface Result extends Verdict {
   source: string;
   seed: string;
   spot?: Spot | null;
+  /** The end of what the node has logged in this stage. */
+  log: string;
 }
 
 interface State {
@@ -24,9 +26,11 @@ interface State {
   failure: Failure | null;
 }
 
-/** Gives the line to look at: where the node has ended, or the `raise NotImplementedError` that plumbing.py has logged. */
+/** Gives the line to look at: where the node has ended, its first stray `print`, or the `raise NotImplementedError` that plumbing.py has logged. */
 function spotOf({ name, log }: Mistake, source: string, end: Spot | null): Spot | null {
   if (["crashed", "exited", "endless_loop"].includes(name)) return end;
+  const print = source.split("\n").findIndex((text) => /^[^#"']*\bprint\((?!.*file=)/.test(text)) + 1;
+  if (["not_json", "wrong_number"].includes(name) && print > 0) return { line: print, message: "Write plumbing.log in place of print" };
   const [, message, missing] = /((\w+) is not written yet)\n$/.exec(log) ?? [];
   const line = source.split("\n").findIndex((text) => text.includes(`NotImplementedError("${missing}")`)) + 1;
   return message && line > 0 ? { line, message } : null;
@@ -47,9 +51,9 @@ export class Tester extends Store<State> {
     const results = { ...this.current.results };
     for (const stage of stages) delete results[stage];
     this.change({ results, isRunning: true, failure: null });
-    const worker = workerWith(source, this.running.signal);
+    const worker = workerWith({ source }, this.running.signal);
     for (const stage of stages) {
-      const tested = this.testStage(worker, stage, { status: "running", source, seed, summary: "", rules: [] });
+      const tested = this.testStage(worker, stage, { status: "running", source, seed, summary: "", rules: [], log: "" });
       onStage(stage);
       await tested;
       if (this.current.results[stage]?.status !== "passed") break;
@@ -60,14 +64,17 @@ export class Tester extends Store<State> {
   }
 
   private async testStage(coming: Promise<NodeWorker>, stage: number, result: Result): Promise<void> {
+    let worker: NodeWorker | undefined;
     const note = (news: Partial<Result>): void => {
-      result = { ...result, ...news };
+      result = { ...result, log: worker?.log ?? "", ...news };
       this.change({ stage, results: { ...this.current.results, [stage]: result } });
     };
     note({});
     try {
-      const worker = await coming;
+      worker = await coming;
+      worker.log = "";
       worker.onProgress = (rules) => note({ rules });
+      worker.onLog = () => result.log === "" && note({});
       const target = `api/test?stage=${stage}&seed=${result.seed}`;
       const verdict = answerOf<Verdict>(target, await worker.ask(target));
       const { failure } = verdict;

@@ -22,7 +22,7 @@ export class Viewing extends Store<Position> {
   constructor(source: string, stage: number, seed: string) {
     super({ ...readAddress(""), isLoading: false, isRefused: false });
     const workers = new Workers(async () => {
-      const worker = await workerWith(source, this.open.signal);
+      const worker = await workerWith({ source }, this.open.signal);
       await worker.ask(`api/view?stage=${stage}&seed=${seed}`);
       prepareWorker();
       return worker;

@@ -56,7 +56,7 @@ export function testInTerminal(source: string, seed: number): Verdict[] {
   };
   return stages
     .filter(({ status }) => status !== "not_run")
-    .map(({ summary, failure }) => (failure ? [failure.name, failure.what.replace(/`(\w+)`/g, "$1"), failure.history.join("\n")] : summary));
+    .map(({ summary, failure }) => (failure ? [failure.name, failure.what.replace(/`([\w.]+)`/g, "$1"), failure.history.join("\n")] : summary));
 }
 
 /** Waits until the page has such an element with this text in it, and clicks it. */

@@ -159,6 +159,40 @@ visit("the keyboard leads from the editor to a test, and back to the error", asy
   assert.equal(await saved(page), `\n\n${starter}`);
 });
 
+visit("the log is shown after a pass and after Stop, and a stray print or a missing return has its line", async (page) => {
+  const log = page.locator(".lab-log");
+  await load(page, solutionWith("block_hash", "plumbing.log('<b>', 6 * 7)"));
+  await press(page, "Test stage 1");
+  await sees(page, "Stage 1 has passed");
+  assert.match(await log.innerText(), /^(<b> 42\n){19}<b> 42$/);
+  for (const [line, spot] of [["print(header)", "Write plumbing.log"], ["return", "does it lack a `return`"], ["plumbing.log('here'); import time; time.sleep(99)", ""]]) {
+    await open(page, solutionWith("block_hash", line));
+    await press(page, "Replace");
+    await press(page, "Test stage 1");
+    if (spot) await page.getByRole("button", { name: new RegExp(`Line \\d+ .*${spot}`) }).waitFor();
+  }
+  await log.getByText("here").waitFor();
+  await press(page, "Stop");
+  await sees(page, "Stage 1 was stopped");
+  assert.equal(await log.innerText(), "here");
+});
+
+visit("the console shows values, prints and errors, and stops a loop", async (page) => {
+  const run = async (lines: string, expected: RegExp): Promise<void> => {
+    await page.getByLabel("Lines of Python").fill(lines);
+    await page.keyboard.press("Control+Enter");
+    await page.locator(".lab-console [role=status]").getByText(expected).waitFor();
+  };
+  await press(page, "Console");
+  await press(page, "Run");
+  // The handout's example.
+  await page.locator(".lab-console pre").getByText(/^'fa25\w+17a1'$/).waitFor();
+  await inspect(page, "console");
+  await run("x = 6\nprint('<b>', x * 7)\ndouble_hash(b'')", /^<b> 42\s.*node\.py.*NotImplementedError: double_hash$/s);
+  await run("x", /NameError/);
+  await run("print('again')\nwhile True: pass", /^again\sStopped after 5 s/);
+});
+
 visit("the numbers of the lines stay right when the student scrolls", async (page) => {
   await load(page, solution);
   for (const key of ["Control+End", "Control+Home", "Control+End", "Control+Home"]) {

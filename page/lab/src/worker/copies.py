@@ -6,6 +6,7 @@ event is then a call of plumbing's answerer.
 """
 from __future__ import annotations
 
+import ast
 import io
 import json
 import os
@@ -18,6 +19,7 @@ from types import CodeType, FrameType, ModuleType
 from typing import Callable, NoReturn, TextIO
 
 FILES = {"ed25519": "ed25519.py", "plumbing": "plumbing.py", "__main__": "node.py"}
+CONSOLE = "your lines"
 
 
 class Waiting(BaseException):
@@ -48,6 +50,8 @@ def spot_of(error: BaseException) -> dict[str, object] | None:
     message = str(error)
     if isinstance(error, SyntaxError) and error.filename == "node.py":
         lines, message = [error.lineno or 1], error.msg
+    if type(error).__name__ == "MissingReturn":  # each copy has a class of its own
+        lines = [getattr(error, "line") or 1]
     return {"line": lines[-1] or 1, "message": f"{type(error).__name__}: {message[:300]}".rstrip(": ")} if lines else None
 
 
@@ -56,7 +60,7 @@ def raise_stopped(frame: FrameType | None, event: str = "line", _argument: objec
     if event != "line":
         return
     for outer, _ in traceback.walk_stack(frame):
-        if outer.f_code.co_filename == "node.py":
+        if outer.f_code.co_filename in ("node.py", CONSOLE):
             outer.f_trace = raise_stopped
             sys.settrace(lambda *_: None)
     if sys.gettrace():
@@ -76,7 +80,7 @@ class Copy:
         sys.modules.update(self.modules)
         sys.stdout, sys.stderr = self.streams
         try:
-            print((self.answer_line or self.start())(line), flush=True)
+            self.answer(line)
             return "null"
         except BaseException as error:
             sys.settrace(None)
@@ -84,7 +88,12 @@ class Copy:
         finally:
             self.streams = sys.stdout, sys.stderr
 
-    def start(self) -> Callable[[str], str]:
+    def answer(self, line: str) -> None:
+        if not self.answer_line:
+            self.load()
+        print((self.answer_line or sys.exit(0))(line), flush=True)
+
+    def load(self) -> None:
         vars(sys)["stdin"] = NoInput()
         vars(sys)["breakpointhook"] = lambda: print("The page has no debugger; use plumbing.log.", file=sys.stderr)
         try:
@@ -94,7 +103,6 @@ class Copy:
                 vars(self.modules["plumbing"])["run"] = self.run
         except Waiting:
             pass
-        return self.answer_line or sys.exit(0)
 
     def run(self, make_node: object) -> NoReturn:
         self.answer_line = self.modules["plumbing"].answerer(make_node)
@@ -119,6 +127,17 @@ class Copy:
             text = f"{error.code}\n"
         os.write(2, text.encode(errors="backslashreplace"))
         return {"kind": "exit", "code": 1}
+
+
+class Console(Copy):
+    """Runs a student's lines after node.py. All that they print, and the value of each expression, goes to the log."""
+
+    def answer(self, line: str) -> None:
+        sys.stdout = sys.stderr
+        self.load()
+        code = compile(ast.Interactive(ast.parse(line, CONSOLE).body), CONSOLE, "single", dont_inherit=True)
+        exec(code, vars(self.modules["__main__"]))
+        self.log.flush()
 
 
 sys.argv = ["node.py"]

@@ -2,7 +2,7 @@
 // Pyodide, with the copies of a student's node in it.
 import "./classic";
 import { loadPyodide, type Lockfile, type PyodideAPI } from "pyodide";
-import type { PyCallable, PyProxy } from "pyodide/ffi";
+import type { PyCallable } from "pyodide/ffi";
 import { info } from "pyodide/pyodide-lock.json";
 import createPyodideModule from "pyodide/pyodide.asm.mjs";
 import { answerSeconds, type End, type LabParts, type Turn } from "../protocol";
@@ -31,25 +31,27 @@ function load({ python, library }: LabParts, poll: () => number): Promise<Pyodid
 
 export class Python {
   private readonly pyodide: PyodideAPI;
-  private readonly newCopy: () => PyCallable;
+  private readonly classes: Record<"Copy" | "Console", () => PyCallable>;
+  private readonly onLog: (text: string) => void;
   private readonly copies = new Map<number, PyCallable>();
   private lastCopy = 0;
-  private watch = new TurnWatch();
+  private watch = new TurnWatch(() => undefined);
   /** The turn that has ended Python itself. */
   private fatalTurn: Turn | null = null;
 
-  static async start(parts: LabParts): Promise<Python> {
+  static async start(parts: LabParts, onLog: (text: string) => void): Promise<Python> {
     let python: Python | null = null;
-    python = new Python(await load(parts, () => (python?.watch.mustStop() ? sigint : 0)));
+    python = new Python(await load(parts, () => (python?.watch.mustStop() ? sigint : 0)), onLog);
     return python;
   }
 
-  private constructor(pyodide: PyodideAPI) {
+  private constructor(pyodide: PyodideAPI, onLog: (text: string) => void) {
+    this.onLog = onLog;
     this.pyodide = pyodide;
     pyodide.setStdout({ write: (bytes: Uint8Array) => this.watch.addOutput(bytes) });
     pyodide.setStderr({ write: (bytes: Uint8Array) => this.watch.addLog(bytes) });
     this.write({ ...starter, "copies.py": copiesSource });
-    this.newCopy = (pyodide.pyimport("copies") as PyProxy).Copy as () => PyCallable;
+    this.classes = pyodide.pyimport("copies") as Python["classes"];
     pyodide.setInterruptBuffer(new Int32Array(1)); // switches the polling on
   }
 
@@ -57,9 +59,9 @@ export class Python {
     for (const [name, text] of Object.entries(files)) this.pyodide.FS.writeFile(name, text);
   }
 
-  launch(): number {
+  launch(kind: keyof Python["classes"] = "Copy"): number {
     this.lastCopy += 1;
-    if (!this.fatalTurn) this.copies.set(this.lastCopy, this.newCopy());
+    if (!this.fatalTurn) this.copies.set(this.lastCopy, this.classes[kind]());
     return this.lastCopy;
   }
 
@@ -70,12 +72,14 @@ export class Python {
 
   answer(copy: number, line: string): Turn {
     if (this.fatalTurn) return this.fatalTurn;
-    const watch = (this.watch = new TurnWatch());
+    const watch = (this.watch = new TurnWatch(this.onLog));
     try {
       const end = JSON.parse(this.copies.get(copy)?.(line) as string) as End | null;
       return { output: watch.output, log: watch.log(), end, seconds: answerSeconds };
     } catch (error) {
       return (this.fatalTurn = fatalTurnOf(error, watch));
+    } finally {
+      watch.tellLog();
     }
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { answerSeconds } from "../protocol";
+import { answerSeconds, logCharactersShown } from "../protocol";
 
 /** A little more than the judge calls a flood (src/lab/running/answer_lines.hpp). */
 const outputMax = { bytes: 4_100_000, lines: 11_000 };
@@ -11,6 +11,9 @@ const pollsPerLook = 256;
 const looksAfterLine = 100;
 /** A longer time between two looks means that the device has slept. */
 const lookMillisecondsMax = 1000;
+
+/** The page gets each of the first writes of a turn at once, and later ones in batches, so that a loop cannot flood it. */
+const writes = { atOnce: 100, inBatch: 1000 };
 
 /** Collects what a node writes on one event, and decides when it must be stopped. */
 export class TurnWatch {
@@ -24,6 +27,14 @@ export class TurnWatch {
   private looksLeft = Infinity;
   private millisecondsLeft = answerSeconds * 1000;
   private lastLook = performance.now();
+
+  private logWrites = 0;
+  private untold = "";
+  private readonly onLog: (text: string) => void;
+
+  constructor(onLog: (text: string) => void) {
+    this.onLog = onLog;
+  }
 
   addOutput(bytes: Uint8Array): number {
     if (this.isFlooded()) return bytes.length;
@@ -40,7 +51,16 @@ export class TurnWatch {
     this.logPieces.push(text);
     this.logCharacters += text.length;
     while (this.logCharacters > 2 * logCharactersKept) this.logCharacters -= this.logPieces.shift()?.length ?? 0;
+    this.untold += text;
+    if (this.untold.length > 2 * logCharactersShown) this.untold = this.untold.slice(-logCharactersShown);
+    if ((this.logWrites += 1) <= writes.atOnce || this.logWrites % writes.inBatch === 0) this.tellLog();
     return bytes.length;
+  }
+
+  /** Hands on what was logged since the last call. */
+  tellLog(): void {
+    if (this.untold !== "") this.onLog(this.untold.slice(-logCharactersShown));
+    this.untold = "";
   }
 
   log(): string {

@@ -3,7 +3,7 @@
 import type { FromWorker } from "../../../src/worker/messages";
 import { serve } from "../../../src/worker/serve";
 import { Simulator } from "../../../src/worker/simulator";
-import type { HostRequest, LabParts, Notice, Turn } from "../protocol";
+import type { HostRequest, LabParts, Notice, Sources, Turn } from "../protocol";
 import { Python } from "./python";
 
 const tell = (message: Notice | FromWorker): void => postMessage(message);
@@ -45,10 +45,14 @@ function answer(python: Python, request: HostRequest): Turn | number | null {
 }
 
 async function start(parts: LabParts): Promise<void> {
-  const python = await Python.start(parts);
-  onmessage = ({ data }: MessageEvent<string>) => {
-    python.write({ "node.py": data });
-    serve(() => Simulator.of(parts.module, (request) => JSON.stringify(answer(python, JSON.parse(request) as HostRequest))));
+    const python = await Python.start(parts, (text) => tell({ notice: "log", text }));
+  onmessage = ({ data: { source, lines } }: MessageEvent<Sources>) => {
+    python.write({ "node.py": source });
+    if (lines !== undefined) {
+      tell({ notice: "busy" });
+      return tell({ notice: "ran", end: python.answer(python.launch("Console"), lines).end });
+    }
+serve(() => Simulator.of(parts.module, (request) => JSON.stringify(answer(python, JSON.parse(request) as HostRequest))));
   };
   tell({ notice: "ready" });
 }
