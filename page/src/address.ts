@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The address's fragment says what is shown, so that a link shows it again:
 // #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3&follow=block:2, or #step=pay
-import { stepOfOldLesson } from "./lessons/old_links";
+import { stepOfOldLesson } from "./lessons/old_steps";
 import { blockNumber, participantNumber, paymentNumber } from "./numbers";
 import type { Action, Choice, Effort } from "./protocol";
 import { type Place, type Selection, type Traveller, viewNames } from "./view";

@@ -22,7 +22,7 @@ export function App({ session, navigation }: { session: Session; navigation: Nav
   const isOfLesson = step !== null && !isRefused;
   return (
     <>
-      {step !== null && <Lessons session={session} name={step} go={navigation.teach} />}
+      {step !== null && <Lessons session={session} place={step} go={navigation.teach} />}
       {step === null && shown && <Page session={session} navigation={navigation} shown={shown} />}
       {step === null && !shown && !failure && <p className="waiting soft">{t("The simulation starts …")}</p>}
       {failure && (

@@ -28,16 +28,19 @@ export function sentence(text: string): string {
   return /\p{Sentence_Terminal}$/u.test(whole) || whole === "" ? whole : t("{sentence}.", { sentence: whole });
 }
 
+/** A typed number in ASCII: a Chinese keyboard gives "９。5" for "9.5". */
+const plainNumber = (text: string): string => text.replace(/[！-～]/g, (sign) => sign.normalize("NFKC")).replace("。", ".").trim();
+
 /** Reads "12.5" as an amount in the smallest unit. Null if it is no positive amount with at most eight decimals. */
 export function readAmount(text: string): number | null {
-  const match = /^(\d{0,9})(?:[.,](\d{0,8}))?$/.exec(text.trim());
+  const match = /^(\d{0,9})(?:[.,](\d{0,8}))?$/.exec(plainNumber(text));
   if (!match || (match[1] + (match[2] ?? "")).length === 0) return null;
   const amount = Number(match[1]) * 100_000_000 + Number((match[2] ?? "").padEnd(8, "0"));
   return amount > 0 ? amount : null;
 }
 
 /** Whether a typed amount is a thousand times larger in some languages, as "1,500" and "1.500" are. */
-export const hasTwoReadings = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text.trim());
+export const hasTwoReadings = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(plainNumber(text));
 
 /** "0.41 s", "38 s", "9.8 min": a mean, with three digits at most. */
 export function durationText(seconds: number): string {

@@ -12,12 +12,12 @@ export function MainButton({ label, press }: { label: string; press: () => void 
 
 const repeatMilliseconds = 600;
 
-/** Acts once for a click, and again and again while a pointer or a key holds it down. */
-export function HoldButton({ label, press }: { label: string; press: () => void }): ReactNode {
+/** Acts once for a click, and again and again while a pointer or a key holds it down. While it `pauses`, only a new click acts. */
+export function HoldButton({ label, press, pauses }: { label: string; press: () => void; pauses: boolean }): ReactNode {
   const [isHeld, setHeld] = useState(false);
   const hasRepeated = useRef(false);
   const latest = useRef(press);
-  latest.current = press;
+  latest.current = pauses ? () => undefined : press;
   useEffect(() => {
     if (!isHeld) return undefined;
     const timer = setInterval(() => {
@@ -34,7 +34,7 @@ export function HoldButton({ label, press }: { label: string; press: () => void 
   return (
     <button
       type="button"
-      className="primary hold"
+      className={pauses ? "hold" : "primary hold"}
       onPointerDown={({ button }) => button === 0 && hold()}
       onKeyDown={(event) => ["Enter", " "].includes(event.key) && (event.repeat ? event.preventDefault() : hold())}
       onPointerUp={release}

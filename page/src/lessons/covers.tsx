@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pages before and after the steps. None needs a run.
+// The opening and the sheet. Neither needs a run.
 import { type ReactNode, useState } from "react";
 import { locale, t } from "../language/language";
 import { download } from "../saving/download";
 import { MainButton } from "./controls";
+import { doneIn } from "./deeds";
 import { Crowd, Face } from "./drawings/face";
 import { Actor, Coin, Shop, Thing, type ThingName } from "./drawings/things";
 import { parts } from "./path";
 import type { Answers } from "./step";
 import { grace, others, you } from "./world";
 
-function Cover({ title, text, picture, children }: { title: string; text: string; picture: ReactNode; children: ReactNode }): ReactNode {
+export function Cover({ title, text, picture, children }: { title: string; text: string; picture: ReactNode; children: ReactNode }): ReactNode {
   return (
     <div className="task cover">
       <div className="task-text">
@@ -41,7 +42,7 @@ export function Opening({ goOn, startAgain }: { goOn: (() => void) | null; start
     </div>
   );
   return (
-    <Cover title={t("Money without a bank")} text={t("Ten people keep one blockchain, the way Bitcoin does. You are one of them. Pay, mine, and then try to cheat.")} picture={picture}>
+    <Cover title={t("Money without a bank")} text={t("Why not a bank? Cheat as the bank first. Then try the same against ten people who keep a blockchain, as Bitcoin does.")} picture={picture}>
       <MainButton label={goOn ? t("Go on") : t("Start")} press={goOn ?? startAgain} />
       {goOn ? (
         <button type="button" onClick={startAgain}>
@@ -72,36 +73,24 @@ function Badges({ badges }: { badges: Badge[] }): ReactNode {
   );
 }
 
-const insights: Badge[] = [
-  { thing: "fingerprint", text: t("Hashes reveal every change.") },
-  { thing: "key", text: t("Signatures stop theft.") },
-  { thing: "pick", text: t("Blocks settle double spending.") },
-  { thing: "chain", text: t("The longest chain wins.") },
-  { thing: "bicycle", text: t("Confirmations protect you, while most mining is honest.") },
-];
-
-export function End({ laboratory, goOn }: { laboratory: string; goOn: () => void }): ReactNode {
-  return (
-    <Cover title={t("That is a blockchain")} text={t("In the laboratory you are Judy. Try other attacks there.")} picture={<Badges badges={insights} />}>
-      <MainButton label={t("See what you did")} press={goOn} />
-      <a className="button" href={laboratory}>
-        {t("Open the laboratory")}
-      </a>
-    </Cover>
-  );
+function badgesOf(answers: Answers): Badge[] {
+  const badges = new Map<ThingName, Badge>();
+  for (const part of parts) {
+    for (const step of part.steps) {
+      const [{ badge }, done] = [step, doneIn(step, answers)];
+      const deed = done && step.deed?.(done);
+      if (badge && (deed || !badges.has(badge.thing))) badges.set(badge.thing, { thing: badge.thing, text: deed || t("Skipped: {part}", { part: badge.title ?? part.title }), isMissing: !deed });
+    }
+  }
+  return Array.from(badges.values());
 }
 
 /** What this student did, to print or save. The name is not stored, since the computer may be shared. */
 export function Report({ answers }: { answers: Answers }): ReactNode {
   const [name, setName] = useState("");
   const [title, warning] = [t("What you did"), t("Anybody can forge this unsigned sheet.")];
-  const badges = parts.flatMap((part) =>
-    part.steps.flatMap(({ badge }) => {
-      const deed = badge?.deed(answers);
-      return badge ? [{ thing: badge.thing, text: typeof deed === "string" ? deed : t("Skipped: {part}", { part: badge.title ?? part.title }), isMissing: !deed }] : [];
-    }),
-  );
-  const lines = [t("Money without a bank"), title, name, new Date().toLocaleDateString(locale()), "", ...badges.map(({ text }) => text), "", warning, ""];
+    const badges = badgesOf(answers);
+const lines = [t("Money without a bank"), title, name, new Date().toLocaleDateString(locale()), "", ...badges.map(({ text }) => text), "", warning, ""];
   return (
     <Cover title={title} text={warning} picture={<Badges badges={badges} />}>
       <label className="student-name">

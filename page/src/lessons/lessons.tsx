@@ -10,12 +10,15 @@ import { LanguageMenu } from "../language/menu";
 import type { Run } from "../moment";
 import type { Choice } from "../protocol";
 import type { Session } from "../session";
-import { End, Opening, Report } from "./covers";
+import { Opening, Report } from "./covers";
+import { withAnswer } from "./deeds";
+import { End } from "./ending";
 import "./lessons.css";
 import "./drawings/drawings.css";
 import "./pictures/pictures.css";
 import "./race/race.css";
-import { partOf, parts, placeAfter, stepNamed, steps, withAnswer } from "./path";
+import { currentStep } from "./old_steps";
+import { partOf, parts, placeAfter, stepNamed, steps } from "./path";
 import { HurryContext } from "./playback";
 import { noProgress, useProgress } from "./progress";
 import type { Answers, Step } from "./step";
@@ -62,8 +65,9 @@ function PartMenu({ name, go }: { name: string; go: (name: string) => void }): R
   );
 }
 
-/** `name` is that of a step, "end", "report", or anything else for the opening. */
-export function Lessons({ session, name, go }: { session: Session; name: string; go: (name: string) => void }): ReactNode {
+/** `place` is the name of a step, "end", "report", or anything else for the opening. */
+export function Lessons({ session, place, go }: { session: Session; place: string; go: (name: string) => void }): ReactNode {
+  const name = currentStep(place);
   const step = stepNamed(name);
   const isOpening = !step && name !== "end" && name !== "report";
   const [progress, setProgress] = useProgress(step?.name);
@@ -76,10 +80,11 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
   const { scene, isLoading } = useScene(session, step, answers);
   const give = (answer: string | undefined): void => {
     // A control of the step before may still be shown.
-    if (scene?.step === step) setProgress({ step: name, answers: withAnswer(answers, name, answer) });
+    if (scene?.step === step) setProgress({ step: name, answers: withAnswer(steps, answers, name, answer) });
   };
   const turn = (direction: 1 | -1): void => go(placeAfter(name, direction));
   const startAgain = (): void => {
+    if (Object.keys(answers).length > 0 && !confirm(t("Start again? That removes all that you have done."))) return;
     setProgress(noProgress);
     go(steps[0].name);
   };
@@ -108,7 +113,7 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
       </header>
       <main aria-busy={isLoading} data-step={scene?.step.name}>
         <Boundary name={t("This step")} shows={name}>
-          {name === "end" && <End laboratory={laboratory} goOn={() => turn(1)} />}
+          {name === "end" && <End answers={answers} goOn={() => turn(1)} />}
           {name === "report" && <Report answers={answers} />}
           {isOpening && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
           {isLoading && !scene && <p className="waiting soft">{t("The simulation starts …")}</p>}

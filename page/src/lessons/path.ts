@@ -5,11 +5,12 @@ import { cut } from "./parts/cut";
 import { hashes } from "./parts/hashes";
 import { mining } from "./parts/mining";
 import { paying } from "./parts/paying";
+import { signers } from "./parts/signers";
 import { takingBack } from "./parts/taking_back";
 import { twice } from "./parts/twice";
-import type { Answers, Part, Step } from "./step";
+import type { Part, Step } from "./step";
 
-export const parts: Part[] = [bank, hashes, paying, twice, mining, cut, takingBack];
+export const parts: Part[] = [bank, hashes, paying, twice, mining, cut, takingBack, signers];
 export const steps: Step[] = parts.flatMap((part) => part.steps);
 
 export const stepNamed = (name: string): Step | undefined => steps.find((step) => step.name === name);
@@ -20,12 +21,4 @@ const places = ["start", ...steps.map(({ name }) => name), "end", "report"];
 /** The name of the next place, or of the one before. The opening is "start", and so is any name that no place has. */
 export function placeAfter(name: string, direction: 1 | -1): string {
   return places[Math.max(0, Math.min(places.length - 1, Math.max(0, places.indexOf(name)) + direction))];
-}
-
-/** The answers after the student has given or withdrawn one. Answers that were about the old one are removed. */
-export function withAnswer(answers: Answers, name: string, answer: string | undefined): Answers {
-  const related = partOf(name) === twice ? [...twice.steps, ...mining.steps] : (partOf(name)?.steps ?? []);
-  const outdated = related.slice(related.findIndex((step) => step.name === name)).map((step) => step.name);
-  const kept = Object.entries(answers).filter(([key]) => !outdated.includes(key));
-  return Object.fromEntries(answer === undefined ? kept : [...kept, [name, answer]]);
 }

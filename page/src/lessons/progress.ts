@@ -2,6 +2,7 @@
 // The student's progress, which the browser keeps.
 import { useEffect, useState } from "react";
 import { recall, remember } from "../storage";
+import { currentAnswers, currentStep } from "./old_steps";
 import type { Answers } from "./step";
 
 interface Progress {
@@ -17,7 +18,7 @@ const key = "bezant-lessons";
 /** What cannot be read counts as no progress. */
 function recallProgress(): Progress {
   const { step = "", ...answers } = Object.fromEntries(new URLSearchParams(recall("localStorage", key) ?? ""));
-  return { step, answers };
+  return { step: currentStep(step), answers: currentAnswers(answers) };
 }
 
 function rememberProgress({ step, answers }: Progress): void {

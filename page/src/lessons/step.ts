@@ -26,13 +26,14 @@ export interface Step {
   at?: number;
   /** The answer that a clicker gives. A prediction has none, and is only revealed. */
   example?: string;
-  /** The step's entry in the report. `deed` says what the student did, and gives no text if the step is not done. */
-  badge?: { thing: ThingName; title?: string; deed: (answers: Answers) => string | false | undefined };
-  View: (props: StepProps) => ReactNode;
+    /** Says what the student did, and gives no text if the step is not done. It must not read the run. */
+  deed?: (answers: Answers) => string | false | undefined;
+  /** The step's place on the sheet. Of steps with the same thing, the sheet shows the last one that is done. */
+  badge?: { thing: ThingName; title?: string };
+View: (props: StepProps) => ReactNode;
 }
 
 export interface Part {
   title: string;
-  /** A new answer to one of them removes the answers to those after it. */
   steps: Step[];
 }

@@ -109,7 +109,7 @@ export function Prediction({ options, right, truth, answer, give, ...task }: Pre
   const title = isWrong ? t("Actually: {answer}", { answer: options[right] }) : guess === right ? t("Right") : options[right];
   const isBusy = answer !== undefined && task.isBusy;
   return (
-    <Task {...task} text={isBusy && guess !== -1 ? t("Your guess: {answer}. Now watch …", { answer: options[guess] }) : task.text} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
+    <Task {...task} advance={() => give("")} text={isBusy && guess !== -1 ? t("Your guess: {answer}. Now watch …", { answer: options[guess] }) : task.text} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
       {answer === undefined &&
         options.map((option, index) => (
           <button key={index} type="button" onClick={() => give(`${index}`)}>

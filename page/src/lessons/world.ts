@@ -27,9 +27,9 @@ export const slot = (number: number): number => 2 + 100 * number;
  * The classroom without its own payments. Its participants begin to mine only after the last action's slot. By default one hash
  * in 16 gives a block, so a student can find one by hand. Such a hash begins with the digit 0.
  */
-export function quietClassroom(actions: Action[], hashesPerBlock = 16, hashRate = 20): Choice {
+export function quietClassroom(actions: Action[], hashesPerBlock = 16, hashRate = 20, seed = 1): Choice {
   const end = Math.max(...actions.map(({ at }) => at)) + slot(1);
-  const settings = ["seed=1", `network.hashes_per_block=${hashesPerBlock}`, `mining.hash_rate=${hashRate}`, "workload.rounds=1", "workload.payments_per_round=0"];
+  const settings = [`seed=${seed}`, `network.hashes_per_block=${hashesPerBlock}`, `mining.hash_rate=${hashRate}`, "workload.rounds=1", "workload.payments_per_round=0"];
   return { scenario: "classroom", settings: [...settings, `workload.spread_time=${end}s`], actions };
 }
 

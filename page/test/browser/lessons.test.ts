@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
-import { stepOfOldLesson } from "../../src/lessons/old_links";
+import { stepOfOldLesson } from "../../src/lessons/old_steps";
 import { nameOf, others } from "../../src/lessons/world";
 import { viewNames } from "../../src/view";
 import { violationsIn } from "../axe";
@@ -135,23 +135,22 @@ visit("the opening is still, and a payment spreads before the reply comes", asyn
 });
 
 visit(
-  "progress outlasts a reload, a new answer removes those that built on it, and nonsense in the storage does no harm",
+  "progress outlasts a reload, a new answer removes no other, and nonsense in the storage does no harm",
   async (visitor) => {
     const { page } = visitor;
     const student = await studentAt(visitor, "#step=twice");
     await student.see();
-    await student.press("Bob");
-    await student.press("Next");
-    await student.press("Nobody can tell");
+        for (const name of ["Grace", "Bob", "Next", "Invent three voters"]) await student.press(name);
     await page.goto("about:blank");
     await studentAt(visitor, opening);
     await student.see();
-    assert.equal((await student.press("Go on")).title, "Right");
+    assert.equal((await student.press("Go on")).step, "vote");
     assert.match((await student.press("Back")).picture, /to Bob/);
-    await student.press("Again");
-    await student.press("Erin");
-    assert.deepEqual((await student.press("Next")).options, ["Grace's", "Erin's", "Nobody can tell"]);
-    await page.goBack();
+    for (const name of ["Again", "Grace", "Erin"]) await student.press(name);
+    const { picture } = await student.press("Next");
+    const votes = Array.from(picture.matchAll(/[AB]: (\d+)/g), ([, count]) => Number(count));
+    assert.deepEqual([picture.includes("You → Erin"), votes[0] + votes[1]], [true, 13]);
+await page.goBack();
     await student.see(({ step }) => step === "twice");
 
     for (const nonsense of ["99999999999", "<i>-1 NaN"]) {
@@ -171,17 +170,17 @@ visit(
   async (visitor) => {
     const { page } = visitor;
     const student = await studentAt(visitor, "#lesson=4.1&scenario=classroom&set=seed=1&at=3");
-    await student.see(({ step }) => step === "buy");
+    await student.see(({ step }) => step === "twice");
     await student.press("Heidi");
     await page.getByRole("link", { name: "Laboratory" }).click();
     await page.getByRole("slider").waitFor();
     const run = await visitor.goToEnd();
     assert.ok(run.payments.find(({ outputs }) => outputs[0].owner === 7));
     await page.goBack();
-    assert.match((await student.see(({ step }) => step === "buy")).text, /Heidi/);
+    assert.match((await student.see(({ step }) => step === "twice")).picture, /Heidi/);
     await page.goForward();
     await visitor.press("Lessons");
-    await student.see(({ step }) => step === "buy");
+    await student.see(({ step }) => step === "twice");
     for (const link of ["#view=lessons", "#lesson=7.1", "#step=nowhere"]) {
       await page.goto("about:blank");
       await studentAt(visitor, link);
@@ -240,6 +239,11 @@ visit(
     await page.getByLabel("Part of the lessons").selectOption("rewrite");
     await student.see(({ step }) => step === "rewrite");
     assert.ok((await student.press("Skip")).options.includes("Give up"), "looking back at a part erases nothing");
+    const saved = await page.evaluate(() => localStorage.getItem("bezant-lessons"));
+    page.once("dialog", (question) => void question.dismiss());
+    await page.getByLabel("Part of the lessons").selectOption("Start again");
+    assert.equal(await page.evaluate(() => localStorage.getItem("bezant-lessons")), saved);
+    page.once("dialog", (question) => void question.accept());
     await page.getByLabel("Part of the lessons").selectOption("Start again");
     await student.see(({ step }) => step === "bank");
     assert.equal(await page.evaluate(() => localStorage.getItem("bezant-lessons")), "step=bank");
@@ -303,16 +307,69 @@ visit(
   still,
 );
 
+visit(
+  "links and progress of commit 50e74a1 lead to the matching step, with the same sellers and deeds",
+  async (visitor) => {
+    const student = await studentAt(visitor, opening);
+    await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "bank=200&spot=1&cover=both&buy=7&twice=1&right=2&nonce=1000&heal=1&majority=60+6&step=right"));
+    await visitor.page.reload();
+    await student.see();
+    assert.equal((await student.press("Go on")).step, "vote");
+    assert.match((await student.press("Back")).picture, /A: to Heidi B: to Bob/);
+    for (const [old, name] of Object.entries({ spot: "bank", change: "pay", buy: "twice", right: "vote", lost: "heal", majority: "majority" })) {
+      await studentAt(visitor, `#step=${old}`);
+      await student.see(({ step }) => step === name);
+    }
+    await studentAt(visitor, "#step=report");
+    assert.match((await student.see(({ title }) => title === "What you did")).picture, /Forged 200.*Relinked.*Heidi and Bob.*Mined a block/);
+  },
+  still,
+);
+
+visit(
+  "a held button pauses at a lead, also when it is let go",
+  async (visitor) => {
+    const { page } = visitor;
+    await page.clock.install();
+    const student = await studentAt(visitor, "#step=attack");
+    // This race is won after three blocks, and lost afterwards.
+    await page.evaluate(() => void (Math.random = () => 121.5 / 999_999));
+    await student.see();
+    await student.press("Pay Grace");
+    await button(page, "Hold to mine").hover();
+    await page.mouse.down();
+    const { tips } = await student.see(({ title }) => title === "You are ahead!");
+    await page.clock.runFor(5000);
+    await page.mouse.up();
+    const seen = await student.press("Publish");
+    assert.deepEqual([seen.title, seen.tips], ["You took it back", tips]);
+  },
+  still,
+);
+
+visit(
+  "on a short phone in German, the race has no text below 10 px",
+  async (visitor) => {
+    const student = await studentAt(visitor, "#step=attack");
+    await student.see();
+    for (const name of ["Grace bezahlen", "Zum Schürfen gedrückt halten"]) {
+      assert.deepEqual((await student.press(name)).hidden, []);
+      const sizes = await visitor.page.locator(".task-picture :is(p, code, b)").evaluateAll((all) => all.map((each) => parseFloat(getComputedStyle(each).fontSize)));
+      assert.ok(Math.min(...sizes) >= 10, sizes.join());
+    }
+    if (process.env.PICTURES) await visitor.page.screenshot({ path: `${process.env.PICTURES}/short-phone.png` });
+  },
+  { ...still, viewport: { width: 375, height: 600 }, locale: "de" },
+);
+
 /** Saved answers for the screens that a clicker does not reach. */
 const rareAnswers = {
   bank: ["x", "999999"],
-  spot: ["0", "1"],
-  change: ["0"],
-  right: ["0"],
+    twice: ["6,"],
+  vote: ["9&twice=3,4"],
   nonce: ["8"],
   sides: ["9", "0", "90"],
   heal: ["2", "1&sides=990"],
-  lost: ["0&sides=990"],
   attack: ["10 1 1 200", "70 1 1 20", "70 1 1 20 published", "70 6 1 5 published", "10 1 1 20 published", "30 1 1 0 published", "30 1 1 2 abandoned"],
   report: [""],
 };
@@ -346,7 +403,7 @@ for (const [room, options] of Object.entries(rooms)) {
         await page.keyboard.press("Enter");
         while (!seen.isDone) seen = await student.press("PageDown");
       }
-      for (const title of ["That is a blockchain", "What you did"]) assert.equal((await student.press("PageDown")).title, pseudoText(title));
+      for (const title of ["Why not a bank?", "What you did"]) assert.equal((await student.press("PageDown")).title, pseudoText(title));
       await page.locator("header select").selectOption("start");
       await student.see(({ options }) => options.includes(pseudoText("Go on")));
       for (const [name, answers] of Object.entries(rareAnswers)) {
@@ -378,14 +435,18 @@ visit(
       assert.match((await student.see()).text, /wie 9,50/);
     }
     await student.set("Betrag", "1234,5");
-    assert.match((await student.press("Weiter")).picture, /Du 1234,50 Bob → Grace 2,40/);
+    await student.see(({ isDone }) => isDone);
     await page.locator("header select").selectOption("🌐 Sprache");
     await page.getByLabel("Sprache").selectOption("English");
     await student.see(({ title }) => title === "Money without a bank");
-    assert.match((await student.press("Go on")).picture, /You 1,234\.50 Bob → Grace 2\.40/);
-    await page.goto(`${address}#step=spot&lang=zh`);
-    await student.see(({ picture }) => picture.includes("你 1234.50"));
-  },
+        await studentAt(visitor, "#step=report");
+    await student.see(({ picture }) => picture.includes("Forged 1,234.50"));
+    await page.goto(`${address}#step=bank&lang=zh`);
+    await student.see(({ picture }) => picture.includes("你"));
+    await page.locator(".sheet input").fill("９。5");
+    await page.goto(`${address}#step=report&lang=zh`);
+    await student.see(({ picture }) => picture.includes("9.50"));
+},
   { ...still, locale: "de-AT" },
 );
 

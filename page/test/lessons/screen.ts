@@ -13,6 +13,10 @@ export interface Seen {
   choosable: string[];
   /** What the picture says of each participant, such as "Bob: has your payment". */
   people: string[];
+  /** What each copy of the ledger says, such as "Bob: Alice → Bob 3.00, pending". */
+  ledgers: string[];
+  /** Who has each bicycle that can change hands. */
+  bicycles: string[];
   /** The heights of the last found blocks of the public chain and of the student's. */
   tips: number[];
   isDone: boolean;
@@ -54,6 +58,8 @@ export function look(): Seen {
     options: [...texts(".task-controls button:enabled"), ...labels(".cutter")],
     choosable: texts("button.person span"),
     people: labels(".person"),
+    ledgers: labels(".copy"),
+    bicycles: [...labels(".bicycle[role=img]").map((label) => label.split(": ")[1]), ...all(".bicycles .drawing").map(() => "You")],
     tips: ["first", "second"].map((lane) => Number(texts(`.lane.${lane} :is(.found, .stale) .block-head`).at(-1) ?? 0)),
     isDone: all(".reply").length > 0,
     controls: all("a, button:not(.person), input, select").length,

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { chanceOf } from "../../src/lessons/race/rules";
+import { slot } from "../../src/lessons/world";
 import { blockNumber, participantNumber, paymentNumber } from "../../src/numbers";
 import type { Owner } from "../../src/protocol";
 import { shareText } from "../../src/texts";
@@ -52,14 +53,22 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     await s.set("Amount", s.pick(["200", "0,5", "999999"]));
     await s.see(({ isDone }) => isDone);
   },
-  async spot(s, { picture }) {
-    const w = await s.witness();
-    const { outputs } = w.run.payments.find(({ inputs }) => inputs[0].owner === w.who("Bob")) ?? assert.fail();
-    const [, shown] = /Bob → Grace ([\d.]+)/.exec(picture) ?? assert.fail();
-    assert.notEqual(Number(shown), outputs[0].amount / 1e8);
-    says(await s.predict("Bob → Grace"), `paid Grace ${(outputs[0].amount / 1e8).toFixed(2)}, not ${shown}`);
+    async guest(s) {
+    const moves = [await s.press("Pay Grace"), await s.press("Pay Ivan too"), await s.press("Pay Ivan as the bank")];
+    const shown = moves.map(({ picture, bicycles }) => [picture.match(/[✓✕…]/g)?.join(""), bicycles.length]);
+    assert.deepEqual(shown, [["✓", 1], ["✓✕", 1], ["✕✓", 2]]);
+    // One ledger alone refuses the second payment of a coin.
+    const w = until(await s.witness(), "mines");
+    assert.ok(w.all("doubleSpend").length > 0 && Array.from(w.pools.values()).every((pool) => pool.size === 1));
+    says(moves[2], "Nobody stops the bank");
   },
-  async hash(s) {
+  async freeze(s, { options }) {
+    const name = s.pick(options);
+    const seen = await s.press(name);
+    says(seen, `${name} can never pay`);
+    assert.deepEqual(Array.from(seen.picture.matchAll(/(\w+) → [^✓✕]*✕/g), ([, payer]) => payer), [name]);
+  },
+async hash(s) {
     const text = s.pick(["Alice pays Bob 4", "<b>", "ü"]);
     const [old, hash] = ["Alice pays Bob 3", text].map((one) => sha256(one).toString("hex"));
     await s.set("Text", text);
@@ -75,11 +84,16 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
   async cover(s) {
     const w = await s.witness();
     assert.ok(!(await s.press("Repair block 2")).isDone);
-    const [, first, named, second, namedToo, third, others] = shownHashes(await s.press("Repair block 3"));
-    assert.deepEqual([named, namedToo, others], [first, second, hashOf(w, 3, () => undefined).slice(0, 10)]);
-    assert.notEqual(third, others);
+        const [, first, named, second, namedToo, third] = shownHashes(await s.press("Repair block 3"));
+    assert.deepEqual([named, namedToo], [first, second]);
+    const seen = await s.press("Compare the ten ledgers");
+    const last = hashOf(w, 3, () => undefined);
+    assert.equal(w.at(Infinity).followers(blockNumber(3)).length, 10);
+    assert.deepEqual(seen.picture.match(/\w{4}(?=…)/g), [...Array<string>(9).fill(last.slice(0, 4)), third.slice(0, 4)]);
+    assert.deepEqual(seen.ledgers.map((one) => one.includes("Alice → Bob 3.00")), [...Array<boolean>(9).fill(true), false]);
+    says(seen, "Nine ledgers");
   },
-  async sign(s) {
+async sign(s) {
     const signed = await s.press("Sign with your key");
     for (const [amount, fits] of [["3.01", false], ["3", true], [s.pick(["9", "999999"]), false]] as const) {
       await s.set("Amount", amount);
@@ -96,12 +110,6 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     says(seen, `Sent to ${name}`, delay < 1 ? `${Math.round(delay * 1000)} ms` : `${delay.toFixed(2)} s`, `all ${w.waiting(paymentNumber(0))} had`);
     assert.equal(marked(seen, "has your payment").length, 10);
   },
-  async change(s) {
-    const { outputs, fee } = (await s.witness()).run.payments[paymentNumber(0)];
-    const seen = await s.predict("It becomes a new coin");
-    says(seen, `${bzt(fee)} BZT is a fee`);
-    assert.ok(outputs.length === 2 && seen.picture.includes(`${bzt(outputs[1].amount)} You`));
-  },
   async steal(s) {
     const [name, seen] = await s.choose();
     const w = (await s.witness()).at(Infinity);
@@ -109,23 +117,33 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     assert.deepEqual([refusal.who, refusal.rule, w.run.payments[refusal.payment].inputs[0].owner, more], [w.who(name), "bad_signature", w.who("Alice"), []]);
     says(seen, `${name} refuses`);
   },
-  async buy(s) {
+    async twice(s) {
+    const [seller, offered] = await s.choose();
+    assert.deepEqual([offered.isDone, offered.bicycles], [false, [seller]]);
     const [name, seen] = await s.choose();
-    says(seen, `to ${name}`);
-  },
-  async twice(s) {
-    const [name, seen] = await s.choose();
-    const w = until(await s.witness(), "mines");
+    assert.deepEqual(seen.bicycles, ["You", "You"]);
+const w = until(await s.witness(), "mines");
     const counts = [0, 1].map((one) => w.waiting(paymentNumber(one)));
     const [a, b] = w.run.payments[paymentNumber(1)].outputs[0].owner === w.who(name) ? counts : counts.reverse();
     assert.ok(a > 0 && b > 0 && a + b === 10 && w.all("doubleSpend").length > 0);
     says(seen, `${a} heard payment A first, and ${b} heard B`);
     assert.equal(marked(seen, `to ${name}`).length, b);
   },
-  async right(s) {
-    await s.predict("Nobody can tell");
+    async vote(s, first) {
+    const w = until(await s.witness(), "mines");
+    const payeeFor = (who: number): string => nameIn(w, w.run.payments[Array.from(w.pools.get(participantNumber(who)) ?? [])[0]].outputs[0].owner);
+    assert.deepEqual(first.ledgers.map((one) => /→ (\w+)/.exec(one)?.[1]), first.ledgers.map((_, who) => payeeFor(who)));
+    const letter = /payment (\w) win/.exec(first.text)?.[1] ?? assert.fail();
+    const leadIn = ({ picture }: Seen): number => Array.from(picture.matchAll(/([AB]): (\d+)/g), ([, side, votes]) => (side === letter ? 1 : -1) * Number(votes)).reduce((one, other) => one + other);
+    assert.equal(0 - leadIn(first), Math.abs(w.waiting(paymentNumber(0)) - w.waiting(paymentNumber(1))));
+    let seen = first;
+    while (leadIn(seen) <= 0) {
+      assert.ok(!seen.isDone);
+      seen = await s.press("Invent three voters");
+    }
+    says(seen, `payment ${letter} win`);
   },
-  async nonce(s, first) {
+async nonce(s, first) {
     const w = await s.witness();
     let seen = first;
     while (!seen.isDone) {
@@ -146,13 +164,26 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     const lost = paymentNumber(1 - payments[0]);
     assert.deepEqual([w.confirmed(payments[0]), w.waiting(lost), until(whole, "mined").pools.get(w.who("Judy"))], [10, 0, new Set(payments)]);
     const [paid, unpaid] = [payments[0], lost].map((one) => nameIn(w, w.run.payments[one].outputs[0].owner));
-    says(seen, "All 10", `${paid} is paid, and ${unpaid} is not`);
+    says(seen, "All 10", `${paid} is paid, and ${unpaid} is not`, `${unpaid} has lost a bicycle`);
+    assert.deepEqual(seen.bicycles, ["You", "You"]);
     assert.equal(marked(seen, `to ${paid}`).length, 10);
   },
   async reward(s) {
     const { created, fees } = (await s.witness()).run.blocks[blockNumber(1)];
     assert.ok(fees > 0);
     says(await s.press("Open your reward"), `${bzt(created[0].amount - fees)} new BZT`);
+  },
+  async ignore(s, first) {
+    const w = await s.witness();
+    const count = ({ ledgers }: Seen, state: string): number => ledgers.filter((one) => one.endsWith(state)).length;
+    const [own, next] = [1, 2].map((height) => w.run.blocks[blockNumber(height)]);
+    const payer = nameIn(w, w.run.payments[paymentNumber(0)].inputs[0].owner);
+    const [mined, seen] = [await s.press("Mine without it"), await s.press("Let the others mine")];
+    const between = w.at((next.found ?? NaN) - 0.001);
+    assert.deepEqual([own.miner, own.payments, between.followers(blockNumber(1)).length, between.confirmed(paymentNumber(0))], [w.who("Judy"), [], 10, 0]);
+    assert.deepEqual([count(first, "pending"), count(mined, "pending")], [until(w, "mines").waiting(paymentNumber(0)), 9]);
+    assert.deepEqual([count(seen, "in the ledger"), w.at(Infinity).confirmed(paymentNumber(0)), next.payments], [10, 10, [0]]);
+    says(seen, `delayed ${payer}`, `${nameIn(w, next.miner ?? "")} put the payment into block 2`);
   },
   async cut(s, { options }) {
     const seen = await s.press(s.pick(options));
@@ -177,13 +208,8 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     const seen = await s.predict(isOwn ? "My side's" : "The other side's");
     says(seen, `All 10 follow ${isOwn ? "your" : "the other"} side's`);
     assert.equal(marked(seen, isOwn ? "Your side" : "Other side").length, 10);
-  },
-  async lost(s, { text }) {
-    const witnesses = await aroundHeal(s);
-    const who = witnesses[0].who(text.split(" ")[0].replace("You", "Judy"));
-    const [had, has] = witnesses.map((w) => w.balance(who, w.tips.get(who) ?? assert.fail()));
-    assert.ok(has < had);
-    says(await s.predict("It is gone"), `from ${bzt(had)} to ${bzt(has)} BZT`);
+    const shorter = cut.branches().find((tip) => tip !== longest) ?? assert.fail();
+    assert.equal(healed.followers(shorter).length, 0);
   },
   rewrite: (s) => mineAgain(s, s.pick([1, 2])),
   async attack(s) {
@@ -210,10 +236,28 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     says(seen, `from ${stolen(first)} to ${stolen(seen)}`);
   },
   async majority(s) {
-    await s.set("Hash rate", "50");
-    assert.ok(!(await s.see((seen) => stolen(seen) > 50)).isDone);
-    await s.set("Hash rate", "60");
-    says(await s.see((seen) => stolen(seen) > 97), "A majority");
+        await s.set("Hash rate", "50");
+    assert.deepEqual((await s.see((seen) => stolen(seen) > 50)).options, []);
+    await s.set("Hash rate", s.pick(["55", "60", "70"]));
+    await s.see(({ options }) => options.includes("Pay Grace"));
+    let seen = await s.press("Pay Grace");
+    while (seen.title !== "You are ahead!") seen = await s.press("Hold to mine");
+    says(await s.press("Publish"), "A majority takes it back");
+    const w = (await s.witness()).at(Infinity);
+    assert.ok(seen.tips[0] >= 6);
+    assert.deepEqual(Array.from(w.run.payments.keys(), (one) => [nameIn(w, w.run.payments[one].outputs[0].owner), w.confirmed(one)]).sort(), [["Grace", 0], ["You", 10]]);
+  },
+  async signers(s, first) {
+    let seen = first;
+    for (const off of [0, 1, 2]) {
+      if (off > 0) [, seen] = await s.choose();
+      const w = (await s.witness()).at(slot(3) - 1);
+      const certificates = w.all("certified").map(({ signers }) => signers.map((who) => nameIn(w, who)));
+      assert.deepEqual([w.all("mines"), w.all("stopped").length, certificates.length, seen.isDone], [[], off, Math.min(off + 1, 2), off === 2]);
+      assert.deepEqual(marked(seen, "has signed"), certificates.at(off) ?? []);
+      assert.ok(certificates.every(({ length }) => length === 3));
+    }
+    says(seen, "The chain waits");
   },
 };
 
@@ -230,7 +274,7 @@ export async function mineAgain(s: Student, zeros: number): Promise<void> {
     tries += nonce + 1;
     assert.ok(hash.startsWith("0".repeat(zeros)) && seen.picture.includes(`${hash.slice(0, 4)}…`) && seen.picture.endsWith(`Tries: ${tries.toLocaleString("en")}`), seen.picture);
   }
-  assert.ok(seen.tips[0] > 6 && seen.tips[0] < 60, `the others are far ahead, and the run has more blocks for them: ${seen.tips[0]}`);
+  assert.ok(Math.abs(seen.tips[0] - 30) <= 3, `the others add about nine blocks for each of the student's: ${seen.tips[0]}`);
   says(seen, `theirs has length ${seen.tips[0]}`);
 }
 
@@ -252,10 +296,15 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
     }
     seen = await s.press(isSkipped ? "Skip" : "Next");
   }
-  assert.equal(seen.title, "That is a blockchain");
-  const { picture, text } = await s.press("See what you did");
-  const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, attack: /race|early|Gave up/ };
-  for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
+    assert.equal(seen.title, "Why not a bank?");
+  const cheats = ["bank", "guest", "freeze"].filter((name) => !skipped.includes(name)).length;
+  const results = { nonce: /You: \d+ hash/, signers: /You: 2 off/, ...(skipped.includes("attack") || !skipped.includes("majority") ? { majority: /You: (55|60|70)\s%/ } : {}) };
+  assert.equal(/You: (\d) cheat/.exec(seen.picture)?.[1], cheats > 0 ? `${cheats}` : undefined);
+  for (const [name, result] of Object.entries(results)) assert.equal(result.test(seen.picture), !skipped.includes(name), `${name} in ${seen.picture}`);
+  const { picture, text } = await s.press("What you did");
+  const race = skipped.includes("majority") ? { attack: /race|early|Gave up/ } : { majority: /Won with/ };
+  const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, ...race };
+for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
   assert.match(text, /forge/);
   assert.ok(s.predictions <= 5);
   assert.deepEqual(Array.from(new Set(s.faults)), []);

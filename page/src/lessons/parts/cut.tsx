@@ -2,7 +2,7 @@
 // Part 6: the network is cut, both sides mine, and the longer chain wins.
 import type { ReactNode } from "react";
 import { plural, t } from "../../language/language";
-import { amountText, balancesAt, chainTo, type Moment, Replay, type Run } from "../../moment";
+import { chainTo, type Moment, Replay, type Run } from "../../moment";
 import { genesis } from "../../numbers";
 import type { Choice, Link, ParticipantNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
@@ -11,7 +11,7 @@ import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
-import { alice, before, bob, carol, dave, everybody, grace, heidi, nameOf, present, quietClassroom, slot, spanOf, you } from "../world";
+import { alice, before, bob, carol, dave, everybody, grace, heidi, present, quietClassroom, slot, spanOf, you } from "../world";
 
 const cuts: Link[] = [[alice, bob], [bob, carol], [carol, dave]];
 const mostOnASide = 4;
@@ -136,7 +136,11 @@ function healOf(run: Run, answers: Answers): Moment[] {
 }
 
 function Heal(props: StepProps): ReactNode {
-  const { run, answers, answer } = props;
+  const { run, answers, give } = props;
+  // A guess is about one fork, and counts again when the student returns to that fork.
+  const fork = `${cutOf(answers).join("")}:${finalMiners(answers).join("")}`;
+  const [guess, guessedFork = fork] = props.answer?.split(" ") ?? [];
+  const answer = guessedFork === fork ? (guess as string | undefined) : undefined;
   const [cut, healed] = healOf(run, answers);
   const { moment, isOver } = usePlayback(run, [cut.at + (answer === undefined ? 0 : 1), answer === undefined ? cut.at : healed.at]);
   const tip = healed.tips[you];
@@ -144,7 +148,8 @@ function Heal(props: StepProps): ReactNode {
   const won = sideOf(answers, present(run.blocks[tip].miner, "miner"));
   return (
     <Prediction
-      {...props}
+      answer={answer}
+      give={(index) => give(`${index} ${fork}`)}
       title={t("Heal the network")}
       text={t("The link is about to be mended. Which chain will everybody follow?")}
       hint={t("Which chain took more work?")}
@@ -153,30 +158,11 @@ function Heal(props: StepProps): ReactNode {
       isBusy={!isOver}
       truth={{
         text: won === 0
-          ? t("All {people} follow your side's chain. The longest chain wins: it holds the most work.", { people: followers })
-          : t("All {people} follow the other side's chain. The longest chain wins: it holds the most work.", { people: followers }),
+          ? t("All {people} follow your side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers })
+          : t("All {people} follow the other side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers }),
         bitcoin: t("In Bitcoin, blocks differ in work, so the work is counted."),
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}
-    />
-  );
-}
-
-function Lost(props: StepProps): ReactNode {
-  const { run, answers } = props;
-  const [cut, healed] = healOf(run, answers);
-  const loser = present(finalMiners(answers).find((who) => cut.tips[who] !== healed.tips[who]), "stale block");
-  const [had, has] = [cut, healed].map(({ tips }) => amountText(balancesAt(run, tips[loser]).get(loser) ?? 0));
-  return (
-    <Prediction
-      {...props}
-      title={t("And the shorter chain?")}
-      text={loser === you ? t("You mined on it, and earned a reward. What happens to that?") : t("{name} mined on it, and earned a reward. What happens to that?", { name: nameOf(loser) })}
-      hint={t("A coin exists only if the ledger says so.")}
-      options={[t("It stays"), t("It is gone")]}
-      right={1}
-      truth={{ text: t("The miner's balance fell from {had} to {has} BZT. A longer chain undoes blocks, with all that is in them. Could you use that to cheat?", { had, has }) }}
-      picture={<Sides run={run} answers={answers} moment={healed} />}
     />
   );
 }
@@ -192,8 +178,7 @@ export const cut: Part = {
   title: t("Cut"),
   steps: [
     { name: "cut", choice: whole, example: "1", View: Cut },
-    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart, badge: { thing: "scissors", deed } },
+    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart, deed, badge: { thing: "scissors" } },
     { name: "heal", choice: whole, at: slot(1), View: Heal },
-    { name: "lost", choice: whole, at: slot(1), View: Lost },
   ],
 };

@@ -8,11 +8,16 @@ import type { Mood } from "../drawings/face";
 import { Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";
 import type { Answers } from "../step";
-import { bezants, grace, ivan, lineOf, nameOf, others, personIn, present, quietClassroom, slot, you } from "../world";
+import { bezants, grace, ivan, lineOf, nameOf, others, present, quietClassroom, slot, you } from "../world";
 
+/** The sellers whom the student has chosen so far. The answer is "FIRST,SECOND". */
+export const chosenSellers = ({ twice = "" }: Answers): ParticipantNumber[] =>
+  Array.from(new Set(twice.split(","))).flatMap((text) => others.filter((who) => `${who}` === text)).slice(0, 2);
+
+/** Both sellers, with examples for those that are not chosen. */
 export function sellersOf(answers: Answers): [ParticipantNumber, ParticipantNumber] {
-  const first = personIn(answers.buy, others, grace);
-  return [first, personIn(answers.twice, others.filter((who) => who !== first), first === ivan ? grace : ivan)];
+  const [first = grace, second = first === ivan ? grace : ivan] = chosenSellers(answers);
+  return [first, second];
 }
 
 export const doubleSpend = (answers: Answers): Choice =>
@@ -23,18 +28,19 @@ export const doubleSpend = (answers: Answers): Choice =>
 
 export const sides = [{ sign: "A", look: "first" }, { sign: "B", look: "second" }] as const;
 
+export const paymentTo = (run: Run, seller: ParticipantNumber): PaymentNumber =>
+  present(Array.from(run.payments.keys()).find((payment) => lineOf(run, payment).payee === seller), "payment to the seller");
+
 /** Which of the two payments a participant holds, waiting or in a block: 0, 1, or -1 for none. */
 export function sideOf(run: Run, moment: Moment, sellers: ParticipantNumber[], who: ParticipantNumber): number {
   const held = [...moment.pools[who], ...chainTo(run.blocks, moment.tips[who]).flatMap((block) => run.blocks[block].payments)];
-  const paymentTo = (seller: ParticipantNumber): PaymentNumber =>
-    present(Array.from(run.payments.keys()).find((payment) => lineOf(run, payment).payee === seller), "payment to the seller");
-  return sellers.findIndex((seller) => held.includes(paymentTo(seller)));
+    return sellers.findIndex((seller) => held.includes(paymentTo(run, seller)));
 }
 
 interface Props {
   run: Run;
   moment: Moment;
-  /** Those whose payments have been signed. */
+  /** Those who are chosen. Nobody is paid before there are two. */
   sellers: ParticipantNumber[];
   choosable?: ParticipantNumber[];
   choose?: (who: ParticipantNumber) => void;
@@ -47,14 +53,16 @@ export function Camps({ run, moment, sellers, ...choosing }: Props): ReactNode {
     return side === -1 ? null : { ...sides[side], meaning: t("holds the payment to {name}", { name: nameOf(sellers[side]) }) };
   };
   const isUnpaid = (seller: ParticipantNumber): boolean => ![-1, sellers.indexOf(seller)].includes(sideOf(run, moment, sellers, seller));
-  const handed = sellers.map((to, side) => ({ to, look: sides[side].look })).filter(({ to }) => !isUnpaid(to));
+  const isDelivered = (seller: ParticipantNumber): boolean => sideOf(run, moment, sellers, seller) !== -1;
+  const bicycles = sellers.map((seller) => ({ seller, isDelivered: isDelivered(seller), isUnpaid: isUnpaid(seller) }));
+  const handed = sellers.map((to, side) => ({ to, look: sides[side].look })).filter(({ to }) => sellers.length === 2 && !isUnpaid(to));
   const moodOf = (who: ParticipantNumber): Mood => {
     if (sellers.includes(who)) return isUnpaid(who) ? "angry" : "glad";
     return who === you ? "sly" : "calm";
   };
   return (
     <>
-      <People shown={{ run, moment }} markOf={markOf} moodOf={moodOf} thingOf={(who) => sellers.includes(who) && "bicycle"} handed={handed} {...choosing} />
+      <People shown={{ run, moment }} markOf={markOf} moodOf={moodOf} bicycles={bicycles} handed={handed} {...choosing} />
       <p className="camps">
         {sellers.map((seller, side) => (
           <span key={seller} className={sides[side].look}>

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Part 2: hashes chain the blocks.
+// Part 2: hashes chain the blocks, and ten copies expose a change.
 import type { ReactNode } from "react";
 import { type Calculated, useCalculation } from "../../calculation";
 import { localAmount, plural, t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
-import { amountText, type Run } from "../../moment";
+import { amountText, Replay, type Run } from "../../moment";
 import { blockNumber } from "../../numbers";
-import type { BlockNumber, Calculations } from "../../protocol";
+import type { BlockNumber, Calculations, ParticipantNumber } from "../../protocol";
 import { MainButton } from "../controls";
 import { Hash } from "../drawings/block";
 import { Face } from "../drawings/face";
 import { Actor, Thing } from "../drawings/things";
+import { Copies, type Copy } from "../pictures/copies";
 import { amountAdvice, AmountField, Blocks, changedAmount, LedgerLine, type ShownBlock, typedAmount } from "../pictures/ledger";
 import type { Part, StepProps } from "../step";
 import { Task } from "../task";
-import { alice, bezants, bob, carol, dave, lineOf, present, you } from "../world";
+import { alice, before, bezants, bob, carol, dave, lineOf, present, you } from "../world";
 import { threeBlocks } from "./bank";
 
 const firstText = t("Alice pays Bob {amount}", { amount: 3 });
@@ -83,8 +84,8 @@ function blocksOf(run: Run, amount: ReactNode): ShownBlock[] {
   }));
 }
 
-/** The chain, with the student and others who look at it. `theirHash` is the last hash of their copies. */
-function Watched({ run, blocks, isNoticed, theirHash }: { run: Run; blocks: ShownBlock[]; isNoticed: boolean; theirHash?: string }): ReactNode {
+/** The chain, with the student and others who look at it. */
+function Watched({ run, blocks, isNoticed }: { run: Run; blocks: ShownBlock[]; isNoticed: boolean }): ReactNode {
   return (
     <>
       <Blocks blocks={blocks} honest={honestHashes(run)} />
@@ -93,11 +94,6 @@ function Watched({ run, blocks, isNoticed, theirHash }: { run: Run; blocks: Show
         {[alice, carol, dave].map((who) => (
           <Face key={who} who={who} mood={isNoticed ? "angry" : "calm"} />
         ))}
-        {isNoticed && theirHash && (
-          <span>
-            {t("Their last hash")} <Hash hash={theirHash} />
-          </span>
-        )}
       </p>
     </>
   );
@@ -111,8 +107,8 @@ function AlterABlock({ run, answer, give }: StepProps): ReactNode {
   blocks[0].hash = hash ?? blocks[0].hash;
   return (
     <Task
-      title={t("A chain of blocks")}
-      text={typedAmount(answer ?? original) === null ? amountAdvice : t("The payments are now in blocks. Each names the hash of the previous one: a blockchain. Change an amount.")}
+      title={t("Alter the past again")}
+      text={typedAmount(answer ?? original) === null ? amountAdvice : t("Your copy of the ledger has blocks. Each names the hash of the previous one: a blockchain. Change an amount.")}
       hint={t("Click the amount in the box, and type another one.")}
       isBusy={amount !== null && !isCurrent}
       failure={failure}
@@ -131,8 +127,21 @@ function useRelinked(run: Run, block: BlockNumber, previous: string | undefined)
   return { hash: answer?.attempts[0].hash, failure };
 }
 
-/** The answer after the first repair. Any other one means both. */
-const half = "half";
+/** The answers after the first repair and after the second. Any other one means that the ledgers are compared. */
+const [half, whole] = ["half", "whole"];
+
+const isCompared = (answer: string | undefined): boolean => answer !== undefined && answer !== half && answer !== whole;
+
+/** The altered payment and the last hash of each ledger. Only the student's copy has this amount and this hash. */
+function Compared({ run, amount, hash }: { run: Run; amount: number; hash: string }): ReactNode {
+  const { tips } = new Replay(run).at(before(3)[1]);
+  const line = lineOf(run, alteredOf(run).payment);
+  const copyOf = (who: ParticipantNumber): Copy =>
+    who === you
+      ? { line: { ...line, amount: amountText(amount) }, state: "written", note: <Hash hash={hash} digits={4} look="refused" />, look: "refused", mood: "shocked" }
+      : { line, state: "written", note: <Hash hash={run.blocks[tips[who]].hash} digits={4} />, look: "first", mood: "angry" };
+  return <Copies copyOf={copyOf} />;
+}
 
 function CoverItUp({ run, answers, answer, give }: StepProps): ReactNode {
   const amount = changedAmount(answers.alter, lineOf(run, alteredOf(run).payment).amount) ?? bezants(9);
@@ -143,19 +152,25 @@ function CoverItUp({ run, answers, answer, give }: StepProps): ReactNode {
   [first, second, third].forEach(({ hash }, index) => {
     if (hash !== undefined) blocks[index] = { ...blocks[index], hash, previous: blocks[index - 1]?.hash ?? blocks[0].previous };
   });
-  const repair = (): void => give(answer === undefined ? half : "both");
+    const move = answer === undefined
+    ? { text: t("Write the new hash into the next block, so that the link fits again."), button: t("Repair block {height}", { height: 2 }), next: half }
+    : answer === half
+      ? { text: t("That changed the hash of block 2. Now the next link is broken."), button: t("Repair block {height}", { height: 3 }), next: whole }
+      : { text: t("All links fit again, but your last hash has changed. Nine others keep the ledger too."), button: t("Compare the ten ledgers"), next: "shown" };
+  const advance = (): void => give(move.next);
+  const shownHash = isCompared(answer) ? third.hash : undefined;
   return (
     <Task
       title={t("Can you hide it?")}
-      text={answer === undefined ? t("Write the new hash into the next block, so that the link fits again.") : t("That changed the hash of block 2. Now the next link is broken.")}
+      text={move.text}
       hint={t("A block's hash also depends on its line “previous”.")}
       isBusy={(answer === undefined ? first : answer === half ? second : third).hash === undefined}
       failure={first.failure ?? second.failure ?? third.failure}
-      advance={repair}
-      reply={third.hash !== undefined && { title: t("The others notice"), text: t("Each repair changes the next hash, down to the last. Others keep copies, so that one hash exposes any change.") }}
-      picture={<Watched run={run} blocks={blocks} isNoticed={third.hash !== undefined} theirHash={run.blocks[chain[2]].hash} />}
+      advance={advance}
+      reply={shownHash !== undefined && { title: t("Nine ledgers contradict yours"), text: t("The last hash exposes any change. The bank could alter the past only because nobody else had a copy.") }}
+      picture={shownHash === undefined ? <Watched run={run} blocks={blocks} isNoticed={false} /> : <Compared run={run} amount={amount} hash={shownHash} />}
     >
-      {third.hash === undefined && <MainButton label={t("Repair block {height}", { height: answer === undefined ? 2 : 3 })} press={repair} />}
+      {!isCompared(answer) && <MainButton label={move.button} press={advance} />}
     </Task>
   );
 }
@@ -165,6 +180,6 @@ export const hashes: Part = {
   steps: [
     { name: "hash", choice: threeBlocks, example: t("Alice pays Bob {amount}", { amount: 8 }), View: ChangeAText },
     { name: "alter", choice: threeBlocks, example: localAmount("9.00"), View: AlterABlock },
-    { name: "cover", choice: threeBlocks, View: CoverItUp, badge: { thing: "fingerprint", deed: ({ cover = half }) => cover !== half && t("Relinked a chain") } },
+    { name: "cover", choice: threeBlocks, View: CoverItUp, deed: ({ cover }) => isCompared(cover) && t("Relinked a chain"), badge: { thing: "fingerprint" } },
   ],
 };

@@ -14,10 +14,11 @@ import { Crowd, Face } from "../drawings/face";
 import { Actor, Coin, Thing } from "../drawings/things";
 import { LedgerLine } from "../pictures/ledger";
 import { usePlayback } from "../playback";
-import type { Part, StepProps } from "../step";
+import type { Part, Step, StepProps } from "../step";
 import { Task } from "../task";
 import { before, everybody, lineOf, nameOf, others, present, slot, spanOf, you } from "../world";
 import { Camps, doubleSpend, sellersOf, sideOf, sides } from "./double_spend";
+import { leaveOut } from "./freezing";
 
 const shownTries = 4;
 /** After so many tries by hand, the computer offers to go on. */
@@ -44,26 +45,33 @@ function OwnBlock({ run, hash, children }: { run: Run; hash: string | undefined;
   );
 }
 
-/** The answer is the number of tries, and this one as soon as they have found the block. */
+/** The answer is the number of tries. Once they have found the block, this number stands before it. */
 const enough = "1000";
+
+const isMined = (answer = ""): boolean => answer.split(" ")[0] === enough;
+
+/** How many hashes the student's block has taken. Commit 50e74a1 did not keep that. */
+export const triesOf = (answer = ""): number | undefined => (/^1000 \d{1,4}$/.test(answer) ? Number(answer.split(" ")[1]) : undefined);
 
 function TryNonces({ run, answer, give }: StepProps): ReactNode {
   const { block, header } = foundIn(run);
-  const tries = Math.min(block.nonce + 1, /^\d+$/.test(answer ?? "") ? Number(answer) : 0);
-  const first = Math.max(0, tries - shownTries);
+  const tries = isMined(answer) ? block.nonce + 1 : Math.min(block.nonce, /^\d+$/.test(answer ?? "") ? Number(answer) : 0);
+  const finish = (): void => give(`${enough} ${block.nonce + 1}`);
+const first = Math.max(0, tries - shownTries);
   const { answer: tried, failure, isCurrent } = useCalculation(run, "attempts", { header, first, count: tries - first });
   const isFound = tries > block.nonce && isCurrent;
   return (
     <Task
-      title={t("A block decides")}
-      text={t("But it counts only if its hash begins with 0. Change its spare number, the nonce, until it does. That work is mining.")}
+      title={t("Vote with work")}
+      text={t("A block decides, but only if its hash begins with 0. Change its spare number, the nonce, until it does. That work is mining.")}
       hint={t("Keep pressing. One try in 16 succeeds.")}
       isBusy={!isCurrent}
       failure={failure}
+      advance={finish}
       reply={
         isFound && {
           title: t("You found a block!"),
-          text: t("Nonce {nonce} succeeded. Others need only one hash to check it.", { nonce: `${tries - 1}` }),
+          text: t("Nonce {nonce} succeeded. Anybody can check that with one hash, and invented voters do no work.", { nonce: `${tries - 1}` }),
           bitcoin: t("In Bitcoin, so many zeros are needed that all miners together take ten minutes."),
         }
       }
@@ -90,9 +98,9 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
         </div>
       }
     >
-      {!isFound && <MainButton label={t("Try a nonce")} press={() => give(tries < block.nonce ? `${tries + 1}` : enough)} />}
+      {!isFound && <MainButton label={t("Try a nonce")} press={tries < block.nonce ? () => give(`${tries + 1}`) : finish} />}
       {!isFound && tries >= tiring && (
-        <button type="button" onClick={() => give(enough)}>
+        <button type="button" onClick={finish}>
           {t("Try faster")}
         </button>
       )}
@@ -115,7 +123,7 @@ function Settle({ run, answers, answer, give }: StepProps): ReactNode {
       isBusy={!isOver}
       reply={
         answer !== undefined && isOver && {
-          title: t("A block beats a waiting payment"),
+          title: t("{name} has lost a bicycle", { name: nameOf(sellers[1 - won]) }),
           text: t("All {people} agree: {paid} is paid, and {unpaid} is not. So sellers wait for a block: a confirmation.", { people: agreeing, paid: nameOf(sellers[won]), unpaid: nameOf(sellers[1 - won]) }),
         }
       }
@@ -161,11 +169,14 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
   );
 }
 
+export const tryNonces: Step = { name: "nonce", choice: doubleSpend, at: slot(1), View: TryNonces, deed: ({ nonce }) => isMined(nonce) && t("Mined a block"), badge: { thing: "pick" } };
+
 export const mining: Part = {
   title: t("Mine"),
   steps: [
-    { name: "nonce", choice: doubleSpend, at: slot(1), example: enough, View: TryNonces, badge: { thing: "pick", deed: ({ nonce }) => nonce === enough && t("Mined a block") } },
+    tryNonces,
     { name: "settle", choice: doubleSpend, at: slot(1), View: Settle },
     { name: "reward", choice: doubleSpend, at: slot(1), View: Reward },
+    leaveOut,
   ],
 };

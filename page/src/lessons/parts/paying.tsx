@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Part 3: signatures, gossip, coins and change.
+// Part 3: signatures and gossip.
 import type { ReactNode } from "react";
-import { partsOf } from "../../chain/owners";
 import { t } from "../../language/language";
-import { amountText, type Run } from "../../moment";
+import type { Run } from "../../moment";
 import type { Choice, EventOf, ParticipantNumber } from "../../protocol";
 import { delayText } from "../../texts";
-import { Face } from "../drawings/face";
-import { Actor, Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
-import { Prediction, Task } from "../task";
+import { Task } from "../task";
 import { alice, before, bezants, dave, grace, nameOf, others, personIn, present, quietClassroom, slot, spanOf, you } from "../world";
 import { sign } from "./signing";
 
@@ -34,7 +31,7 @@ function Pay({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title={t("Pay without a bank")}
-      text={t("All ten keep the ledger. You own a coin of 10 bezants (BZT). Choose whom to pay 3 BZT.")}
+      text={t("All ten keep the ledger. You own a coin of 10 BZT. Choose whom to pay 3 BZT.")}
       hint={t("Click anybody in the picture.")}
       isBusy={!isOver}
       reply={
@@ -45,42 +42,6 @@ function Pay({ run, answers, answer, give }: StepProps): ReactNode {
         }
       }
       picture={<People shown={{ run, moment }} markOf={markOf} moodOf={(who) => (markOf(who) ? "glad" : "calm")} thingOf={(who) => who === you && "key"} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
-    />
-  );
-}
-
-function Change(props: StepProps): ReactNode {
-  const payment = props.run.payments[paidIn(props.run).payment];
-  const { paid, change } = partsOf(payment);
-  const isRevealed = props.answer !== undefined;
-  return (
-    <Prediction
-      {...props}
-      title={t("Where is the rest?")}
-      text={t("You paid {name} 3 BZT with a coin of 10.", { name: nameOf(paid[0].owner) })}
-      hint={t("What happens when you pay with a banknote?")}
-      options={[t("It stays in my coin"), t("It becomes a new coin"), t("It is lost")]}
-      right={1}
-      truth={{ text: t("A coin is always spent whole. Your payment makes two new coins: one for {name}, and your change. The missing {amount} BZT is a fee.", { name: nameOf(paid[0].owner), amount: amountText(payment.fee) }) }}
-      picture={
-        <div className="coins">
-          <Actor caption={nameOf(you)}>
-            <Face who={you} mood={isRevealed ? "calm" : "unsure"} />
-            <Coin amount={amountText(payment.inputs[0].amount)} isGone={isRevealed} />
-          </Actor>
-          <span aria-hidden="true">→</span>
-          <div>
-            <Actor caption={nameOf(paid[0].owner)}>
-              <Coin amount={amountText(paid[0].amount)} />
-              <Face who={payeeOf(props.answers)} mood="glad" />
-            </Actor>
-            <Actor caption={isRevealed ? nameOf(you) : "…"}>
-              <Coin amount={isRevealed ? amountText(change) : "?"} isGone={!isRevealed} />
-              {isRevealed && <Face who={you} mood="glad" />}
-            </Actor>
-          </div>
-        </div>
-      }
     />
   );
 }
@@ -121,7 +82,6 @@ export const paying: Part = {
   steps: [
     sign,
     { name: "pay", choice, example: `${grace}`, View: Pay },
-    { name: "change", choice, View: Change },
     { name: "steal", choice, at: slot(1), example: `${dave}`, View: Steal },
   ],
 };

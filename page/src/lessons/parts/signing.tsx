@@ -25,7 +25,7 @@ function Sign({ run, answer, give }: StepProps): ReactNode {
   const fits = check.answer?.fits;
   const task = isSigned
     ? { title: t("Now change the amount"), text: t("Anybody can check your signature with your public key. Could Bob give himself more?"), hint: t("Click the amount in the box, and type another one.") }
-    : { title: t("Sign a payment"), text: t("Without a bank, who says that a payment is yours? Your signature does. Only your secret key can make it."), hint: t("Press the dark button.") };
+    : { title: t("Sign a payment"), text: t("Without a bank, who says that a payment is yours? Your signature does. Only your secret key can make it."), hint: t("Press “{button}”.", { button: t("Sign with your key") }) };
   return (
     <Task
       {...task}
@@ -62,5 +62,6 @@ export const sign: Step = {
   name: "sign",
   choice: threeBlocks,
   View: Sign,
-  badge: { thing: "key", deed: (answers) => changedAmount(answers.sign, line.amount) !== null && t("Broke a signature") },
+  deed: (answers) => changedAmount(answers.sign, line.amount) !== null && t("Broke a signature"),
+  badge: { thing: "key" },
 };

@@ -1,85 +1,89 @@
 // SPDX-License-Identifier: Apache-2.0
-// Part 4: one coin is spent twice.
+// Part 4: one coin is spent twice, and a vote cannot settle that.
 import type { ReactNode } from "react";
 import { plural, t } from "../../language/language";
+import { Replay } from "../../moment";
+import { MainButton, within } from "../controls";
+import { Face } from "../drawings/face";
+import { Copies, type Copy } from "../pictures/copies";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
-import { Prediction, Task } from "../task";
-import { before, everybody, grace, ivan, nameOf, others, spanOf } from "../world";
-import { Camps, doubleSpend, sellersOf, sideOf } from "./double_spend";
+import { Task } from "../task";
+import { before, everybody, grace, ivan, lineOf, nameOf, others, spanOf, you } from "../world";
+import { Camps, chosenSellers, doubleSpend, paymentTo, sellersOf, sideOf, sides } from "./double_spend";
 
-function Buy({ run, answers, answer, give }: StepProps): ReactNode {
-  const { moment } = usePlayback(run, before(0));
-  const [seller] = sellersOf(answers);
-  return (
-    <Task
-      title={t("Buy a bicycle")}
-      text={t("Start afresh, with one coin of 10 BZT. A bicycle costs 8. Choose who sells it to you.")}
-      hint={t("Click anybody in the picture.")}
-      reply={answer !== undefined && { title: t("Signed, but not sent"), text: t("Your payment to {name} is ready. But a coin is only data. What stops you from signing it over a second time?", { name: nameOf(seller) }) }}
-      picture={<Camps run={run} moment={moment} sellers={answer === undefined ? [] : [seller]} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
-    />
-  );
-}
-
-function SpendTwice({ run, answers, answer, give }: StepProps): ReactNode {
-  const { moment, isOver } = usePlayback(run, answer === undefined ? before(0) : spanOf(run, 0));
-  const sellers = sellersOf(answers);
-  const [a, b] = [0, 1].map((side) => everybody.filter((who) => sideOf(run, moment, sellers, who) === side).length);
+function SpendTwice({ run, answers, give }: StepProps): ReactNode {
+  const sellers = chosenSellers(answers);
+  const isPaid = sellers.length === 2;
+  const { moment, isOver } = usePlayback(run, isPaid ? spanOf(run, 0) : before(0));
+  const [a, b] = [0, 1].map((side) => everybody.filter((who) => sideOf(run, moment, sellersOf(answers), who) === side).length);
   const text = plural(
-    "{count} heard payment A first, and {others} heard B first. Everybody keeps the first payment, and refuses the second.",
-    "{count} heard payment A first, and {others} heard B first. Everybody keeps the first payment, and refuses the second.",
+    "{count} heard payment A first, and {others} heard B first. Both signatures are valid, and no bank says which came first.",
+    "{count} heard payment A first, and {others} heard B first. Both signatures are valid, and no bank says which came first.",
     a,
     { others: b },
   );
   return (
     <Task
-      title={t("Spend the same coin again")}
-      text={t("That is double spending. Choose a second seller. You hand both payments over at the same moment.")}
-      hint={t("Click somebody far from {name}.", { name: nameOf(sellers[0]) })}
+      title={t("Pay twice again")}
+      text={sellers.length === 0 ? t("Start afresh, with one coin of 10 BZT. A bicycle costs 8. Choose who sells it to you.") : t("Choose a second seller. You hand both of them the same coin, at the same moment.")}
+      hint={t("Click two people who are far apart.")}
       isBusy={!isOver}
-      reply={answer !== undefined && isOver && { title: t("The network disagrees"), text }}
-      picture={
-        <Camps
-          run={run}
-          moment={moment}
-          sellers={answer === undefined ? [sellers[0]] : sellers}
-          choosable={answer === undefined ? others.filter((who) => who !== sellers[0]) : []}
-          choose={(who) => give(`${who}`)}
-        />
-      }
+      reply={isPaid && isOver && { title: t("Two bicycles for one coin"), text }}
+      picture={<Camps run={run} moment={moment} sellers={sellers} choosable={isPaid ? [] : others.filter((who) => who !== sellers[0])} choose={(who) => give(`${sellers[0] ?? who},${sellers.length === 0 ? "" : who}`)} />}
     />
   );
 }
 
-function WhoIsRight(props: StepProps): ReactNode {
-  const { run, answers } = props;
-  const { moment } = usePlayback(run, before(1));
+/** Three presses beat any majority of nine. */
+const invented = { min: 0, max: 9, step: 3 };
+
+/** The answer is the number of invented voters. They vote for the payment that is behind; in a tie for the second. */
+function Vote({ run, answers, answer, give }: StepProps): ReactNode {
   const sellers = sellersOf(answers);
+  const moment = new Replay(run).at(before(1)[1]);
+  const held = everybody.map((who) => sideOf(run, moment, sellers, who));
+  const honest = [0, 1].map((side) => held.filter((one) => one === side).length);
+  const behind = honest[0] < honest[1] ? 0 : 1;
+  const fakes = within(invented, Number(answer), 0);
+  const isWon = honest[behind] + fakes > honest[1 - behind];
+  const advance = (): void => give(`${fakes + invented.step}`);
+  const copyOf = (who: number): Copy => ({ line: lineOf(run, paymentTo(run, sellers[held[who]])), state: "written", note: <b>{sides[held[who]].sign}</b>, look: sides[held[who]].look, mood: who === you ? "sly" : isWon ? "shocked" : "calm" });
   return (
-    <Prediction
-      {...props}
-      title={t("Who is right?")}
-      text={t("Only one seller can have the coin. Whose is it now?")}
-      hint={t("Is anything wrong with either payment, taken alone?")}
-      options={[...sellers.map((seller) => t("{name}'s", { name: nameOf(seller) })), t("Nobody can tell")]}
-      right={2}
-      truth={{ text: t("Both signatures are valid. A vote would not help, since you could invent a thousand voters. The network needs something that cannot be faked.") }}
-      picture={<Camps run={run} moment={moment} sellers={sellers} />}
-    />
+    <Task
+      title={t("Let the ten vote")}
+      text={t("Each ledger votes for the payment that it heard first. But anybody may join with a new key. Make payment {letter} win.", { letter: sides[behind].sign })}
+      hint={t("Nobody can tell whether two keys belong to one person.")}
+      advance={advance}
+      reply={isWon && { title: t("You decide every vote"), text: t("Your invented voters made payment {letter} win. Keys cost nothing. So the ten must count something that you cannot invent: work.", { letter: sides[behind].sign }) }}
+      picture={
+        <>
+          <Copies copyOf={copyOf} />
+          <p className="ballot" role="status">
+            {sides.map(({ sign, look }, side) => (
+              <span key={sign} className={look} translate="no">
+                <b>{`${sign}: ${honest[side] + (side === behind ? fakes : 0)}`}</b>
+                {side === behind && Array.from({ length: fakes }, (_, index) => <Face key={index} who={you} mood="sly" />)}
+              </span>
+            ))}
+          </p>
+        </>
+      }
+    >
+      {!isWon && <MainButton label={t("Invent three voters")} press={advance} />}
+    </Task>
   );
 }
 
 function deed(answers: Answers): string | false {
   const [first, second] = sellersOf(answers).map(nameOf);
-  return answers.twice !== undefined && t("Promised {first} and {second} one coin", { first, second });
+  return chosenSellers(answers).length === 2 && t("Promised {first} and {second} one coin", { first, second });
 }
 
 export const twice: Part = {
   title: t("Spend twice"),
   steps: [
-    { name: "buy", choice: doubleSpend, example: `${grace}`, View: Buy },
-    { name: "twice", choice: doubleSpend, example: `${ivan}`, View: SpendTwice, badge: { thing: "gift", deed } },
-    { name: "right", choice: doubleSpend, View: WhoIsRight },
+    { name: "twice", choice: doubleSpend, example: `${grace},${ivan}`, View: SpendTwice, deed, badge: { thing: "gift" } },
+    { name: "vote", choice: doubleSpend, View: Vote },
   ],
 };

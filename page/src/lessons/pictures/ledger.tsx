@@ -13,15 +13,25 @@ export const lineText = ({ payer, payee }: Line): string => `${nameOf(payer)} �
 
 const faceOf = (who: Owner | null): ReactNode => typeof who === "number" && <Face who={who} />;
 
-/** The child takes the place of the amount. */
-export function LedgerLine({ line, children }: { line: Line; children?: ReactNode }): ReactNode {
+export type LineState = "written" | "pending" | "refused";
+
+export const stateText: Record<LineState, string> = { written: t("in the ledger"), pending: t("pending"), refused: t("refused") };
+const stateSigns: Record<LineState, string> = { written: "✓", pending: "…", refused: "✕" };
+
+/** The child takes the place of the amount. With a state, the line ends with its sign. */
+export function LedgerLine({ line, state, children }: { line: Line; state?: LineState; children?: ReactNode }): ReactNode {
   return (
-    <p className="ledger-line">
-      <span translate="no">
+    <p className={state ? `ledger-line is-${state}` : "ledger-line"}>
+<span translate="no">
         {faceOf(line.payer)} {lineText(line)} {faceOf(line.payee)}
       </span>
       <span>
         {children ?? line.amount} <Coin />
+        {state && (
+          <b className="state" role="img" aria-label={stateText[state]}>
+            {stateSigns[state]}
+          </b>
+        )}
       </span>
     </p>
   );

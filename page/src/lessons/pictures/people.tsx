@@ -32,6 +32,8 @@ interface Props {
   cut?: (index: number) => void;
   /** Those to whom the student hands a payment directly. */
   handed?: { to: ParticipantNumber; look: Mark["look"] }[];
+  /** Bicycles, which go from their sellers to the student. One that is not paid leaves a gap. */
+  bicycles?: { seller: ParticipantNumber; isDelivered: boolean; isUnpaid: boolean }[];
   choosable?: ParticipantNumber[];
   choose?: (who: ParticipantNumber) => void;
 }
@@ -47,7 +49,23 @@ function Flights({ run, moment: { at }, markOf }: Props["shown"] & Pick<Props, "
   });
 }
 
-export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, handed = [], choosable = [], choose }: Props): ReactNode {
+function Bicycle({ seller, isDelivered, isUnpaid, index }: NonNullable<Props["bicycles"]>[number] & { index: number }): ReactNode {
+  const holder = isDelivered ? you : seller;
+  return (
+    <>
+      {isUnpaid && (
+        <i className="bicycle lost" style={placed(xs[seller], ys[seller])}>
+          <Thing name="bicycle" />
+        </i>
+      )}
+      <i className={isDelivered ? `bicycle owned-${index}` : "bicycle"} role="img" aria-label={`${t("A bicycle")}: ${nameOf(holder)}`} style={placed(xs[holder], ys[holder])}>
+        <Thing name="bicycle" />
+      </i>
+    </>
+  );
+}
+
+export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, handed = [], bicycles = [], choosable = [], choose }: Props): ReactNode {
   const isCut = ([one, other]: Link): boolean => !shown.moment.connected.has(linkName(one, other));
   return (
     <div className="people" role="group" aria-label={t("The ten participants")}>
@@ -94,6 +112,9 @@ export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, han
           </div>
         );
       })}
+      {bicycles.map((bicycle, index) => (
+        <Bicycle key={bicycle.seller} {...bicycle} index={index} />
+      ))}
     </div>
   );
 }

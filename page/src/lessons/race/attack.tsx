@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The student pays a shop, mines in secret, and decides when to publish or give up.
+// The student pays a shop, mines in secret, and decides when to publish or give up: first with any share, then with a majority.
 import { type ReactNode, useState } from "react";
 import { t } from "../../language/language";
 import type { Run } from "../../moment";
@@ -11,8 +11,9 @@ import { Actor, Coin, Shop, Thing } from "../drawings/things";
 import type { Answers, Step, StepProps } from "../step";
 import { type Reply, Task } from "../task";
 import { others, slot, you } from "../world";
+import { Hundred } from "./hundred";
 import { type LaneBlock, Lanes } from "./lanes";
-import { canWin, chanceOf, minersOf, mostBlocks, type Outcome, outcomeOf, type Race, scoreOf } from "./rules";
+import { canWin, chanceOf, isWinnable, minersOf, mostBlocks, type Outcome, outcomeOf, type Race, scoreOf, type Terms } from "./rules";
 import { chainsOf, keeper, price, secretChain } from "./secret_chain";
 import { TermSliders, termsOf, termsText } from "./terms";
 
@@ -22,19 +23,32 @@ const batch = 20;
 /** A clicker gives up below this chance. */
 const hopeless = 0.02;
 
-/** The answer is "PERCENT CONFIRMATIONS SEED BLOCKS END". */
-function raceOf(answer = ""): Race {
-  const [, , seed, blocks, end] = answer.split(" ");
+/** The last race is drawn again until a majority can win it within this many blocks. */
+const patience = 40;
+
+const hasBegun = (answer = ""): boolean => answer.split(" ").length > 2;
+
+/** The answer is "PERCENT CONFIRMATIONS SEED BLOCKS END". Before the race it has only the terms. */
+function raceOf(answer: string | undefined, otherwise: Terms): Race {
+  const [, , seed, blocks, end] = (answer ?? "").split(" ");
   return {
-    ...termsOf(answer, { percent: 30, confirmations: 1 }),
+    ...termsOf(answer, otherwise),
     seed: within(seeds, Number(seed), 1),
     blocks: within({ min: 0, max: mostBlocks, step: 1 }, Number(blocks), 0),
     end: end === "published" || end === "abandoned" ? end : undefined,
   };
 }
 
-function choice(answers: Answers): Choice {
-  const race = raceOf(answers.attack);
+const firstTerms = { percent: 30, confirmations: 1 };
+const lastTerms = { percent: 20, confirmations: 6 };
+
+/** The student's share of the hash rate, if this answer is a race that the student has won. */
+export function wonPercentOf(answer: string | undefined): number | undefined {
+  const race = raceOf(answer, firstTerms);
+  return outcomeOf(race) === "won" ? race.percent : undefined;
+}
+
+function choiceOf(race: Race): Choice {
   const blocks = race.end ? race.blocks : batch * Math.max(1, Math.ceil(race.blocks / batch));
   return secretChain(minersOf({ ...race, blocks }), race.end === "published");
 }
@@ -46,8 +60,6 @@ const replies: Record<Outcome, Reply> = {
   short: { title: t("Your chain was too short"), text: t("Nobody switched to it. Grace stays paid, and your blocks earn nothing."), isWrong: true },
   abandoned: { title: t("You gave up"), text: t("The others mine on, and the coin goes to Grace. Your secret work earns nothing."), isWrong: true },
 };
-
-const invitation = { title: t("Race them in secret"), text: t("Buy Grace's bicycle. Your secret chain pays that coin to yourself. Your hash rate is your share of mining.") };
 
 function situationOf(race: Race): Pick<Reply, "title" | "text"> {
   const score = scoreOf(race);
@@ -90,35 +102,32 @@ function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
   return <Lanes run={run} theirs={{ blocks: shown(theirs, !isUndone, keeper), cast: town }} own={{ blocks: shown(own, isUndone, you), cast: hideout }} />;
 }
 
-function Attack({ run, answer, give }: StepProps): ReactNode {
-  const [plan, setPlan] = useState({ ...raceOf(answer), blocks: 0, end: undefined });
-  const race = answer === undefined ? plan : raceOf(answer);
+interface RunningProps extends Pick<StepProps, "run" | "give"> {
+  race: Race;
+  /** Takes the place of the usual reply to a win. */
+  win?: Reply;
+}
+
+const answerOf = (race: Race): string => [termsText(race), race.seed, race.blocks, race.end].join(" ");
+
+function Running({ run, give, race, win = replies.won }: RunningProps): ReactNode {
   const [score, outcome] = [scoreOf(race), outcomeOf(race)];
-  const chance = chanceOf(race, score);
-  const move = ({ seed = race.seed, blocks = race.blocks, end }: Partial<Race>): void => give([termsText(race), seed, blocks, end].join(" "));
-  // Each race of each student has its own luck.
-  const begin = (): void => move({ seed: 1 + Math.floor(Math.random() * seeds.max) });
-  const mine = (): void => move({ blocks: race.blocks + 1 });
-  const publish = (): void => move({ end: "published" });
-  const giveUp = (): void => move({ end: "abandoned" });
+  const [chance, isAhead] = [chanceOf(race, score), canWin(race, score)];
+  const mine = (): void => give(answerOf({ ...race, blocks: race.blocks + 1 }));
+  const publish = (): void => give(answerOf({ ...race, end: "published" }));
+  const giveUp = (): void => give(answerOf({ ...race, end: "abandoned" }));
   return (
     <Task
-      {...(answer === undefined ? invitation : situationOf(race))}
+      {...situationOf(race)}
       hint={t("Publish when you have the bicycle and the longer chain.")}
-      advance={answer === undefined ? begin : canWin(race, score) ? publish : chance < hopeless && race.blocks > 0 ? giveUp : mine}
-      reply={outcome && replies[outcome]}
+      advance={isAhead ? publish : chance < hopeless && race.blocks > 0 ? giveUp : mine}
+      reply={outcome && (outcome === "won" ? win : replies[outcome])}
       picture={<RacePicture run={run} race={race} />}
     >
-      {answer === undefined && (
+      {!outcome && (
         <>
-          <TermSliders terms={plan} set={(terms) => setPlan({ ...plan, ...terms })} />
-          <MainButton label={t("Pay Grace")} press={begin} />
-        </>
-      )}
-      {answer !== undefined && !outcome && (
-        <>
-          {race.blocks < mostBlocks && <HoldButton label={t("Hold to mine")} press={mine} />}
-          <button type="button" disabled={score.own === 0} onClick={publish}>
+          {race.blocks < mostBlocks && <HoldButton label={t("Hold to mine")} press={mine} pauses={isAhead} />}
+          <button type="button" className={isAhead ? "primary" : undefined} disabled={score.own === 0} onClick={publish}>
             {t("Publish")}
           </button>
           <button type="button" onClick={giveUp}>
@@ -134,8 +143,56 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
   );
 }
 
+/** Each race of each student has its own luck. */
+const newSeed = (): number => 1 + Math.floor(Math.random() * seeds.max);
+
+function Attack({ run, answer, give }: StepProps): ReactNode {
+  const [plan, setPlan] = useState<Race>({ ...raceOf(answer, firstTerms), blocks: 0, end: undefined });
+  if (answer !== undefined) return <Running run={run} give={give} race={raceOf(answer, firstTerms)} />;
+  const begin = (): void => give(answerOf({ ...plan, seed: newSeed() }));
+  return (
+    <Task
+      title={t("Race them in secret")}
+      text={t("Buy Grace's bicycle. Your secret chain pays that coin to yourself. Your hash rate is your share of mining.")}
+      hint={t("Publish when you have the bicycle and the longer chain.")}
+      advance={begin}
+      reply={false}
+      picture={<RacePicture run={run} race={plan} />}
+    >
+      <TermSliders terms={plan} set={(terms) => setPlan({ ...plan, ...terms })} />
+      <MainButton label={t("Pay Grace")} press={begin} />
+    </Task>
+  );
+}
+
+/** Each student can win here. The race opens above half of the hash rate, and at 55 % most seeds win in time. */
+function Majority({ run, answer, give }: StepProps): ReactNode {
+  const race = raceOf(answer, lastTerms);
+  const win = { title: t("A majority takes it back"), text: t("You have bicycle and coin. Like the bank, a majority can undo payments. But it cannot forge a signature.") };
+  if (hasBegun(answer)) return <Running run={run} give={give} race={race} win={win} />;
+  const isMajority = race.percent > 50;
+  const begin = (): void => {
+    let seed = newSeed();
+    while (!isWinnable(race, seed, patience)) seed = 1 + (seed % seeds.max);
+    give(answerOf({ ...race, seed }));
+  };
+  return (
+    <Task
+      title={t("When does waiting fail?")}
+      text={isMajority ? t("You mine faster than all others together, so you only need time. Now race again.") : t("Buy more computers. Raise your hash rate until no number of confirmations can save Grace.")}
+      hint={t("When do you mine faster than all others together?")}
+      advance={isMajority ? begin : () => give(termsText({ ...race, percent: 60 }))}
+      reply={false}
+      picture={<Hundred terms={race} />}
+    >
+      <TermSliders terms={race} set={(terms) => give(termsText(terms))} />
+      {isMajority && <MainButton label={t("Pay Grace")} press={begin} />}
+    </Task>
+  );
+}
+
 function deed(answers: Answers): string | undefined {
-  const race = raceOf(answers.attack);
+  const race = raceOf(answers.attack, firstTerms);
   const { own, theirs } = scoreOf(race);
   const score = `${own}:${theirs}`;
   const outcome = outcomeOf(race);
@@ -143,4 +200,16 @@ function deed(answers: Answers): string | undefined {
   return outcome && deeds[outcome];
 }
 
-export const attack: Step = { name: "attack", choice, at: slot(1), View: Attack, badge: { thing: "bicycle", deed } };
+export const attack: Step = { name: "attack", choice: (answers) => choiceOf(raceOf(answers.attack, firstTerms)), at: slot(1), View: Attack, deed, badge: { thing: "bicycle" } };
+
+export const majority: Step = {
+  name: "majority",
+  choice: (answers) => choiceOf(raceOf(hasBegun(answers.majority) ? answers.majority : undefined, lastTerms)),
+  at: slot(1),
+  View: Majority,
+  deed(answers) {
+    const percent = wonPercentOf(answers.majority);
+    return percent !== undefined && t("Won with {percent} %", { percent });
+  },
+  badge: { thing: "bicycle" },
+};

@@ -16,6 +16,8 @@ import { type LaneBlock, Lanes } from "./lanes";
 import { chainsOf, secretChain } from "./secret_chain";
 
 const difficulties = { min: 1, max: 3, step: 1 };
+/** By difficulty. With these seeds the others find about nine blocks for each of the student's, as they do on average. */
+const typicalSeeds = [13, 12, 12];
 /** The length of the chain that the student alters. */
 const depth = 3;
 /** The others need more tries for these blocks than they can make while the student mines. */
@@ -93,8 +95,12 @@ function Rewrite({ run, answer, give }: StepProps): ReactNode {
 
 export const rewrite: Step = {
   name: "rewrite",
-  choice: (answers) => secretChain(miners, false, planOf(answers.rewrite).zeros),
+  choice: (answers) => {
+    const { zeros } = planOf(answers.rewrite);
+    return secretChain(miners, false, zeros, typicalSeeds[zeros - 1]);
+  },
   at: slot(1),
   View: Rewrite,
-  badge: { title: t("Rewrite history"), thing: "chain", deed: (answers) => planOf(answers.rewrite).wanted === depth && t("Rewrote three blocks") },
+  deed: (answers) => planOf(answers.rewrite).wanted === depth && t("Rewrote three blocks"),
+  badge: { title: t("Rewrite history"), thing: "chain" },
 };

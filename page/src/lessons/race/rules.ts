@@ -59,10 +59,10 @@ export function outcomeOf(race: Race): Outcome | undefined {
   return score.own === score.theirs ? "tied" : "short";
 }
 
-/** Whether a cheat wins who never gives up, and publishes as soon as that wins. */
-export function isWinnable(terms: Terms, seed: number): boolean {
+/** Whether a cheat wins who never gives up, and publishes as soon as that wins, within `blocks`. */
+export function isWinnable(terms: Terms, seed: number, blocks = mostBlocks): boolean {
   const score = { own: 0, theirs: 0 };
-  return minersOf({ ...terms, seed, blocks: mostBlocks }).some((who) => {
+  return minersOf({ ...terms, seed, blocks }).some((who) => {
     score[who === you ? "own" : "theirs"] += 1;
     return canWin(terms, score);
   });

@@ -14,7 +14,7 @@ export const turnAt = (number: number): number => slot(1) + 8 * number;
  * These miners find a block each, whose hash begins with so many zeros. Unless the student then publishes a longer chain, the
  * others mine on until theirs is longer.
  */
-export function secretChain(miners: ParticipantNumber[], isPublished: boolean, zeros = 1): Choice {
+export function secretChain(miners: ParticipantNumber[], isPublished: boolean, zeros = 1, seed = 1): Choice {
   const lead = 2 * miners.filter((who) => who === you).length - miners.length;
   const link = { participant: you, neighbour: dave };
   const mend = { kind: "reconnect", ...link } as const;
@@ -25,7 +25,7 @@ export function secretChain(miners: ParticipantNumber[], isPublished: boolean, z
   // The mended link has a slot in which to connect.
   const timed = moves.map((move, index) => ({ ...move, at: turnAt(index) + (index > moves.indexOf(mend) ? slot(1) : 0) }));
   // At this hash rate a lone miner needs 0.25 s on average, so each block has spread before the next turn.
-  return quietClassroom([{ kind: "disconnect", at: slot(0), ...link }, ...payments, ...timed], 16 ** zeros, 40 * 16 ** zeros);
+  return quietClassroom([{ kind: "disconnect", at: slot(0), ...link }, ...payments, ...timed], 16 ** zeros, 40 * 16 ** zeros, seed);
 }
 
 /** Both chains after so many blocks of such a run. */
