@@ -167,6 +167,8 @@ def _answer(node: object, event: Event) -> Answer:
         raise MissingReturn(getattr(sys.modules[type(node).__module__], name, method) if answer else method)
     if answer is None and event["type"] in ("status", "mine"):
         raise MissingReturn(method)
+    if answer is None and event["type"] == "pay":
+        log(MissingReturn(method))  # None is a right answer where the coins are not enough
     return answer or {}
 
 
@@ -178,7 +180,7 @@ class MissingReturn(Exception):
     """A function of the node has ended without a value."""
 
     def __init__(self, function: Callable[..., object]) -> None:
-        code = getattr(function, "__code__", None)
+        code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
         self.line: Optional[int] = code and code.co_firstlineno
         name = f"{code.co_name} in line {self.line}" if code else "your function"
         super().__init__(f"{name} has given None; does it lack a `return`?")

@@ -209,7 +209,7 @@ export type Event = { at: number } & (
   /** From the moment `from` on, it tries the nonces of this header from 0 on, at its hash rate. Its last search ends now. */
   | { kind: "search"; who: ParticipantNumber; from: number; previous: BlockNumber; header: string }
   | { kind: "mined"; who: ParticipantNumber; block: BlockNumber }
-    /** A signed block has become final by the votes of these signers. Real nodes do not report it. */
+  /** A signed block has become final by the votes of these signers. Real nodes do not report it. */
   | { kind: "certified"; block: BlockNumber; signers: ParticipantNumber[] }
   /** The participant's best chain now ends with this block. Its pool loses and gains payments. */
   | { kind: "tip"; who: ParticipantNumber; block: BlockNumber; removed: PaymentNumber[]; added: PaymentNumber[] }

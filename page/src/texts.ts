@@ -29,7 +29,7 @@ export function sentence(text: string): string {
 }
 
 /** A typed number in ASCII: a Chinese keyboard gives "９。5" for "9.5". */
-const plainNumber = (text: string): string => text.replace(/[！-～]/g, (sign) => sign.normalize("NFKC")).replace("。", ".").trim();
+export const plainNumber = (text: string): string => text.replace(/[！-～]/g, (sign) => sign.normalize("NFKC")).replace("。", ".").trim();
 
 /** Reads "12.5" as an amount in the smallest unit. Null if it is no positive amount with at most eight decimals. */
 export function readAmount(text: string): number | null {

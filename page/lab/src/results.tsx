@@ -61,7 +61,7 @@ function Explanation({ mistake, children }: { mistake: Mistake; children: ReactN
       </div>
       {history.length > 0 && <h3>What happened</h3>}
       {history.length > 0 && <pre className="mistake-history">{history.join("\n")}</pre>}
-      </>
+    </>
   );
 }
 

@@ -26,11 +26,11 @@ interface State {
   failure: Failure | null;
 }
 
-/** Gives the line to look at: where the node has ended, its first stray `print`, or the `raise NotImplementedError` that plumbing.py has logged. */
+/** Gives the line to look at: where the node has ended, its only `print`, or the `raise NotImplementedError` that plumbing.py has logged. */
 function spotOf({ name, log }: Mistake, source: string, end: Spot | null): Spot | null {
   if (["crashed", "exited", "endless_loop"].includes(name)) return end;
-  const print = source.split("\n").findIndex((text) => /^[^#"']*\bprint\((?!.*file=)/.test(text)) + 1;
-  if (["not_json", "wrong_number"].includes(name) && print > 0) return { line: print, message: "Write plumbing.log in place of print" };
+  const prints = source.split("\n").flatMap((text, index) => (/^[^#"']*\bprint\((?!.*file=)/.test(text) ? [index + 1] : []));
+  if (["not_json", "wrong_number"].includes(name) && prints.length === 1) return { line: prints[0], message: "Write plumbing.log in place of print" };
   const [, message, missing] = /((\w+) is not written yet)\n$/.exec(log) ?? [];
   const line = source.split("\n").findIndex((text) => text.includes(`NotImplementedError("${missing}")`)) + 1;
   return message && line > 0 ? { line, message } : null;

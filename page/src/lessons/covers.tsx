@@ -89,8 +89,8 @@ function badgesOf(answers: Answers): Badge[] {
 export function Report({ answers }: { answers: Answers }): ReactNode {
   const [name, setName] = useState("");
   const [title, warning] = [t("What you did"), t("Anybody can forge this unsigned sheet.")];
-    const badges = badgesOf(answers);
-const lines = [t("Money without a bank"), title, name, new Date().toLocaleDateString(locale()), "", ...badges.map(({ text }) => text), "", warning, ""];
+  const badges = badgesOf(answers);
+  const lines = [t("Money without a bank"), title, name, new Date().toLocaleDateString(locale()), "", ...badges.map(({ text }) => text), "", warning, ""];
   return (
     <Cover title={title} text={warning} picture={<Badges badges={badges} />}>
       <label className="student-name">

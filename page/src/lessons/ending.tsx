@@ -24,12 +24,12 @@ function rowsOf(answers: Answers): [string, Cell[]][] {
   const isLucky = wonPercentOf(doneIn(attack, answers)?.attack);
   const won = percent ?? (isLucky !== undefined && isLucky > 50 ? isLucky : undefined);
   return [
-    [t("Trust"), [[t("one bank")], [t("most hash rate")], [t("named people")]]],
+    [t("Trust"), [[t("one bank")], [t("most mining power")], [t("named people")]]],
     [
       t("Fails if"),
       [
         [t("it cheats"), cheats > 0 && plural("You: {count} cheat", "You: {count} cheats", cheats)],
-        [t("a majority cheats"), won !== undefined && t("You: {percent} %", { percent: won })],
+        [t("big miners cheat"), won !== undefined && t("You: {percent} %", { percent: won })],
         [t("2 of 4 fail"), doneIn(signers.steps[0], answers) && t("You: {count} off", { count: 2 })],
       ],
     ],

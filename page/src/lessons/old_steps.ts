@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Links and saved progress of earlier releases lead to the step that has the same subject.
 import type { Answers } from "./step";
-import { grace } from "./world";
+import { grace, ivan } from "./world";
 
 /** The six lessons of commit becb13a, whose links read #lesson=3.2. */
 const stepsOfLessons = [
@@ -28,5 +28,7 @@ export const currentStep = (name: string): string => successors.get(name) ?? nam
 export function currentAnswers({ buy, ...answers }: Answers): Answers {
   const { twice } = answers;
   if (twice?.includes(",") || (buy ?? twice) === undefined) return answers;
-  return { ...answers, twice: `${buy ?? grace},${twice ?? ""}` };
+  const first = buy ?? `${grace}`;
+  const example = first === `${ivan}` ? grace : ivan;
+  return { ...answers, twice: `${first},${twice === first ? example : (twice ?? "")}` };
 }

@@ -26,11 +26,13 @@ export interface Step {
   at?: number;
   /** The answer that a clicker gives. A prediction has none, and is only revealed. */
   example?: string;
-    /** Says what the student did, and gives no text if the step is not done. It must not read the run. */
+  /** Says what the student did, and gives no text if the step is not done. It must not read the run. */
   deed?: (answers: Answers) => string | false | undefined;
+  /** Whether the deed is a win, which a later loss does not replace. */
+  isWon?: (answers: Answers) => boolean;
   /** The step's place on the sheet. Of steps with the same thing, the sheet shows the last one that is done. */
   badge?: { thing: ThingName; title?: string };
-View: (props: StepProps) => ReactNode;
+  View: (props: StepProps) => ReactNode;
 }
 
 export interface Part {

@@ -140,7 +140,7 @@ visit(
     const { page } = visitor;
     const student = await studentAt(visitor, "#step=twice");
     await student.see();
-        for (const name of ["Grace", "Bob", "Next", "Invent three voters"]) await student.press(name);
+    for (const name of ["Grace", "Bob", "Next", "Invent three voters"]) await student.press(name);
     await page.goto("about:blank");
     await studentAt(visitor, opening);
     await student.see();
@@ -150,7 +150,7 @@ visit(
     const { picture } = await student.press("Next");
     const votes = Array.from(picture.matchAll(/[AB]: (\d+)/g), ([, count]) => Number(count));
     assert.deepEqual([picture.includes("You → Erin"), votes[0] + votes[1]], [true, 13]);
-await page.goBack();
+    await page.goBack();
     await student.see(({ step }) => step === "twice");
 
     for (const nonsense of ["99999999999", "<i>-1 NaN"]) {
@@ -365,7 +365,7 @@ visit(
 /** Saved answers for the screens that a clicker does not reach. */
 const rareAnswers = {
   bank: ["x", "999999"],
-    twice: ["6,"],
+  twice: ["6,"],
   vote: ["9&twice=3,4"],
   nonce: ["8"],
   sides: ["9", "0", "90"],
@@ -439,14 +439,14 @@ visit(
     await page.locator("header select").selectOption("🌐 Sprache");
     await page.getByLabel("Sprache").selectOption("English");
     await student.see(({ title }) => title === "Money without a bank");
-        await studentAt(visitor, "#step=report");
+    await studentAt(visitor, "#step=report");
     await student.see(({ picture }) => picture.includes("Forged 1,234.50"));
     await page.goto(`${address}#step=bank&lang=zh`);
     await student.see(({ picture }) => picture.includes("你"));
     await page.locator(".sheet input").fill("９。5");
     await page.goto(`${address}#step=report&lang=zh`);
     await student.see(({ picture }) => picture.includes("9.50"));
-},
+  },
   { ...still, locale: "de-AT" },
 );
 

@@ -53,7 +53,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     await s.set("Amount", s.pick(["200", "0,5", "999999"]));
     await s.see(({ isDone }) => isDone);
   },
-    async guest(s) {
+  async guest(s) {
     const moves = [await s.press("Pay Grace"), await s.press("Pay Ivan too"), await s.press("Pay Ivan as the bank")];
     const shown = moves.map(({ picture, bicycles }) => [picture.match(/[✓✕…]/g)?.join(""), bicycles.length]);
     assert.deepEqual(shown, [["✓", 1], ["✓✕", 1], ["✕✓", 2]]);
@@ -68,7 +68,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     says(seen, `${name} can never pay`);
     assert.deepEqual(Array.from(seen.picture.matchAll(/(\w+) → [^✓✕]*✕/g), ([, payer]) => payer), [name]);
   },
-async hash(s) {
+  async hash(s) {
     const text = s.pick(["Alice pays Bob 4", "<b>", "ü"]);
     const [old, hash] = ["Alice pays Bob 3", text].map((one) => sha256(one).toString("hex"));
     await s.set("Text", text);
@@ -84,7 +84,7 @@ async hash(s) {
   async cover(s) {
     const w = await s.witness();
     assert.ok(!(await s.press("Repair block 2")).isDone);
-        const [, first, named, second, namedToo, third] = shownHashes(await s.press("Repair block 3"));
+    const [, first, named, second, namedToo, third] = shownHashes(await s.press("Repair block 3"));
     assert.deepEqual([named, namedToo], [first, second]);
     const seen = await s.press("Compare the ten ledgers");
     const last = hashOf(w, 3, () => undefined);
@@ -93,7 +93,7 @@ async hash(s) {
     assert.deepEqual(seen.ledgers.map((one) => one.includes("Alice → Bob 3.00")), [...Array<boolean>(9).fill(true), false]);
     says(seen, "Nine ledgers");
   },
-async sign(s) {
+  async sign(s) {
     const signed = await s.press("Sign with your key");
     for (const [amount, fits] of [["3.01", false], ["3", true], [s.pick(["9", "999999"]), false]] as const) {
       await s.set("Amount", amount);
@@ -117,19 +117,19 @@ async sign(s) {
     assert.deepEqual([refusal.who, refusal.rule, w.run.payments[refusal.payment].inputs[0].owner, more], [w.who(name), "bad_signature", w.who("Alice"), []]);
     says(seen, `${name} refuses`);
   },
-    async twice(s) {
+  async twice(s) {
     const [seller, offered] = await s.choose();
     assert.deepEqual([offered.isDone, offered.bicycles], [false, [seller]]);
     const [name, seen] = await s.choose();
     assert.deepEqual(seen.bicycles, ["You", "You"]);
-const w = until(await s.witness(), "mines");
+    const w = until(await s.witness(), "mines");
     const counts = [0, 1].map((one) => w.waiting(paymentNumber(one)));
     const [a, b] = w.run.payments[paymentNumber(1)].outputs[0].owner === w.who(name) ? counts : counts.reverse();
     assert.ok(a > 0 && b > 0 && a + b === 10 && w.all("doubleSpend").length > 0);
     says(seen, `${a} heard payment A first, and ${b} heard B`);
     assert.equal(marked(seen, `to ${name}`).length, b);
   },
-    async vote(s, first) {
+  async vote(s, first) {
     const w = until(await s.witness(), "mines");
     const payeeFor = (who: number): string => nameIn(w, w.run.payments[Array.from(w.pools.get(participantNumber(who)) ?? [])[0]].outputs[0].owner);
     assert.deepEqual(first.ledgers.map((one) => /→ (\w+)/.exec(one)?.[1]), first.ledgers.map((_, who) => payeeFor(who)));
@@ -143,7 +143,7 @@ const w = until(await s.witness(), "mines");
     }
     says(seen, `payment ${letter} win`);
   },
-async nonce(s, first) {
+  async nonce(s, first) {
     const w = await s.witness();
     let seen = first;
     while (!seen.isDone) {
@@ -236,7 +236,7 @@ async nonce(s, first) {
     says(seen, `from ${stolen(first)} to ${stolen(seen)}`);
   },
   async majority(s) {
-        await s.set("Hash rate", "50");
+    await s.set("Hash rate", "50");
     assert.deepEqual((await s.see((seen) => stolen(seen) > 50)).options, []);
     await s.set("Hash rate", s.pick(["55", "60", "70"]));
     await s.see(({ options }) => options.includes("Pay Grace"));
@@ -296,7 +296,7 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
     }
     seen = await s.press(isSkipped ? "Skip" : "Next");
   }
-    assert.equal(seen.title, "Why not a bank?");
+  assert.equal(seen.title, "Why not a bank?");
   const cheats = ["bank", "guest", "freeze"].filter((name) => !skipped.includes(name)).length;
   const results = { nonce: /You: \d+ hash/, signers: /You: 2 off/, ...(skipped.includes("attack") || !skipped.includes("majority") ? { majority: /You: (55|60|70)\s%/ } : {}) };
   assert.equal(/You: (\d) cheat/.exec(seen.picture)?.[1], cheats > 0 ? `${cheats}` : undefined);
@@ -304,7 +304,7 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
   const { picture, text } = await s.press("What you did");
   const race = skipped.includes("majority") ? { attack: /race|early|Gave up/ } : { majority: /Won with/ };
   const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, ...race };
-for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
+  for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
   assert.match(text, /forge/);
   assert.ok(s.predictions <= 5);
   assert.deepEqual(Array.from(new Set(s.faults)), []);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { doneIn, withAnswer } from "../../src/lessons/deeds";
+import { currentAnswers } from "../../src/lessons/old_steps";
 import { isWinnable } from "../../src/lessons/race/rules";
 import type { Answers } from "../../src/lessons/step";
 
@@ -12,7 +13,7 @@ const texts = [undefined, "", "1", "2", "a&b=c", "%"];
 const steps = [
   { name: "cut" },
   { name: "sides", deed: ({ cut, sides }: Answers) => cut === sides && sides !== undefined && "forked" },
-  { name: "race", deed: ({ race }: Answers) => race === "a&b=c" && "won" },
+  { name: "race", deed: ({ race }: Answers) => race !== undefined && "raced", isWon: ({ race }: Answers) => race === "a&b=c" },
 ];
 
 void test("an answer changes only itself, and no deed leaves the sheet", () => {
@@ -29,12 +30,17 @@ void test("an answer changes only itself, and no deed leaves the sheet", () => {
         if (!doneIn(step, answers)) continue;
         everDone.add(step.name);
         assert.ok(doneIn(step, changed), `${name}=${answer} has undone ${step.name}`);
+        if (step.isWon?.(doneIn(step, answers) ?? {})) assert.ok(step.isWon(doneIn(step, changed) ?? {}), "a loss has replaced a win");
       }
       answers = changed;
     }
     assert.ok(JSON.stringify(answers).length < 200);
   }
   assert.equal(everDone.size, steps.filter(({ deed }) => deed).length);
+});
+
+void test("a clicker of commit 50e74a1 that named Ivan twice has meant Grace", () => {
+  assert.deepEqual(currentAnswers({ buy: "8", twice: "8" }), { twice: "8,6" });
 });
 
 void test("the last race needs few draws", () => {

@@ -50,8 +50,8 @@ def spot_of(error: BaseException) -> dict[str, object] | None:
     message = str(error)
     if isinstance(error, SyntaxError) and error.filename == "node.py":
         lines, message = [error.lineno or 1], error.msg
-    if type(error).__name__ == "MissingReturn":  # each copy has a class of its own
-        lines = [getattr(error, "line") or 1]
+    if type(error).__name__ == "MissingReturn" and getattr(error, "line"):  # each copy has a class of its own
+        lines = [getattr(error, "line")]
     return {"line": lines[-1] or 1, "message": f"{type(error).__name__}: {message[:300]}".rstrip(": ")} if lines else None
 
 

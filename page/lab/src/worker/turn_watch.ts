@@ -13,7 +13,7 @@ const looksAfterLine = 100;
 const lookMillisecondsMax = 1000;
 
 /** The page gets each of the first writes of a turn at once, and later ones in batches, so that a loop cannot flood it. */
-const writes = { atOnce: 100, inBatch: 1000 };
+const writes = { atOnce: 20, inBatch: 1000 };
 
 /** Collects what a node writes on one event, and decides when it must be stopped. */
 export class TurnWatch {

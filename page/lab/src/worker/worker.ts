@@ -45,14 +45,14 @@ function answer(python: Python, request: HostRequest): Turn | number | null {
 }
 
 async function start(parts: LabParts): Promise<void> {
-    const python = await Python.start(parts, (text) => tell({ notice: "log", text }));
+  const python = await Python.start(parts, (text) => tell({ notice: "log", text }));
   onmessage = ({ data: { source, lines } }: MessageEvent<Sources>) => {
     python.write({ "node.py": source });
     if (lines !== undefined) {
       tell({ notice: "busy" });
       return tell({ notice: "ran", end: python.answer(python.launch("Console"), lines).end });
     }
-serve(() => Simulator.of(parts.module, (request) => JSON.stringify(answer(python, JSON.parse(request) as HostRequest))));
+    serve(() => Simulator.of(parts.module, (request) => JSON.stringify(answer(python, JSON.parse(request) as HostRequest))));
   };
   tell({ notice: "ready" });
 }

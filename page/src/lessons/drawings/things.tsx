@@ -53,8 +53,8 @@ export function Thing({ name }: { name: ThingName }): ReactNode {
   );
 }
 
-export function Coin({ amount, isGone = false }: { amount?: string; isGone?: boolean }): ReactNode {
-  return <b className={isGone ? "coin gone" : "coin"}>{amount}</b>;
+export function Coin({ amount }: { amount?: string }): ReactNode {
+  return <b className="coin">{amount}</b>;
 }
 
 /** A flourish whose loops follow the first digits of a real signature. A broken one is torn in two. */

@@ -92,7 +92,7 @@ function PayTwice(props: StepProps): ReactNode {
       {...task}
       hint={t("Press “{button}”.", { button })}
       advance={advance}
-      reply={moves === 3 && { title: t("Nobody stops the bank"), text: t("You struck out Grace's payment, and paid Ivan. You have both bicycles, and Grace has nothing.") }}
+      reply={moves === 3 && { title: t("Nobody stops the bank"), text: t("You erased your payment to Grace, and paid Ivan. You have both bicycles, and Grace has nothing.") }}
       picture={
         <AtTheBank
           person={
@@ -131,7 +131,7 @@ function Freeze(props: StepProps): ReactNode {
       title={t("Freeze somebody's money")}
       text={t("You are the bank again, and three customers want to pay. Whose payments do you refuse?")}
       hint={t("Choose any name. A bank needs no reason.")}
-      reply={frozen !== null && { title: t("{name} can never pay", { name: nameOf(frozen) }), text: t("You altered the past, paid twice, and froze money. Nobody could stop you. Can ten people do without a bank?") }}
+      reply={frozen !== null && { title: t("{name} can never pay", { name: nameOf(frozen) }), text: t("A bank can alter the past, pay twice, and freeze money. Nobody can stop it. Can ten people do without a bank?") }}
       picture={
         <AtTheBank person={<Face who={frozen ?? you} mood={frozen === null ? "sly" : "sad"} />}>
           {linesOf(props).map((line) => customers.some((who) => who === line.payer) && <LedgerLine key={line.payer} line={line} state={frozen === null ? "pending" : line.payer === frozen ? "refused" : "written"} />)}

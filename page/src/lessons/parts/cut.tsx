@@ -52,7 +52,7 @@ function choiceOf(answers: Answers, miners: ParticipantNumber[]): Choice {
   ]);
 }
 
-const sides = [{ name: t("Your side"), look: "first" }, { name: t("Other side"), look: "second" }] as const;
+const sides = [{ name: t("Your side"), look: "second" }, { name: t("Other side"), look: "first" }] as const;
 
 interface SidesProps extends Pick<StepProps, "run" | "answers"> {
   moment: Moment;
@@ -160,7 +160,7 @@ function Heal(props: StepProps): ReactNode {
         text: won === 0
           ? t("All {people} follow your side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers })
           : t("All {people} follow the other side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers }),
-        bitcoin: t("In Bitcoin, blocks differ in work, so the work is counted."),
+        bitcoin: t("In Bitcoin, some blocks take more work, and count more."),
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}
     />

@@ -34,7 +34,7 @@ export const paymentTo = (run: Run, seller: ParticipantNumber): PaymentNumber =>
 /** Which of the two payments a participant holds, waiting or in a block: 0, 1, or -1 for none. */
 export function sideOf(run: Run, moment: Moment, sellers: ParticipantNumber[], who: ParticipantNumber): number {
   const held = [...moment.pools[who], ...chainTo(run.blocks, moment.tips[who]).flatMap((block) => run.blocks[block].payments)];
-    return sellers.findIndex((seller) => held.includes(paymentTo(run, seller)));
+  return sellers.findIndex((seller) => held.includes(paymentTo(run, seller)));
 }
 
 interface Props {

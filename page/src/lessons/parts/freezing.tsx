@@ -45,10 +45,10 @@ function LeaveOut({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title={t("Freeze the money again")}
-      text={blocks === 0 ? t("Start afresh. The payment of {name} is pending in nine ledgers. As a miner, you choose what goes into your block.", { name }) : t("All accept your block 1, and the payment is still pending. But who mines the next block?")}
+      text={blocks === 0 ? t("Start afresh. {name}'s payment is pending: it waits for a block. As a miner, you choose what goes into yours.", { name }) : t("All accept your block 1, and the payment is still pending. But who mines the next block?")}
       hint={t("Anybody may mine, and wants the fee.")}
       advance={advance}
-      reply={holder && { title: t("You only delayed {name}", { name }), text: t("{miner} put the payment into block 2. A bank can freeze money for ever. Mining buys an order of payments that nobody owns.", { miner: nameOf(present(holder.miner, "miner")) }) }}
+      reply={holder && { title: t("You only delayed {name}", { name }), text: t("{miner} put the payment into block 2. A bank can freeze money for ever. Mining buys this: nobody alone picks the payments.", { miner: nameOf(present(holder.miner, "miner")) }) }}
       picture={<Copies copyOf={copyOf} />}
     >
       {!holder && <MainButton label={blocks === 0 ? t("Mine without it") : t("Let the others mine")} press={advance} />}

@@ -152,7 +152,7 @@ function CoverItUp({ run, answers, answer, give }: StepProps): ReactNode {
   [first, second, third].forEach(({ hash }, index) => {
     if (hash !== undefined) blocks[index] = { ...blocks[index], hash, previous: blocks[index - 1]?.hash ?? blocks[0].previous };
   });
-    const move = answer === undefined
+  const move = answer === undefined
     ? { text: t("Write the new hash into the next block, so that the link fits again."), button: t("Repair block {height}", { height: 2 }), next: half }
     : answer === half
       ? { text: t("That changed the hash of block 2. Now the next link is broken."), button: t("Repair block {height}", { height: 3 }), next: whole }

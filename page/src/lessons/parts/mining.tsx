@@ -57,13 +57,13 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
   const { block, header } = foundIn(run);
   const tries = isMined(answer) ? block.nonce + 1 : Math.min(block.nonce, /^\d+$/.test(answer ?? "") ? Number(answer) : 0);
   const finish = (): void => give(`${enough} ${block.nonce + 1}`);
-const first = Math.max(0, tries - shownTries);
+  const first = Math.max(0, tries - shownTries);
   const { answer: tried, failure, isCurrent } = useCalculation(run, "attempts", { header, first, count: tries - first });
   const isFound = tries > block.nonce && isCurrent;
   return (
     <Task
       title={t("Vote with work")}
-      text={t("A block decides, but only if its hash begins with 0. Change its spare number, the nonce, until it does. That work is mining.")}
+      text={t("A block picks one payment, but its hash must begin with 0. Change its spare number, the nonce, until it does. That work is mining.")}
       hint={t("Keep pressing. One try in 16 succeeds.")}
       isBusy={!isCurrent}
       failure={failure}
@@ -143,7 +143,7 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
       title={t("Why mine at all?")}
       text={t("Real mining costs a lot of electricity. But each block holds something for its miner.")}
       hint={t("Where could new money come from, without a bank?")}
-      reply={isOpen && { title: t("New coins and the fee"), text: t("Your block creates {amount} new BZT for you. So everybody races to mine.", { amount: fresh }), bitcoin: t("In Bitcoin, this reward halves every four years.") }}
+      reply={isOpen && { title: t("New coins and the fee"), text: t("Your block creates {amount} new BZT for you, and each payment adds a fee. So everybody mines.", { amount: fresh }), bitcoin: t("In Bitcoin, this reward halves every four years.") }}
       picture={
         <div className="trio">
           <Actor>

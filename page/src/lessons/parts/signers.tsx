@@ -50,10 +50,10 @@ function StopSigners({ run, answers, give }: StepProps): ReactNode {
   return (
     <Task
       title={off.length === 0 ? t("Signers in place of miners") : t("Three signers are enough")}
-      text={off.length === 0 ? t("In a club, people know each other, so nobody can invent voters. A block needs three of four named signers, and no mining. Switch one off.") : t("You paid again, and the three others signed the block at once. Switch off another signer.")}
+      text={off.length === 0 ? t("In a club, people know each other, so nobody can invent voters. A block needs three of four named signers, and no mining. Switch one off.") : t("You paid again, and the three others signed the block. Switch off another signer.")}
       hint={t("Click a signer in the picture.")}
       advance={() => give([...off, ...named.filter((who) => !off.includes(who)).slice(0, 1)].join(""))}
-      reply={isHalted && { title: t("The chain waits"), text: t("Two signers cannot make a block. Bezant's clubs work this way: signing costs almost nothing, but you must trust the signers.") }}
+      reply={isHalted && { title: t("The chain waits"), text: t("Two signers cannot make a block. Clubs that use Bezant work this way: signing costs almost nothing, but you must trust the signers.") }}
       picture={
         <div className="trio">
           <Actor>

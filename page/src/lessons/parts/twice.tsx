@@ -9,7 +9,7 @@ import { Copies, type Copy } from "../pictures/copies";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
 import { Task } from "../task";
-import { before, everybody, grace, ivan, lineOf, nameOf, others, spanOf, you } from "../world";
+import { before, everybody, lineOf, nameOf, others, spanOf, you } from "../world";
 import { Camps, chosenSellers, doubleSpend, paymentTo, sellersOf, sideOf, sides } from "./double_spend";
 
 function SpendTwice({ run, answers, give }: StepProps): ReactNode {
@@ -29,6 +29,7 @@ function SpendTwice({ run, answers, give }: StepProps): ReactNode {
       text={sellers.length === 0 ? t("Start afresh, with one coin of 10 BZT. A bicycle costs 8. Choose who sells it to you.") : t("Choose a second seller. You hand both of them the same coin, at the same moment.")}
       hint={t("Click two people who are far apart.")}
       isBusy={!isOver}
+      advance={() => give(sellers.length === 0 ? `${sellersOf(answers)[0]},` : sellersOf(answers).join())}
       reply={isPaid && isOver && { title: t("Two bicycles for one coin"), text }}
       picture={<Camps run={run} moment={moment} sellers={sellers} choosable={isPaid ? [] : others.filter((who) => who !== sellers[0])} choose={(who) => give(`${sellers[0] ?? who},${sellers.length === 0 ? "" : who}`)} />}
     />
@@ -83,7 +84,7 @@ function deed(answers: Answers): string | false {
 export const twice: Part = {
   title: t("Spend twice"),
   steps: [
-    { name: "twice", choice: doubleSpend, example: `${grace},${ivan}`, View: SpendTwice, deed, badge: { thing: "gift" } },
+    { name: "twice", choice: doubleSpend, View: SpendTwice, deed, badge: { thing: "gift" } },
     { name: "vote", choice: doubleSpend, View: Vote },
   ],
 };

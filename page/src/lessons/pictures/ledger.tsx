@@ -22,7 +22,7 @@ const stateSigns: Record<LineState, string> = { written: "✓", pending: "…", 
 export function LedgerLine({ line, state, children }: { line: Line; state?: LineState; children?: ReactNode }): ReactNode {
   return (
     <p className={state ? `ledger-line is-${state}` : "ledger-line"}>
-<span translate="no">
+      <span translate="no">
         {faceOf(line.payer)} {lineText(line)} {faceOf(line.payee)}
       </span>
       <span>

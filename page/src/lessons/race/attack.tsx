@@ -63,9 +63,9 @@ const replies: Record<Outcome, Reply> = {
 
 function situationOf(race: Race): Pick<Reply, "title" | "text"> {
   const score = scoreOf(race);
-  if (canWin(race, score)) return { title: t("You are ahead!"), text: t("You have the bicycle and the longer chain. Publish before they catch up.") };
+  if (canWin(race, score)) return { title: t("You are ahead!"), text: t("You have the bicycle and the longer chain. Publish it now.") };
   if (race.blocks === mostBlocks) return { title: t("Time is up"), text: t("You cannot pay for more electricity.") };
-  if (score.theirs < race.confirmations) return { title: t("Grace waits for confirmations"), text: t("Each public block is one. Keep your chain secret until she delivers.") };
+  if (score.theirs < race.confirmations) return { title: t("Grace waits for confirmations"), text: t("Each public block is a confirmation. Mine secretly until she delivers.") };
   const text = score.own === score.theirs ? t("A tie is not enough. You need one more block.") : t("Your chain must be longer than theirs when you publish it.");
   return { title: t("The bicycle is yours. Now get the coin back."), text };
 }
@@ -90,7 +90,7 @@ function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
   );
   const hideout = (
     <>
-      <Actor caption={t("You, secretly: {percent} %", { percent: race.percent })}>
+      <Actor caption={race.end === "published" ? t("You: {percent} %", { percent: race.percent }) : t("You, secretly: {percent} %", { percent: race.percent })}>
         <Face who={you} mood={canWin(race, scoreOf(race)) && outcome !== "abandoned" ? "glad" : outcome ? "sad" : theirs.length > own.length + 1 ? "unsure" : "sly"} />
         {isUndone && <Coin amount={`${price}`} />}
       </Actor>
@@ -200,7 +200,15 @@ function deed(answers: Answers): string | undefined {
   return outcome && deeds[outcome];
 }
 
-export const attack: Step = { name: "attack", choice: (answers) => choiceOf(raceOf(answers.attack, firstTerms)), at: slot(1), View: Attack, deed, badge: { thing: "bicycle" } };
+export const attack: Step = {
+  name: "attack",
+  choice: (answers) => choiceOf(raceOf(answers.attack, firstTerms)),
+  at: slot(1),
+  View: Attack,
+  deed,
+  isWon: (answers) => wonPercentOf(answers.attack) !== undefined,
+  badge: { thing: "bicycle" },
+};
 
 export const majority: Step = {
   name: "majority",

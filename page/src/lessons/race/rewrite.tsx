@@ -84,7 +84,7 @@ function Rewrite({ run, answer, give }: StepProps): ReactNode {
       isBusy={isMining}
       failure={tried.failure}
       advance={advance}
-      reply={mined.length === depth && { title: t("Their chain ran away"), text: t("Your chain has length {own}, and theirs has length {theirs}. Try another difficulty: it changes the work for both sides alike.", { own: depth, theirs: depth + added.length }) }}
+      reply={mined.length === depth && { title: t("Their chain ran away"), text: t("Your chain has length {own}, and theirs has length {theirs}. Nine miners beat one. Try another difficulty: it slows both sides alike.", { own: depth, theirs: depth + added.length }) }}
       picture={<Lanes run={run} theirs={{ blocks: [...old, ...added, { state: "open" }], cast: town }} own={{ blocks: isAltered ? rewritten : old, cast: hideout }} />}
     >
       <Slider label={t("Difficulty")} range={difficulties} value={zeros} textOf={(count) => `1/${16 ** count}`} set={(count) => give(`${count} ${wanted === depth ? depth : Math.min(0, wanted)}`)} />

@@ -14,7 +14,7 @@ function Wait({ answer, give }: StepProps): ReactNode {
   return (
     <Task
       title={t("A hundred races at once")}
-      text={thefts <= bearable ? t("So little hash rate rarely wins. Now raise the confirmations, too.") : t("Each bicycle is a race that you win. Now help Grace: let her wait until she loses at most {thefts}.", { thefts: bearable })}
+      text={thefts <= bearable ? t("So little hash rate rarely wins. Now raise the confirmations, too.") : t("Each bicycle is a race that you win. Now help Grace: add confirmations until she loses at most {thefts}.", { thefts: bearable })}
       hint={t("Drag the confirmations up. Luck can win one block, but rarely six.")}
       reply={
         thefts <= bearable && thefts < hasty && {

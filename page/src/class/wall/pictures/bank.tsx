@@ -3,14 +3,15 @@ import { useState, type ReactNode } from "react";
 import { numberText, t } from "../../../language/language";
 import { rich } from "../../../language/rich";
 import { amountText } from "../../../moment";
-import { hasTwoReadings, readAmount } from "../../../texts";
+import { hasTwoReadings, plainNumber, readAmount } from "../../../texts";
 import { Field } from "../fields";
 import { Crowd, Figure, type PictureProps, type Tile } from "./parts";
 
 const paymentsShown = 3;
 
 /** Also reads "1,000.00", as the English page writes it. Gives NaN, which the program refuses, for a text that is no amount. */
-function amountOf(text: string): number {
+function amountOf(typed: string): number {
+  const text = plainNumber(typed);
   if (/^0+([.,]0*)?$/.test(text)) return 0;
   return readAmount(/^\d+(,\d{3})+\.\d*$/.test(text) ? text.replace(/,/g, "") : text) ?? NaN;
 }
@@ -49,7 +50,7 @@ export function BankPicture(props: PictureProps): ReactNode {
   return (
     <Figure
       title={t("The bank's list: {amount} BZT in all", { amount: amountText(customers.reduce((sum, { atBank }) => sum + atBank, 0)) })}
-      note={hasTwoReadings(typed) ? <TwoReadings typed={typed} /> : t("The teacher is the bank, and can change anything. No customer can stop that.")}
+      note={hasTwoReadings(typed) ? <TwoReadings typed={plainNumber(typed)} /> : t("The teacher is the bank, and can change anything. No customer can stop that.")}
     >
       <div className="bank">
         <Crowd {...props} tileOf={tileOf} choose={(who) => choose(students[who].key)} />
