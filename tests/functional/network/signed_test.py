@@ -57,13 +57,13 @@ class Ordinary(ClubTest):
         self.assert_refused(USAGE, "are mined", "node", "--network", "local", "--data", "x", "--sign", "ada/own.key")
         self.assert_refused(USAGE, "--subsidy", "network", "create", "b.toml", *self.naming("ada"), "--subsidy", 1)
         self.assert_refused(INPUT, "names a wallet", "signers", "key", "ada/own.bzw")
-        for wrong in ("attack.kind=selfish", "mining.hash_rate=5"):
-            self.assertIn("this needs mining", bezant("simulate", "signed", "--set", wrong).stderr)
+        for wrong in ("attack.kind=selfish", "model=relay"):
+            self.assertIn("needs mining", bezant("simulate", "signed", "--set", wrong).stderr)
 
     def test_a_cut_network_forks_if_it_is_mined_and_waits_if_it_is_signed(self):
         self.assertIn("Stale blocks", self.run_good("simulate", "signed", "--set", "network.signers=0"))
         printed = self.run_good("simulate", "signed", "--out", "run")
-        self.assertIn("4 blocks proposed: 3 in the main chain, 1 without a quorum", printed)
+        self.assertIn("8 blocks proposed: 7 in the main chain, 1 without a quorum", printed)
         self.assertIn("12 payments: 12 confirmed", printed)
         self.assertNotIn("more work", printed)
         ledger = self.folder / "run/ledger.bzt"

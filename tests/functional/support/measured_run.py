@@ -126,6 +126,8 @@ class MeasuredRun:
         faults = [event for event in events if event.get("fault") not in (None, "heal", "clock_skew")]
         if [event["fault"] for event in faults] != ["partition"]:
             return None
+        if faults[0]["time_us"] > 1e6 * self.span:  # the warning about the length covers that
+            return None
         side = set(faults[0]["participants"])
         part_of = list(range(len(POWERS)))
         network = (self.folder / "network.graphml").read_text()
