@@ -146,8 +146,8 @@ class UpTest(ProgramTest):
     def test_unsuitable_scenarios_are_refused(self):
         for words, why in [(["--set", "network.proof_of_work=sampled"], "proof of work is sampled"),
                            (["--set", "attack.kind=forge"], "has an attack"),
-                           (["--set", "chaos.until=5s"], "has faults"),
-                           (["--set", "churn.until=5s"], "has faults"),
+                           (["--set", "chaos.until=5s"], "has random faults"),
+                           (["--set", "churn.until=5s"], "has random faults"),
                            (["--participants", "500"], "each is a process"),
                            (["--set", "nonsense=3"], "unknown key")]:
             self.assert_refused(USAGE, why, "up", *words)
