@@ -71,7 +71,7 @@ class Values(TestCase):
         pair = networkx.Graph([(0, 1, {"bandwidth_bps": 8_000_000, "bandwidth_back_bps": 2_000_000})])
         run = bezant.simulate("internet", network=pair, messages=True, settings={
             "workload.blocks": 10, "link.latency_law": "fixed", "link.latency_min": "1 ms", "link.latency_max": "1 s",
-            "relay": {"push": "all", "compact_share": 0, "send_time": 0, "block_bytes": 1000}})
+            "relay": {"push": "all", "compact_share": 0, "send_time": 0, "message_time": 0, "block_bytes": 1000}})
         link = run.graph.edges[0, 1]
         rows = run.arrivals.merge(run.blocks, on="block")
         self.assertEqual(set(zip(rows["from"], rows.time_us - rows.found_us)),

@@ -79,7 +79,7 @@ function badgesOf(answers: Answers): Badge[] {
     for (const step of part.steps) {
       const [{ badge }, done] = [step, doneIn(step, answers)];
       const deed = done && step.deed?.(done);
-      if (badge && (deed || !badges.has(badge.thing))) badges.set(badge.thing, { thing: badge.thing, text: deed || t("Skipped: {part}", { part: badge.title ?? part.title }), isMissing: !deed });
+      if (badge && (deed || !badges.has(badge.thing))) badges.set(badge.thing, { thing: badge.thing, text: typeof deed === "string" ? deed : t("Skipped: {part}", { part: badge.title ?? part.title }), isMissing: !deed });
     }
   }
   return Array.from(badges.values());

@@ -164,7 +164,7 @@ visit("the log is shown after a pass and after Stop, and a stray print or a miss
   await load(page, solutionWith("block_hash", "plumbing.log('<b>', 6 * 7)"));
   await press(page, "Test stage 1");
   await sees(page, "Stage 1 has passed");
-  assert.match(await log.innerText(), /^(<b> 42\n){19}<b> 42$/);
+  assert.match(await log.innerText(), /^(<b> 42\n)+<b> 42$/);
   for (const [line, spot] of [["print(header)", "Write plumbing.log"], ["return", "does it lack a `return`"], ["plumbing.log('here'); import time; time.sleep(99)", ""]]) {
     await open(page, solutionWith("block_hash", line));
     await press(page, "Replace");

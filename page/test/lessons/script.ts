@@ -302,7 +302,7 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
   assert.equal(/You: (\d) cheat/.exec(seen.picture)?.[1], cheats > 0 ? `${cheats}` : undefined);
   for (const [name, result] of Object.entries(results)) assert.equal(result.test(seen.picture), !skipped.includes(name), `${name} in ${seen.picture}`);
   const { picture, text } = await s.press("What you did");
-  const race = skipped.includes("majority") ? { attack: /race|early|Gave up/ } : { majority: /Won with/ };
+  const race: Record<string, RegExp> = skipped.includes("majority") ? { attack: /race|early|Gave up/ } : { majority: /Won with/ };
   const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, ...race };
   for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
   assert.match(text, /forge/);
