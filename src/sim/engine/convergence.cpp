@@ -60,11 +60,12 @@ bool Convergence::is_reached(bool is_fault_to_come) {
 bool Convergence::has_signed_all() {
     const Duration unchanged = engine_.timeline().now() - changed_at_;
     const bool has_waited = unchanged >= signers_patience || engine_.timeline().empty();
-    if (engine_.agreement().tips() > 1) {
+    const bool is_split = engine_.agreement().tips() > 1;
+    if (is_split || !engine_.is_quiet()) {
+        // On very slow links, signers may exchange votes for ever without a quorum in time.
         has_failed_ = unchanged > unrest_max;
-        return engine_.has_conflict() && has_waited && engine_.is_quiet();
+        return is_split && engine_.has_conflict() && has_waited && engine_.is_quiet();
     }
-    if (!engine_.is_quiet()) return false;
     for (ParticipantId who = 0; !has_waited && who < engine_.size(); ++who) {
         const Participant* const participant = engine_.participant(who);
         if (participant != nullptr && participant->mempool().size() > 0) return false;

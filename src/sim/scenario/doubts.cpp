@@ -9,6 +9,7 @@
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 
 namespace bezant::sim {
@@ -94,6 +95,16 @@ void doubt_discovered_links(LoadedScenario& loaded) {
         span_text(scenario.link.latency_max)));
 }
 
+void doubt_replaced_latencies(LoadedScenario& loaded) {
+    if (loaded.scenario.attack.kind != AttackKind::vector76) return;
+    for (std::size_t i = 0; i < loaded.topology.graph.edges().size(); ++i) {
+        if (!own_traits(loaded.topology, i, loaded.scenario).latency) continue;
+        return loaded.doubts.push_back(
+            "the attack vector76 gives each link a latency of its own; those of the network play "
+            "no part");
+    }
+}
+
 void doubt_announcements_of_signers(LoadedScenario& loaded) {
     const Scenario& scenario = loaded.scenario;
     if (scenario.network.signers == 0 || scenario.participant.announce_interval <= Duration{} ||
@@ -127,6 +138,7 @@ void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
     doubt_idle_changes(loaded);
     doubt_discovered_links(loaded);
     doubt_announcements_of_signers(loaded);
+    doubt_replaced_latencies(loaded);
     const Scenario& scenario = loaded.scenario;
     if (scenario.model != Model::relay) return;
     doubt_unequal_links(loaded);

@@ -32,6 +32,11 @@ def is_drawn(*names):
     return random.Random(" ".join(names)).random() < SHARE
 
 
+def is_slow(key, value):
+    """Real hashes take long, and so do thousands of blocks a second."""
+    return (key, value) == ("network.proof_of_work", "real") or (key == "network.hashes_per_block" and value < 2_000)
+
+
 def flat(table, prefix=""):
     """Returns the keys of a scenario by their full names."""
     keys = {}
@@ -81,13 +86,13 @@ class InheritedValuesTest(ProgramTest):
         for (name, keys), (key, kind) in itertools.product(self.scenarios().items(), kinds.items()):
             table = key.rpartition(".")[0] + "."
             related = [other for other in keys if other.startswith(table) and other != key]
-            # LengthTest searches the limits of the workload.
-            if not related or table == "workload." or not is_drawn(name, key):
+            # LengthTest searches the limits of the workload. Two strategies may play a few blocks alike by chance.
+            if not related or table == "workload." or key == "attack.kind" or not is_drawn(name, key):
                 continue
             small = shrinking(keys)
             runs = [(value, self.simulate(name, small | {key: value}))
                     for value in LADDERS.get(kind) or re.findall(r'"(.*?)"', kind)
-                    if (key, value) != ("network.proof_of_work", "real")]
+                    if not is_slow(key, value)]
             for (low, one), (high, other) in itertools.pairwise((value, run) for value, run in runs if run):
                 if one["digest"] != other["digest"] or any(key in warning for warning in one["warnings"] + other["warnings"]):
                     continue
@@ -133,6 +138,7 @@ class InheritedValuesTest(ProgramTest):
         for scenario, settings, words in [
                 ("internet", {"relay.push": "all", "relay.message_time": "20 s"}, "relay.message_time counts only"),
                 ("discovery", {"topology.generator": "geographic", "participants": 40}, "gives them no latency"),
+                ("vector76", {"topology.generator": "geographic", "participants": 20}, "a latency of its own"),
                 ("classroom", {"topology.generator": "ring", "mining.shares": [0.5, 0.5], "mining.miners": 4}, "to fewer")]:
             self.assertIn(words, " ".join(self.simulate(scenario, ring | settings)["warnings"]))
 
