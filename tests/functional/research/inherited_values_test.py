@@ -33,8 +33,11 @@ def is_drawn(*names):
 
 
 def is_slow(key, value):
-    """Real hashes take long, and so do thousands of blocks a second."""
-    return (key, value) == ("network.proof_of_work", "real") or (key == "network.hashes_per_block" and value < 2_000)
+    """Real hashes take long, and so do thousands of blocks or pings a second."""
+    if key == "network.hashes_per_block":
+        return value < 2_000
+    is_periodic = key in ("participant.ping_interval", "participant.fee_floor_interval")
+    return (key, value) == ("network.proof_of_work", "real") or (is_periodic and value.endswith(" ms"))
 
 
 def flat(table, prefix=""):
