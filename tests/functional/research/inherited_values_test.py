@@ -99,10 +99,12 @@ class InheritedValuesTest(ProgramTest):
             for (low, one), (high, other) in itertools.pairwise((value, run) for value, run in runs if run):
                 if one["digest"] != other["digest"] or any(key in warning for warning in one["warnings"] + other["warnings"]):
                     continue
-                own = self.own_file({each: value for each, value in keys.items() if each not in related})
-                freed = [self.simulate(own, small | {key: value}) for value in (low, high)]
-                with self.subTest(name, key=key, values=(low, high)):
-                    self.assertFalse(all(freed) and freed[0]["digest"] != freed[1]["digest"], f"one of {related} overrides it")
+                # Without all related values a scenario may not run at all, so each is also left out alone.
+                for left_out in {tuple(related), *((each,) for each in related)}:
+                    own = self.own_file({each: value for each, value in keys.items() if each not in left_out})
+                    freed = [self.simulate(own, small | {key: value}) for value in (low, high)]
+                    with self.subTest(name, key=key, values=(low, high)):
+                        self.assertFalse(all(freed) and freed[0]["digest"] != freed[1]["digest"], f"{left_out} overrides it")
 
     def exported(self, scenario, settings, network):
         """Returns the values of each attribute of a run's network, and the run's warnings."""
