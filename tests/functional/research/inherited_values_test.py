@@ -88,7 +88,8 @@ class InheritedValuesTest(ProgramTest):
         kinds = dict(re.findall(r"^(\S+) = .*\n +(.*?)\. ", self.run_good("simulate", "--keys"), re.MULTILINE))
         for (name, keys), (key, kind) in itertools.product(self.scenarios().items(), kinds.items()):
             table = key.rpartition(".")[0] + "."
-            related = [other for other in keys if other.startswith(table) and other != key]
+            # Another attacker has other luck, which may reach a limit; that is no override.
+            related = [other for other in keys if other.startswith(table) and other not in (key, "attack.attacker")]
             # LengthTest searches the limits of the workload. Two strategies may play a few blocks alike by chance.
             if not related or table == "workload." or key == "attack.kind" or not is_drawn(name, key):
                 continue
