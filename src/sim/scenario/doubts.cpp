@@ -99,9 +99,10 @@ void doubt_replaced_latencies(LoadedScenario& loaded) {
     if (loaded.scenario.attack.kind != AttackKind::vector76) return;
     for (std::size_t i = 0; i < loaded.topology.graph.edges().size(); ++i) {
         if (!own_traits(loaded.topology, i, loaded.scenario).latency) continue;
-        return loaded.doubts.push_back(
+        loaded.doubts.emplace_back(
             "the attack vector76 gives each link a latency of its own; those of the network play "
             "no part");
+        return;
     }
 }
 
@@ -122,11 +123,12 @@ void doubt_small_messages(LoadedScenario& loaded) {
     for (const auto& [key, is_given] :
          {std::pair{"relay.message_time", relay.message_time > Duration{}},
           {"relay.message_bytes", relay.message_bytes > 0}}) {
-        if (is_given && std::ranges::count(loaded.scenario.keys_given, key) > 0)
+        if (is_given && std::ranges::count(loaded.scenario.keys_given, key) > 0) {
             loaded.doubts.push_back(fmt::format(
                 "{} counts only for requests of missing blocks and payments, because with "
                 "relay.push = \"all\" nobody announces a block",
                 key));
+        }
     }
 }
 

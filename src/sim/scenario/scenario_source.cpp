@@ -330,6 +330,16 @@ Result<void> take_network(LoadedScenario& loaded, const ScenarioChoice& choice,
     return check_regions(loaded);
 }
 
+/// Checks a scenario, and lifts the limits that the user has not chosen.
+Result<void> check_and_lift(Scenario& scenario, const Source& source, const IsFlagged& is_flagged) {
+    if (auto checked = check_scenario(scenario); !checked) return checked;
+    if (source.is_built_in) lift_inherited_limits(scenario, is_flagged);
+    // A stream with signers may have lost its duration.
+    auto checked = scenario.network.signers > 0 ? check_scenario(scenario) : Result<void>{};
+    if (checked) lift_time_limit(scenario);
+    return checked;
+}
+
 }  // namespace
 
 ScenarioChoice without_flags(const ScenarioChoice& choice) {
@@ -386,13 +396,8 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     doubt_overridden_flags(loaded, choice, *settings);
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
-    if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
-    if (source->is_built_in) lift_inherited_limits(scenario, is_flagged);
-    // A stream with signers may have lost its duration.
-    if (auto checked = scenario.network.signers > 0 ? check_scenario(scenario) : Result<void>{};
-        !checked)
-        return wrong(checked.error());
-    lift_time_limit(scenario);
+    if (auto done = check_and_lift(scenario, *source, is_flagged); !done)
+        return wrong(done.error());
     std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
     if (source->is_built_in) raise_allocation(scenario, *settings);
     doubt_values(loaded, source->is_built_in && !is_flagged("relay.block_bytes"));

@@ -90,8 +90,10 @@ class InheritedValuesTest(ProgramTest):
             table = key.rpartition(".")[0] + "."
             # Another attacker has other luck, which may reach a limit; that is no override.
             related = [other for other in keys if other.startswith(table) and other not in (key, "attack.attacker")]
-            # LengthTest searches the limits of the workload. Two strategies may play a few blocks alike by chance.
-            if not related or table == "workload." or key == "attack.kind" or not is_drawn(name, key):
+            # LengthTest searches the limits of the workload. Two strategies may play a few blocks alike by chance, and in a small
+            # network with much churn nobody may stay.
+            is_exempt = table == "workload." or key == "attack.kind" or key.endswith("_staying")
+            if not related or is_exempt or not is_drawn(name, key):
                 continue
             small = shrinking(keys)
             runs = [(value, self.simulate(name, small | {key: value}))
