@@ -9,7 +9,6 @@
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
-#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 
 namespace bezant::sim {
@@ -77,16 +76,21 @@ void doubt_unequal_links(LoadedScenario& loaded) {
         fastest / slowest));
 }
 
+bool has_latencies(const Topology& topology) {
+    const Graph& graph = topology.graph;
+    return !topology.regions.empty() ||
+           (!graph.edges().empty() && graph.traits(0).latency.has_value());
+}
+
 /// Doubts latencies of a network that most of the connections which participants make will not
 /// have.
 void doubt_discovered_links(LoadedScenario& loaded) {
     const Scenario& scenario = loaded.scenario;
     const Graph& graph = loaded.topology.graph;
     const std::uint64_t pairs = std::uint64_t{graph.node_count()} * (graph.node_count() - 1) / 2;
-    const bool has_latencies = !loaded.topology.regions.empty() ||
-                               (!graph.edges().empty() && graph.traits(0).latency.has_value());
-    if (!scenario.discovery.on || !has_latencies || graph.edges().size() == pairs ||
-        is_key_set(scenario, "link.latency") || is_key_set(scenario, "link.latency_max"))
+    if (!scenario.discovery.on || !has_latencies(loaded.topology) ||
+        graph.edges().size() == pairs || is_key_set(scenario, "link.latency") ||
+        is_key_set(scenario, "link.latency_max"))
         return;
     loaded.doubts.push_back(fmt::format(
         "with discovery.on, {} of {} pairs can connect although the network gives them no latency; "
@@ -96,14 +100,11 @@ void doubt_discovered_links(LoadedScenario& loaded) {
 }
 
 void doubt_replaced_latencies(LoadedScenario& loaded) {
-    if (loaded.scenario.attack.kind != AttackKind::vector76) return;
-    for (std::size_t i = 0; i < loaded.topology.graph.edges().size(); ++i) {
-        if (!own_traits(loaded.topology, i, loaded.scenario).latency) continue;
-        loaded.doubts.emplace_back(
-            "the attack vector76 gives each link a latency of its own; those of the network play "
-            "no part");
+    if (loaded.scenario.attack.kind != AttackKind::vector76 || !has_latencies(loaded.topology))
         return;
-    }
+    loaded.doubts.emplace_back(
+        "the attack vector76 gives each link a latency of its own; those of the network play no "
+        "part");
 }
 
 void doubt_announcements_of_signers(LoadedScenario& loaded) {
