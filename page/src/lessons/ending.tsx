@@ -19,10 +19,10 @@ type Cell = [fact: string, own?: string | false];
 
 function rowsOf(answers: Answers): [string, Cell[]][] {
   const cheats = bank.steps.filter((step) => doneIn(step, answers)).length;
-  const percent = wonPercentOf(doneIn(majority, answers)?.majority);
+  const lastRace = wonPercentOf(doneIn(majority, answers)?.majority);
   const tries = triesOf(doneIn(tryNonces, answers)?.nonce);
-  const isLucky = wonPercentOf(doneIn(attack, answers)?.attack);
-  const won = percent ?? (isLucky !== undefined && isLucky > 50 ? isLucky : undefined);
+  const firstRace = wonPercentOf(doneIn(attack, answers)?.attack);
+  const won = lastRace ?? (firstRace !== undefined && firstRace > 50 ? firstRace : undefined);
   return [
     [t("Trust"), [[t("one bank")], [t("most mining power")], [t("named people")]]],
     [

@@ -327,7 +327,7 @@ visit(
 );
 
 visit(
-  "a held button pauses at a lead, also when it is let go",
+  "holding the button stops mining at a lead, and releasing it mines no further block",
   async (visitor) => {
     const { page } = visitor;
     await page.clock.install();
