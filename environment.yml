@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # What Bezant needs, from conda-forge, for users who cannot install packages. `./run` makes this environment in
-# build/conda by itself; see docs/systems.md. React comes from npm (tools/react).
+# build/conda by itself; see docs/install.md. React comes from npm (tools/react).
 name: bezant
 channels:
   - conda-forge

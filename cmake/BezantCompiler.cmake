@@ -3,7 +3,7 @@
 include(CheckLinkerFlag)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12)
-  message(FATAL_ERROR "Bezant needs GCC 12 or later, not ${CMAKE_CXX_COMPILER_VERSION}; see docs/systems.md")
+  message(FATAL_ERROR "Bezant needs GCC 12 or later, not ${CMAKE_CXX_COMPILER_VERSION}; see docs/install.md")
 endif()
 
 set(CMAKE_CXX_STANDARD 23)

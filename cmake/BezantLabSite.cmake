@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The target `lab_site`: the files that `bezant lab site` joins (docs/lab-page.md). No other target fetches the packages of
+# The target `lab_site`: the files that `bezant lab site` joins (docs/lab.md). No other target fetches the packages of
 # page/lab. The files lie among those of BezantSite.cmake, and are installed with them.
 set(lab_page ${PROJECT_SOURCE_DIR}/page/lab)
 set(lab_folder ${site_folder}/lab)

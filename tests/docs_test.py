@@ -3,14 +3,13 @@
 """Runs the commands that documents show (tests/documents.py explains the form), and checks their links. The commands of
 README.md are run by readme_test.py.
 
-All commands of a document run in one temporary folder. There `bezant` is on the path, `./run` starts `bezant simulate`,
-and links lead to the project's data folders.
+tests/doc_reader.py types all commands of a document in one temporary folder. There `bezant` is on the path,
+`./run` starts `bezant simulate`, and links lead to the project's data folders.
 
 Environment: BEZANT, the program; BEZANT_SOURCE_DIR, the project's folder.
 """
 import os
 import re
-import signal
 import subprocess
 import sys
 import tempfile
@@ -18,10 +17,10 @@ import unittest
 from pathlib import Path
 from urllib.parse import unquote
 
+from doc_reader import SCENES, Reader
 from documents import FENCE, Command, commands_of, first_mismatch
 
 ROOT = Path(os.environ.get("BEZANT_SOURCE_DIR", Path(__file__).resolve().parent.parent))
-TIMEOUT_SECONDS = 120
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 # The name of a command and of its subcommand; then its arguments, up to the end of the quotation or a shell's operator.
 COMMAND = re.compile(r"\bbezant ([a-z]+(?: [a-z][a-z-]+(?![\w./]))?)((?:\$\([^)]*\)|[^`|;&)\n])*)")
@@ -36,16 +35,7 @@ def prepare(folder, program):
     run = folder / "run"
     run.write_text(f'#!/bin/sh\nexec "{program}" simulate "$@"\n')
     run.chmod(0o755)
-    return {**os.environ, "PATH": f"{folder / 'bin'}:{os.environ['PATH']}", "COLUMNS": "100"}
-
-
-def end_groups(groups):
-    """Kills processes that commands left running."""
-    for group in groups:
-        try:
-            os.killpg(group, signal.SIGKILL)
-        except ProcessLookupError:
-            pass
+    return {**os.environ, "PATH": f"{folder / 'bin'}:{os.environ['PATH']}", "COLUMNS": "80", "HOME": str(folder)}
 
 
 def documents():
@@ -75,30 +65,22 @@ class Documents(unittest.TestCase):
         for path in documents():
             if path.name == "README.md":
                 continue
-            with tempfile.TemporaryDirectory() as folder:
-                environment = prepare(Path(folder), program)
-                groups = []
-                try:
-                    for command in commands_of(path.read_text()):
-                        with self.subTest(f"{path.relative_to(ROOT)}:{command.line}: {command.text}"):
-                            self.run_command(command, folder, environment, groups)
-                finally:
-                    end_groups(groups)
+            with tempfile.TemporaryDirectory() as folder, Reader(path.name, Path(folder), prepare(Path(folder), program)) as reader:
+                for command in commands_of(path.read_text()):
+                    with self.subTest(f"{path.relative_to(ROOT)}:{command.line}: {command.text}"):
+                        self.run_command(command, reader)
 
-    def run_command(self, command, folder, environment, groups):
-        """Runs the command in a new process group, which is added to `groups`, and compares its output."""
-        with subprocess.Popen(["bash", "-c", command.text], cwd=folder, env=environment, text=True,
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT, start_new_session=True) as process:
-            groups.append(process.pid)
-            try:
-                printed, _ = process.communicate(timeout=TIMEOUT_SECONDS)
-            except subprocess.TimeoutExpired:
-                end_groups([process.pid])
-                self.fail(f"it did not end in {TIMEOUT_SECONDS} s")
-        self.assertEqual(process.returncode, 0, f"status; it printed:\n{printed}")
-        missing = first_mismatch(command.shown, printed.splitlines())
-        self.assertIsNone(missing, f"not printed where it is shown; it printed:\n{printed}")
+    def run_command(self, command, reader):
+        code, lines = reader.follow(command)
+        printed = "\n".join(lines)
+        self.assertEqual(code, 0, f"status; it printed:\n{printed}")
+        self.assertIsNone(command.mismatch(lines), f"not printed where it is shown; it printed:\n{printed}")
+
+    def test_each_scene_belongs_to_a_command_of_its_page(self):
+        for page, scenes in SCENES.items():
+            texts = [command.text for command in commands_of((ROOT / "docs" / page).read_text())]
+            for beginning in scenes:
+                self.assertTrue(any(text.startswith(beginning.removesuffix(" again")) for text in texts), (page, beginning))
 
     def test_no_command_that_a_light_wallet_is_told_to_run_is_missing_without_nodes(self):
         program, commands = Path(os.environ["BEZANT"]).with_name("bezant_without_nodes"), list(commands_for_light_wallets())
@@ -171,15 +153,18 @@ class Tool(unittest.TestCase):
         self.assertIsNone(first_mismatch(["took … s (exact)"], ["took 0.12 s (exact)"]))
         self.assertEqual(first_mismatch(["took … s"], ["took long"]), "took … s")
 
-    def test_a_failing_command_is_detected(self):
-        with self.assertRaises(AssertionError):
-            Documents().run_command(Command("exit 3", 1), "/", dict(os.environ), [])
+    def test_only_what_is_random_may_vary(self):
+        command, = commands_of("```console varies\n$ pay\n2027-01-02 10:00:00  1.50 Pawn to tbzt1qqqqqqqqq in 3 ms\n```\n")
+        self.assertIsNone(command.mismatch(["2031-12-24 18:30:59  1.50 Pawn to tbzt1q7xk2m9z0a in 0.1 s"]))
+        self.assertIsNotNone(command.mismatch(["2027-01-02 10:00:00  1.51 Pawn to tbzt1qqqqqqqqq in 3 ms"]))
+        command.mark = ""
+        self.assertIsNotNone(command.mismatch(["2027-01-02 10:00:00  1.50 Pawn to tbzt1q7xk2m9z0a in 3 ms"]))
 
-    def test_wrong_output_is_detected(self):
-        command = Command("echo one", 1)
-        command.shown = ["two"]
-        with self.assertRaises(AssertionError):
-            Documents().run_command(command, "/", dict(os.environ), [])
+    def test_a_failing_command_and_wrong_output_are_detected(self):
+        with tempfile.TemporaryDirectory() as folder, Reader("", Path(folder), dict(os.environ)) as reader:
+            for document in ("$ false", "$ echo one\ntwo"):
+                with self.assertRaises(AssertionError):
+                    Documents().run_command(*commands_of(f"```console\n{document}\n```\n"), reader)
 
 
 if __name__ == "__main__":

@@ -6,12 +6,32 @@ line that ends in a backslash continues in the next. The command must end with s
 `command; echo "status $?"`. If no output is shown, any output is right. Otherwise the shown lines must be printed in this
 order, without other lines between them. "…" in a line stands for any text, and a line of "…" alone for any number of lines.
 
+A block marked `console varies` shows one real output of commands whose keys are random. There, any text of the same kind
+matches an address, a link, a hash, a seed phrase, a date, a duration or a version; all else must be equal. `console running` is
+the same for a command that goes on until Ctrl+C.
+
 In a block marked `sh`, every line is a command, and its output does not matter.
 """
 import re
 
 ANY = "…"
 FENCE = re.compile(r"^ *```(\w*)[^\n]*\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
+VARYING = {
+    "link": r"\S*#network=\S+",
+    "address": r"\bt?bzt1[a-z0-9]{8,}",
+    "version": r"\b\d+\.\d+\.\d+\+[\w.]+",
+    "hash": r"\b[0-9a-f]{8,}\b",
+    "seed phrase": r"^( +\d+\. [a-z]+)+$",
+    "date": r"\b\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d(\.\d+)?)?Z?)?",
+    "duration": r"\b[\d.]+ m?s\b",
+}
+
+
+def by_kind(line: str) -> str:
+    """The line with the name of its kind in place of each text that varies."""
+    for kind, pattern in VARYING.items():
+        line = re.sub(pattern, f"<{kind}>", line.rstrip())
+    return line
 
 
 class Command:
@@ -19,6 +39,13 @@ class Command:
         self.text = text
         self.line = line
         self.shown: list[str] = []
+        self.mark = ""
+
+    def mismatch(self, printed: list[str]) -> str | None:
+        """The first shown line that was not printed in its place; None if the output is as shown."""
+        if self.mark in ("varies", "running"):
+            return first_mismatch([*map(by_kind, self.shown)], [*map(by_kind, printed)])
+        return first_mismatch(self.shown, printed)
 
 
 def commands_of(document: str, marks: tuple[str, ...] = ("console",)) -> list[Command]:
@@ -31,7 +58,9 @@ def commands_of(document: str, marks: tuple[str, ...] = ("console",)) -> list[Co
             if block.group(1) == "sh":
                 lines = [line if goes_on else "$ " + line
                          for line, goes_on in zip(lines, [False, *(line.endswith("\\") for line in lines)])]
-            commands += commands_of_block(lines, first_line)
+            for command in commands_of_block(lines, first_line):
+                command.mark = block.group(0).splitlines()[0].strip().partition(" ")[2]
+                commands.append(command)
     return commands
 
 

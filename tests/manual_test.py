@@ -19,8 +19,8 @@ CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 ANSWERS = {
     "I forgot my password": "troubleshooting.html#wallets",
     "phones cannot connect to the class": "troubleshooting.html#teaching",
-    "How do I avoid paying twice?": "paying-once.html",
-    "How do I upgrade?": "stability.html#upgrade",
+    "How do I avoid paying twice?": "wallet.html#pay-only-once",
+    "How do I upgrade?": "upgrade.html",
     "backup wallet": "wallet.html#back-up",
     "disk full": "troubleshooting.html#full-disk",
     "selfish mining": "attacks.html#selfish",

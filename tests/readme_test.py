@@ -13,7 +13,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from documents import Command, commands_of, first_mismatch
+from documents import Command, commands_of
 from project_copy import ROOT, copy_project
 from terminal import Terminal
 
@@ -25,7 +25,7 @@ def sections_of(name: str) -> dict[str, list[Command]]:
 
 
 README = sections_of("README.md")
-RUN, RUN_WITH_VIEW, SET_PATH = README["Bezant"]
+RUN, RUN_WITH_VIEW, _, SET_PATH = README["Bezant"]
 PASSWORD = "correct horse"
 
 
@@ -35,7 +35,7 @@ class NewUser(unittest.TestCase):
         self.project = self.home / "bezant"
         self.project.mkdir()
         copy_project(self.project)
-        self.environment = {"HOME": str(self.home), "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "COLUMNS": "100",
+        self.environment = {"HOME": str(self.home), "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "COLUMNS": "80",
                             "TERM": "xterm", "LANG": "C.UTF-8"}
         self.environment |= {name: value for name, value in os.environ.items() if name.startswith(("CCACHE_", "NODE_EXTRA_CA"))}
         if shutil.which("ccache"):
@@ -49,7 +49,7 @@ class NewUser(unittest.TestCase):
     def paste(self, commands: list[Command]) -> None:
         for command in commands:
             terminal = self.start(command.text)
-            if missing := first_mismatch(command.shown, terminal.finish()):
+            if missing := command.mismatch(terminal.finish()):
                 raise terminal.failure(f"the README shows {missing!r}")
 
     def visit(self, visitor: str, address: str) -> Terminal:
@@ -63,7 +63,7 @@ class NewUser(unittest.TestCase):
         found, send, status = (command.text for command in sections_of("docs/start-network.md")["Found a club"])
         club = self.start(found)
         for question, answer in (("or an invitation: ", "Chess Club"), ("Pawn: ", "Pawn"), ("New password: ", PASSWORD),
-                                 ("Repeat the new password: ", PASSWORD), ("words down: ", "")):
+                                 ("Repeat the new password: ", PASSWORD), ("seed phrase down: ", "")):
             club.answer(question, answer)
         invitation, below = club.wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()
         self.assertIn("█", below)
@@ -91,7 +91,7 @@ class Doors(NewUser):
 
     def test_a_researcher_gets_a_report(self) -> None:
         self.paste(README["Do research"])
-        self.start("bezant sweep --show latency.sweep --report report.html").finish()
+        self.start("bezant sweep --show selfish.sweep --report report.html").finish()
         self.visit("researcher", (self.project / "report.html").as_uri()).finish()
 
     def test_the_invitation_of_a_founder_leads_to_a_wallet(self) -> None:
@@ -103,15 +103,14 @@ class Doors(NewUser):
 
     def test_no_other_section_has_commands(self) -> None:
         self.assertEqual([heading for heading, commands in README.items() if commands],
-                         ["Bezant", "Teach and learn", "Do research", "Run a network", "Test, install and contribute"])
+                         ["Bezant", "Teach and learn", "Do research", "Run a network"])
 
 
 class Installation(NewUser):
     def test_the_installed_program_has_its_pages(self) -> None:
-        """`./check all` runs this test, so it leaves `./check` out, and lets `ctest` run only one test."""
-        for command in README["Test, install and contribute"]:
-            if not command.text.startswith("./check"):
-                self.start(command.text + " -R '^unit.base$'" * command.text.startswith("ctest")).finish()
+        """`./check all` runs this test, so it lets `ctest` run only one test."""
+        for command in sections_of("docs/install.md")["Install with CMake"]:
+            self.start(command.text + " -R '^unit.base$'" * command.text.startswith("ctest")).finish()
         self.start("~/.local/bin/bezant site bezant.html").finish()
         self.visit("watcher", (self.project / "bezant.html").as_uri()).finish()
 

@@ -13,7 +13,8 @@ SILENCE_SECONDS = 1200
 
 
 class Terminal:
-    def __init__(self, command: str, folder: Path, environment: dict[str, str]) -> None:
+    def __init__(self, command: str, folder: Path, environment: dict[str, str], patience: int = SILENCE_SECONDS) -> None:
+        self.patience = patience
         self.command = command
         self.output = b""
         self.screen, terminal = pty.openpty()
@@ -32,8 +33,8 @@ class Terminal:
 
     def read(self) -> bool:
         """Waits for more output. Returns False at its end."""
-        if not select.select([self.screen], [], [], SILENCE_SECONDS)[0]:
-            raise self.failure(f"it was silent for {SILENCE_SECONDS} s")
+        if not select.select([self.screen], [], [], self.patience)[0]:
+            raise self.failure(f"it was silent for {self.patience} s")
         with suppress(OSError):
             self.output += os.read(self.screen, 65_536)
             return True

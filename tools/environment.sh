@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
-# Functions to install packages and to build a preset; docs/systems.md says what they do on which system. `bin/bezant` and
+# Functions to install packages and to build a preset; docs/install.md says what they do on which system. `bin/bezant` and
 # `check` source this file. It needs only Bash 3.2 and the tools of POSIX, as macOS has them.
 
 readonly environment_error=4
@@ -231,7 +231,7 @@ do_without_installing() {
     if [[ " $* " == *" run "* ]] && ! system_suffices; then
         conda_program >/dev/null || fail "The compiler or libraries that Bezant needs are missing, and cannot be installed." \
             "$(how_to_install "$@")" \
-            "Or, without root: install micromamba, mamba or conda, and run this command again (docs/systems.md)."
+            "Or, without root: install micromamba, mamba or conda, and run this command again (docs/install.md)."
         use_conda
         return 1
     fi

@@ -11,7 +11,7 @@
 
 namespace bezant::node {
 
-/// Whether a node has the network's newest block, or why it may not (docs/operations.md).
+/// Whether a node has the network's newest block, or why it may not (docs/node-reference.md).
 enum class NodeState : std::uint8_t {
     up_to_date,
     catching_up,

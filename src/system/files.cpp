@@ -24,8 +24,8 @@ Error system_error(const std::filesystem::path& path, std::string_view doing) {
 Result<InputFile> InputFile::open(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) {
-        return unexpected(
-            environment_error(fmt::format("cannot read {}: it is a folder", utf8_of(path))));
+        return unexpected(environment_error(
+            fmt::format("cannot read {}: it is a folder", utf8_of(path)), "name a file"));
     }
     InputFile file{path};
     file.file_ = File::to_read(path);

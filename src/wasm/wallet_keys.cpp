@@ -64,7 +64,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
 /// Keeps the notes and the idempotency keys, which the words alone do not restore.
 Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
     if (!call.light().unlock(secret.seed())) {
-        return unexpected{input_error(phrase("these are the words of another wallet"),
+        return unexpected{input_error(phrase("this is the seed phrase of another wallet"),
                                       phrase("to use that one here, first remove this wallet"))};
     }
     auto file = sealed_file(call, call.wallet().file.genesis, call.light().keyring(), secret);
@@ -75,7 +75,7 @@ Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
 
 Error damaged_record() {
     return input_error(phrase("the wallet in this browser is damaged, or of a later version"),
-                       phrase("remove it, and restore it from its words"));
+                       phrase("remove it, and restore it from its seed phrase"));
 }
 
 Result<keys::WalletSecret> opened_secret(const Call& call) {

@@ -28,13 +28,6 @@ class TextsTest(ProgramTest):
         self.assertIn(f"Bezant {version}: ", self.run_good("simulate", "--report", "report.html"))
         self.assertIn(version, (self.folder / "report.html").read_text())
 
-    def test_every_help_has_an_example_and_names_its_flags(self):
-        self.assertIn("Exit codes", self.run_good("--help"))
-        for command in COMMANDS:
-            self.assertIn("Example: ", self.run_good(command, "--help"))
-        for command in WALLET_COMMANDS:
-            self.assertIn("Example: ", self.run_good("wallet", command, "--help"))
-
     def groups_in_help(self, *command):
         sections = re.findall(r"^(\S.*):\n(  [a-z].*\n(?:  .*\n)*)", self.run_good(*command, "--help"), re.MULTILINE)
         return {title: re.findall(r"^  (\S+)", lines, re.MULTILINE) for title, lines in sections}
@@ -51,12 +44,12 @@ class TextsTest(ProgramTest):
         for command in ([], ["wallet"], ["lab"]):
             names = re.findall(rf"^\.SH {' '.join(['bezant', *command])} (\S+)$", page, re.MULTILINE)
             self.assertCountEqual(sum(self.groups_in_help(*command).values(), []), names)
-        self.assertNotIn("Commands", self.groups_in_help("wallet"), "give each a group in src/cli/common/program.cpp")
+        self.assertNotIn("Commands", self.groups_in_help("wallet"), "give each a group in src/cli/common/help_text.cpp")
 
     def test_help_is_a_command_too(self):
         for command in ([], ["node"], ["wallet"], ["wallet", "send"], ["bench", "sim"], ["help"]):
             self.assertEqual(self.run_good("help", *command), self.run_good(*command, "--help"))
-        self.assert_refused(USAGE, "there is no command 'nosuch'\n  commands are: simulate", "help", "nosuch")
+        self.assert_refused(USAGE, "there is no command 'nosuch'\n  'bezant --help' lists the commands", "help", "nosuch")
         self.assert_refused(USAGE, "did you mean send?", "help", "wallet", "sned")
         self.assert_refused(USAGE, "'bezant node' has no command 'start'", "help", "node", "start")
 

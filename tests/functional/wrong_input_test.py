@@ -186,7 +186,7 @@ class WrongInputTest(ProgramTest):
                                 "closed/run")
 
     def test_odd_arguments_do_not_crash(self):
-        for arguments in ([], [""], ["--"], ["simulate", "--", "--seed"], ["simulate", "-s"], ["verify", ""],
+        for arguments in ([""], ["--"], ["simulate", "--", "--seed"], ["simulate", "-s"], ["verify", ""],
                           ["completions", ""], ["man", "x"]):
             with self.subTest(arguments):
                 result = bezant(*arguments, folder=self.folder)

@@ -128,7 +128,7 @@ void PhoneOwners::disturb(Phone& phone) {
              fmt::format("is offline for {} ms", length.microseconds / 1'000));
         phone.host.stalled_until = now() + length;
     } else {
-        note(Counted::phone_restore, "is restored from its words");
+        note(Counted::phone_restore, "is restored from its seed phrase");
         for (Order& order : orders_) order.is_forgotten |= &order.payer == &phone;
         phone.restore();
     }

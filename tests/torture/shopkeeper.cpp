@@ -59,7 +59,7 @@ void Shopkeeper::restore_from_words() {
     await("the first peer does not catch up", [&] {
         return first.call("getbestblockhash").value == node_.call("getbestblockhash").value;
     });
-    say(node_.name, "FAULT is restored from its words");
+    say(node_.name, "FAULT is restored from its seed phrase");
     world_.count(Counted::restored_wallet);
     node_.next_loss = Loss::store;
     restart([&] {

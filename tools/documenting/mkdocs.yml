@@ -3,10 +3,11 @@
 use_directory_urls: false  # file:// opens no index.html for a folder
 theme: {name: null, custom_dir: theme, static_templates: [search.html], search_index_only: true}
 plugins: [{search: {lang: en}}]
-markdown_extensions: [{toc: {anchorlink: true}}]
+markdown_extensions: [{toc: {anchorlink: true}}, sane_lists]  # a numbered list goes on after a command
 nav:
   - Overview: index.md
-  - Install: releases.md
+  - install.md
+  - upgrade.md
   - Troubleshooting: troubleshooting.md
   - Teach and learn:
       - Teach in five minutes: start-teaching.md
@@ -14,11 +15,8 @@ nav:
       - lessons.md
       - view.md
       - class.md
-      - A server for classes: rooms.md
       - lab.md
       - The lab's handout: handout.md
-      - lab-page.md
-      - languages.md
       - read-the-code.md
       - bitcoin.md
   - Do research:
@@ -31,27 +29,26 @@ nav:
       - python.md
       - extending.md
   - Run a network:
-      - Start a coin in five minutes: start-network.md
+      - start-network.md
       - club.md
-      - currency.md
       - phone.md
       - light.md
       - wallet.md
-      - paying-once.md
-      - node.md
       - signed.md
-      - mining.md
+      - node.md
       - operations.md
   - Reference:
       - commands.md
+      - wallet-reference.md
+      - node-reference.md
+      - mining.md
       - python-names.md
       - RPC and REST: api.md
       - Output and exit codes: output.md
       - rules.md
       - formats.md
       - glossary.md
-      - systems.md
-      - Versions and upgrades: stability.md
+      - stability.md
       - performance.md
       - security.md
   - Design:

@@ -60,10 +60,10 @@ void test("a club with signers lives a month", async (context) => {
     assert.match(await statementOf(mia), /,-1\.50,[\d.]+,,The bar,Beer,.*,2\.50,,,,'=1\+1,/s);
   });
 
-  await context.test("a lost phone comes back from its words, with the statement of a terminal", async () => {
+  await context.test("a lost phone comes back from its seed phrase, with the statement of a terminal", async () => {
     await mia.clearStorage();
     await mia.open(founder.invitation);
-    await mia.press("Restore from words");
+    await mia.press("Restore from seed phrase");
     await mia.restore(mia.words);
     await mia.sees(/✓ up to date\s+47\.49/);
     await founder.balanceOfWords(mia.words);

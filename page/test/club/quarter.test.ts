@@ -39,7 +39,7 @@ class Quarter {
     await this.ada.runClub([...commandOfManual("club chess", "start-network"), "--name", "Chess Club", "--unit", "Pawn"]);
     const keys = [];
     for (const machine of this.machines.slice(1)) {
-      await machine.runClub(commandOfManual("club chess --join", "start-network").map((word) => word.replace("INVITATION", this.ada.invitation)));
+      await machine.runClub(commandOfManual("club chess --join", "signed").map((word) => word.replace("INVITATION", this.ada.invitation)));
       keys.push((await machine.run(["signers", "key", "chess/signer.key"])).trim());
     }
     await eventually(async () => assert.match(await this.ada.run(["status"]), /other nodes +3/));
@@ -153,7 +153,7 @@ class Quarter {
     await page.close();
     const phone = await this.newPhone(name);
     await phone.open(this.ada.invitation);
-    await phone.press("Restore from words");
+    await phone.press("Restore from seed phrase");
     await phone.restore((phone.words = words));
     await phone.seesBalance((this.balances.get(name) ?? 0).toFixed(2));
   }
@@ -213,7 +213,7 @@ void test("a club with its own money lives three months", async (context) => {
   await context.test("a code with another price gets no tick", async () => {
     const second = await club.newPhone("Second");
     await second.open(club.ada.invitation);
-    await second.press("Restore from words");
+    await second.press("Restore from seed phrase");
     await second.restore(club.phone("Bar").words);
     club.phones.delete("Second");
     for (const name of ["Receive", "A standing code"]) await second.press(name);

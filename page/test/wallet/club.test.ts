@@ -30,7 +30,7 @@ async function liveInClub(context: TestContext, mia: Phone, ben: Phone): Promise
   const rest = less("25", "2.5", fee);
   await mia.clearStorage();
   await mia.open(founder.invitation);
-  await mia.press("Restore from words");
+  await mia.press("Restore from seed phrase");
   await mia.restore(mia.words);
   await mia.seesBalance(rest, "restored");
   await mia.sees(/−2\.50.*\+25\.00/s);

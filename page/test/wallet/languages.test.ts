@@ -100,8 +100,8 @@ void test("the wallet speaks its owner's language", async (context) => {
   await context.test("a voucher and the English words outlast a change", async () => {
     await page.route("**/former", (route) => route.fulfill({ body: founder.server }), { times: 1 });
     await mia.open(bill);
-    await sees("Get my money with my words");
-    await press("Copy the link", "Restore from words");
+    await sees("Get my money with my seed phrase");
+    await press("Copy the link", "Restore from seed phrase");
     await submit({ words: "abandon ".repeat(12), password, again: password });
     await seesAlert("wrong words");
     writeFileSync(join(founder.folder, "list.csv"), "name,amount\nMia,20\n");
@@ -182,7 +182,7 @@ void test("the wallet speaks its owner's language", async (context) => {
     await submit({ amount: "2,000", password });
     await seesAlert("two readings");
     await submit({ amount: "2" });
-    await press("Settings", "Pay with one tap", "Close", "Settings", "Show my words", "I forgot my password", "I have lost the words, too", "Close");
+    await press("Settings", "Pay with one tap", "Close", "Settings", "Show my seed phrase", "I forgot my password", "I have lost the seed phrase, too", "Close");
     await page.evaluate(() => history.replaceState({ name: "scan" }, ""));
     await page.reload();
     await seesAlert("no camera");

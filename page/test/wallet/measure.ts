@@ -79,7 +79,7 @@ try {
   if (process.argv[2] === "restore") {
     const mia = await newPhone();
     await mia.open(link);
-    await mia.press("Restore from words");
+    await mia.press("Restore from seed phrase");
     await mia.restore(`${"abandon ".repeat(11)}about`);
     console.log(`a restored one in ${median([await slowed(browser, factor, () => secondsOf(() => shows(mia, "✓ up to date")))])} s`);
   }

@@ -63,7 +63,7 @@ async function measurePhone(nextAddress: () => Promise<string[]>): Promise<Recor
   const phone = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "measure");
   const showsAll = (): Promise<void> => phone.page.evaluate(untilShown, `✓ up to date\\s+${(money / 100).toFixed(2)}`);
   await phone.open(founder.invitation);
-  await phone.press("Restore from words");
+  await phone.press("Restore from seed phrase");
   await phone.restore(words);
   await showsAll();
   const opens = await median(() => pageSecondsOf(browser, () => phone.page.reload().then(showsAll)));

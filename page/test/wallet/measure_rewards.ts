@@ -16,7 +16,7 @@ async function secondsToRestore(rewards: number): Promise<number> {
   while (times.length < visits) {
     const mia = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "measure");
     await mia.open(founder.invitation);
-    await mia.press("Restore from words");
+    await mia.press("Restore from seed phrase");
     times.push(await pageSecondsOf(browser, () => mia.restore(words).then(() => mia.page.getByText("✓ up to date").waitFor({ timeout: 600_000 }))));
     await mia.seesBalance(`${10 * (rewards - 9)}.00`);
     await mia.page.context().close();

@@ -77,7 +77,7 @@ void test("a phone's record, vouchers and requests of 50e74a1", async (context) 
     const names = sample.statement.split(/\r?\n/)[0].split(",");
     assert.deepEqual(columnsOf(await statementOf(zoe), names), columnsOf(sample.statement, names));
     await zoe.press("Settings");
-    await zoe.press("Show my words");
+    await zoe.press("Show my seed phrase");
     await zoe.type("Password", sample.password);
     await zoe.page.keyboard.press("Enter");
     await eventually(async () => assert.equal((await zoe.page.locator("ol li").allTextContents()).join(" "), sample.words));

@@ -17,7 +17,7 @@ void test("restoring shows its progress, and goes on after a reload", async (con
   const mia = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "restoring");
   front.conduct = (kind, honest, fields) => (kind === "headers" && fields.readUInt32LE() >= 8000 ? silence : chain.conduct(kind, honest, fields));
   await mia.open(`${front.url}/`);
-  await mia.press("Restore from words");
+  await mia.press("Restore from seed phrase");
   await mia.restore(`${"abandon ".repeat(11)}abuot`);
   await mia.sees(/Word 12, "abuot", .* did you mean "about"\?\n/, "mistyped");
   await mia.restore(`${"abandon ".repeat(11)}about`);
@@ -53,7 +53,7 @@ void test("a locked wallet that has used up its keys asks for the password, and 
 
   const again = await phone("keys-again");
   await again.open(invitation);
-  await again.press("Restore from words");
+  await again.press("Restore from seed phrase");
   await again.restore(mia.words);
   await again.seesBalance("7.00");
 });
@@ -74,7 +74,7 @@ void test("a damaged record is explained, and the words replace it", async (cont
   await mia.sees(/The wallet in this browser is damaged/, "record");
   await mia.press("I have my words");
   await mia.press("Remove it");
-  await mia.press("Restore from words");
+  await mia.press("Restore from seed phrase");
   await mia.restore(mia.words);
   await mia.seesBalance("25.00");
 });

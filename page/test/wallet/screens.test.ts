@@ -140,7 +140,7 @@ void test("a member sees every screen", async (context) => {
   await context.test("the settings show words and invitation, and remove the wallet", async () => {
     await mia.press("Settings");
     await mia.sees(/has no TLS|This page comes from 127/, "settings");
-    await mia.press("Show my words");
+    await mia.press("Show my seed phrase");
     await mia.type("Password", "new");
     await mia.inspect("ask-words");
     await mia.press("Show the words");

@@ -43,7 +43,7 @@ Command add_bench(CLI::App& program) {
         "bench", "Measure the simulator's speed and accuracy, mining, and verification");
     app->require_subcommand(0, 1);
     app->footer(
-        "Without a subcommand it runs signatures, mine, sim and growth, which takes about a\n"
+        "Without a subcommand it runs signatures, mine, sim and growth, which takes about a "
         "minute.\n"
         "Example: bezant bench sim --only relay-600");
     const auto is_json = std::make_shared<bool>(false);

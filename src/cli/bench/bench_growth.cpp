@@ -157,7 +157,7 @@ SpeedBench add_bench_growth(CLI::App& bench) {
         ->option_text("NAME")
         ->check(allow_one_of(case_names_of_growth()));
     app->footer(
-        "Each row compares a run with one that is ten times as large. It shows the\n"
+        "Each row compares a run with one that is ten times as large. It shows the "
         "median of five such pairs.\n"
         "Example: bezant bench growth --only blocks");
     return {app, [options](bool prints_table) { return bench_growth(*options, prints_table); },

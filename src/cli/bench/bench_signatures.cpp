@@ -109,7 +109,7 @@ SpeedBench add_bench_signatures(CLI::App& bench) {
         "signatures", "Measure how many signatures one core verifies, next to libsodium");
     const auto seconds = add_seconds_flag(*app);
     app->footer(
-        "Each row after the first is an implementation that this processor can run; nodes and\n"
+        "Each row after the first is an implementation that this processor can run; nodes and "
         "simulations use the last.\n"
         "Example: bezant bench signatures");
     return {app, [seconds](bool prints_table) { return bench_signatures(*seconds, prints_table); },

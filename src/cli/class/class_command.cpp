@@ -13,6 +13,7 @@
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/failure.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/view/flag_address.hpp"
 #include "cli/view/view_server.hpp"
@@ -44,15 +45,15 @@ void print_invitation(const ClassOptions& options, ClassServer& server,
                       const NetworkAddress& listening, const std::vector<std::string>& addresses) {
     const web::ClassState& state = server.room().state();
     if (server.is_continued()) {
-        fmt::print("The class in {} goes on. For a new one, name another folder.\n",
-                   options.folder);
+        say(fmt::format("The class in {} goes on. For a new one, name another folder.\n",
+                        options.folder));
     } else {
-        fmt::print("A new class begins. It is kept in {}.\n", options.folder);
+        say(fmt::format("A new class begins. It is kept in {}.\n", options.folder));
     }
     if (addresses.empty()) {
         fmt::print("This machine is on no network yet. The code is {}.\n", state.code);
     } else {
-        fmt::print("Students open {} and type the code {}.\n", addresses.front(), state.code);
+        say(fmt::format("Students open {} and type the code {}.\n", addresses.front(), state.code));
     }
     if (!is_loopback(listening.host))
         fmt::print("Port {} is open to other machines, without encryption, until this ends.\n",

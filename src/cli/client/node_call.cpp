@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <thread>
 
+#include <tuple>
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/network/club_folder.hpp"
@@ -62,6 +63,21 @@ ErrorKind kind_of(rpc::ErrorCode code) {
     }
 }
 
+/// What to do about an error of a node whose own message says only what is wrong.
+std::string_view advice_on(rpc::ErrorCode code) {
+    using enum rpc::ErrorCode;
+    switch (code) {
+        case invalid_address_or_key:
+            return "copy the whole address or id again";
+        case wallet_passphrase_incorrect:
+            return advice_on_password;
+        case wallet_insufficient_funds:
+            return "'bezant wallet balance' shows what can be spent";
+        default:
+            return {};
+    }
+}
+
 unexpected<Error> environment(std::string what, std::string advice) {
     return unexpected{environment_error(std::move(what), std::move(advice))};
 }
@@ -80,7 +96,7 @@ Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwor
     auto node = rpc::HttpClient::connect(target_of(location, network, *cookie), answer_wait_max);
     if (node) return *std::move(node);
     return environment(node.error().what,
-                       "check that the node is running, and name its port with --port");
+                       "check that the node is running, and name its port with --rpc-port");
 }
 
 bool names_no_node(const NodeLocation& location) {
@@ -134,7 +150,8 @@ Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
     return node;
 }
 
-Result<std::string> send_request(rpc::HttpClient& node, const std::string& request) {
+Result<std::string> send_request(rpc::HttpClient& node, const std::string& request,
+                                 ErrorCodes codes) {
     const auto reply = node.post(request);
     if (!reply) {
         return environment(reply.error().what,
@@ -147,24 +164,30 @@ Result<std::string> send_request(rpc::HttpClient& node, const std::string& reque
     if (!answer)
         return environment(
             fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
-            "name the node's address with --host and --port");
+            "name the node's address with --host and --rpc-port");
     if (!reply->warning.empty()) print_warning(reply->warning);
     if (!answer->error) return std::move(answer->text);
-    return unexpected{Error{.what = fmt::format("{} ({})", answer->error->message,
-                                                static_cast<int>(answer->error->code)),
-                            .kind = kind_of(answer->error->code)}};
+    const auto& [code, message] = std::tie(answer->error->code, answer->error->message);
+    const bool shows_code = codes == ErrorCodes::shown;
+    return unexpected{Error{
+        .what = shows_code ? fmt::format("{} ({})", message, static_cast<int>(code)) : message,
+        .advice =
+            std::string{shows_code
+                            ? "'bezant rpc help METHOD' explains the arguments and the error codes"
+                            : advice_on(code)},
+        .kind = kind_of(code)}};
 }
 
 Result<std::string> call(rpc::HttpClient& node, std::string_view method,
                          std::span<const std::string> words) {
-    return send_request(node, rpc::request_of_words(method, words));
+    return send_request(node, rpc::request_of_words(method, words), ErrorCodes::hidden);
 }
 
 Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
                                std::span<const std::string> words) {
     const auto request = rpc::request_of_named_words(method, words);
     CHECK(request, "each word is of the form NAME=VALUE");
-    return send_request(node, *request);
+    return send_request(node, *request, ErrorCodes::hidden);
 }
 
 }  // namespace bezant::cli

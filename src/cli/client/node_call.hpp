@@ -12,6 +12,10 @@
 
 namespace bezant::cli {
 
+constexpr std::string_view advice_on_password =
+    "try again; if you have forgotten the password, 'bezant wallet restore' makes a new wallet "
+    "file from the seed phrase";
+
 /// The flags by which commands find a running node.
 struct NodeLocation {
     std::string network;
@@ -26,10 +30,14 @@ void add_node_location(CLI::App& app, NodeLocation& location);
 /// up.
 [[nodiscard]] Result<rpc::HttpClient> connect_to_node(NodeLocation location);
 
+/// Whether the text of a node's error ends with its code. Only `bezant rpc` is for programmers.
+enum class ErrorCodes : std::uint8_t { hidden, shown };
+
 /// Sends a JSON-RPC request and returns the result as text: a string without its quotes, anything
 /// else as JSON over several lines. An error of the node becomes a failure with a fitting exit
 /// code.
-[[nodiscard]] Result<std::string> send_request(rpc::HttpClient& node, const std::string& request);
+[[nodiscard]] Result<std::string> send_request(rpc::HttpClient& node, const std::string& request,
+                                               ErrorCodes codes);
 
 /// Calls a method with arguments written as on a command line.
 [[nodiscard]] Result<std::string> call(rpc::HttpClient& node, std::string_view method,

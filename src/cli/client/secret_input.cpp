@@ -97,7 +97,7 @@ Result<SecretBuffer> read_secret_input(bool (*is_whole)(std::string_view lines))
     while (const auto byte = read_byte(system::standard_input)) {
         if (text.size() == secret_bytes_max) {
             return unexpected{input_error("the input is too long for a wallet's words",
-                                          "enter the words of one wallet")};
+                                          "enter the seed phrase of one wallet")};
         }
         text.push_back(*byte);
         if (is_typed && *byte == '\n' && is_whole(as_text(text))) break;

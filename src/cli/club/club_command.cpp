@@ -72,7 +72,7 @@ Result<void> begin_club(ClubFlags& flags) {
     (void)std::fflush(stdout);
     // The node's log would soon push the seed phrase off the screen.
     if (done && system::is_terminal(system::standard_input))
-        (void)ask_line("Press Enter when you have written the words down: ");
+        (void)ask_line("Press Enter when you have written the seed phrase down: ");
     return done;
 }
 
@@ -173,8 +173,9 @@ Command add_club(CLI::App& program) {
         ->excludes("--name", "--unit", "--money");
     add_password_file(*app, flags->password_file);
     app->footer(
-        "The first call asks for what no flag says. Ctrl-C stops the node, and the same command\n"
-        "starts it again. 'bezant status' and the wallet's commands find it without flags.\n"
+        "At its first start the command asks for the club's name, unit and password. Ctrl+C stops "
+        "the node, and the same command starts it again. 'bezant status' and the wallet's commands "
+        "find the club without flags.\n"
         "Example: bezant club chess");
     return {app, [flags] { return run_club(*flags); }};
 }

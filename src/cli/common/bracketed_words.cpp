@@ -20,13 +20,18 @@ void mark_words_after_dashes(std::vector<std::string>& words) {
 }
 
 /// --wallet also stands for the first argument of a command, which no other word must take before.
+/// Without that flag, a first argument that ends in .bzw is the wallet, for every command.
 void move_wallet_to_front(std::vector<std::string>& words) {
     const auto first = words.rbegin() + 2;
     const auto end = std::find(first, words.rend(), "--");
     const auto flag = std::find_if(first, end, [](const std::string& word) {
         return word == "--wallet" || word.starts_with("--wallet=");
     });
-    if (flag == end) return;
+    if (flag == end) {
+        if (first != end && first->ends_with(".bzw") && !first->starts_with('-'))
+            first->insert(0, "--wallet=");
+        return;
+    }
     const std::ptrdiff_t count = *flag == "--wallet" ? 2 : 1;
     if (end - flag >= count) std::rotate(first, flag, flag + count);
 }

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <vector>
 
+#include <cctype>
+#include <optional>
 #include "cli/common/known_words.hpp"
 #include "core/base/suggestion.hpp"
 
@@ -27,10 +29,60 @@ std::string suggestion(const std::string& word, const Words& known, std::string 
 const std::string* unknown_flag(std::span<const std::string> words, const CLI::App& app) {
     words = {words.begin(), std::ranges::find(words, "--")};
     const auto found = std::ranges::find_if(words, [&](const std::string& word) {
-        return word.starts_with("--") &&
-               app.get_option_no_throw(word.substr(0, word.find('='))) == nullptr;
+        const bool is_flag =
+            word.starts_with("--") || (word.size() > 1 && word[0] == '-' &&
+                                       std::isalpha(static_cast<unsigned char>(word[1])) != 0);
+        return is_flag && app.get_option_no_throw(word.substr(0, word.find('='))) == nullptr;
     });
     return found == words.end() ? nullptr : &*found;
+}
+
+/// Returns "--wallet" for a flag, and "FILE" for an argument.
+std::string typed_name(const CLI::Option& option) {
+    if (option.nonpositional()) return option.get_name();
+    std::string name = option.get_name();
+    for (char& letter : name)
+        letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+    return name;
+}
+
+/// Returns a flag with the placeholder of its value, or the name of an argument.
+std::string typed_form(const CLI::Option& option) {
+    const bool has_value = option.nonpositional() && !option.get_option_text().empty();
+    return typed_name(option) + (has_value ? ' ' + option.get_option_text() : "");
+}
+
+/// Returns what is wrong with an option that was given, in view of the other options.
+std::optional<Error> misuse_of(const CLI::Option& option) {
+    const std::string name = typed_name(option);
+    if (option.get_items_expected_max() == 1 && option.count() > 1)
+        return usage_error(name + " is given more than once", "give it only once");
+    for (const CLI::Option* other : option.get_excludes()) {
+        if (other->count() > 0)
+            return usage_error(fmt::format("{} cannot be used with {}", name, typed_name(*other)),
+                               "leave one of them out");
+    }
+    for (const CLI::Option* other : option.get_needs()) {
+        if (other->count() == 0)
+            return usage_error(fmt::format("{} needs {}", name, typed_name(*other)),
+                               fmt::format("add {}, or leave {} out", typed_form(*other), name));
+    }
+    return std::nullopt;
+}
+
+/// Returns the first option that is misused or missing. The parser's own error names it only in a
+/// sentence.
+std::optional<Error> wrong_option(const CalledCommand& command) {
+    const std::vector<const CLI::Option*> options = command.app->get_options();
+    for (const CLI::Option* option : options)
+        if (auto misuse = option->count() > 0 ? misuse_of(*option) : std::nullopt) return misuse;
+    for (const CLI::Option* option : options) {
+        if (option->get_required() && option->count() == 0)
+            return usage_error(
+                fmt::format("'{}' needs {}", command.name, typed_form(*option)),
+                fmt::format("'{} --help' explains it, with an example", command.name));
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -41,10 +93,12 @@ Result<CalledCommand> command_called(const CLI::App& program, std::span<const st
         const Words commands = command_names(*called.app);
         if (commands.empty() || word.starts_with('-')) break;
         if (std::ranges::find(commands, word) == commands.end()) {
-            return unexpected{
-                usage_error(fmt::format("there is no command '{}'", word),
-                            suggestion(word, commands,
-                                       fmt::format("commands are: {}", fmt::join(commands, " "))))};
+            Words known = flags_of(*called.app);
+            known.insert(known.begin(), commands.begin(), commands.end());
+            return unexpected{usage_error(
+                fmt::format("there is no command '{}'", word),
+                suggestion(word, known,
+                           fmt::format("'{} --help' lists the commands", called.name)))};
         }
         called.app = called.app->get_subcommand(word);
         called.name += ' ' + word;
@@ -53,30 +107,29 @@ Result<CalledCommand> command_called(const CLI::App& program, std::span<const st
     return called;
 }
 
-void print_usage_error(const CLI::App& program, const CLI::ParseError& error,
-                       std::span<const std::string> words) {
-    if (words.empty()) {
-        return print_error("no command given", fmt::format("commands are: {}; try: bezant simulate",
-                                                           fmt::join(command_names(program), " ")));
-    }
+Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
+                      std::span<const std::string> words) {
     const auto command = command_called(program, words);
-    if (!command) return print_error(command.error().what, command.error().advice);
+    if (!command) return command.error();
     const auto& [app, called, rest] = *command;
     const std::string help = fmt::format("'{} --help' lists all flags", called);
     if (const std::string* flag = unknown_flag(rest, *app))
-        return print_error(fmt::format("there is no flag {}", *flag),
-                           suggestion(*flag, flags_of(*app), help));
-    if (rest.empty() && !command_names(*app).empty()) {
-        return print_error(fmt::format("'{}' needs a subcommand", called),
-                           fmt::format("one of: {}", fmt::join(command_names(*app), " ")));
-    }
-    const CLI::Option* last = rest.empty() ? nullptr : app->get_option_no_throw(rest.back());
-    if (last != nullptr && dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr &&
-        std::string_view{error.what()}.ends_with("missing")) {
-        return print_error(rest.back() + " needs a value",
-                           fmt::format("write {} {}", rest.back(), last->get_option_text()));
-    }
-    print_error(error.what(), help);
+        return usage_error("there is no flag " + *flag, suggestion(*flag, flags_of(*app), help));
+    // The text of this error is the name of the flag, and then that of our own check.
+    if (dynamic_cast<const CLI::ValidationError*>(&error) != nullptr)
+        return usage_error(error.what(), help);
+    const CLI::Option* last = rest.empty() || !rest.back().starts_with("--")
+                                  ? nullptr
+                                  : app->get_option_no_throw(rest.back());
+    if (last != nullptr && last->get_items_expected_min() > 0)
+        return usage_error(rest.back() + " needs a value", "write " + typed_form(*last));
+    if (auto wrong = wrong_option(*command)) return *std::move(wrong);
+    const std::string usage = fmt::format("'{} --help' shows what it takes", called);
+    Words extra = program.remaining(true);
+    std::erase(extra, "--");
+    if (extra.empty()) return usage_error(fmt::format("'{}' needs more arguments", called), usage);
+    return usage_error(fmt::format("'{}' is one argument too many for '{}'", extra.front(), called),
+                       "put a text with spaces in quotes; " + usage);
 }
 
 }  // namespace bezant::cli

@@ -20,9 +20,9 @@ struct CalledCommand {
 [[nodiscard]] Result<CalledCommand> command_called(const CLI::App& program,
                                                    std::span<const std::string> words);
 
-/// Prints what is wrong with a command line, and what the user may have meant. `words` are the
-/// arguments after the program's name.
-void print_usage_error(const CLI::App& program, const CLI::ParseError& error,
-                       std::span<const std::string> words);
+/// Says in our own words what is wrong with a command line, and what the user may have meant.
+/// `words` are the arguments after the program's name.
+[[nodiscard]] Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
+                                    std::span<const std::string> words);
 
 }  // namespace bezant::cli

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/lab/lab_commands.hpp"
 #include "cli/lab/plain_file.hpp"
@@ -50,8 +51,10 @@ Result<void> write_starter(const std::filesystem::path& folder,
     }
     std::filesystem::create_directories(folder / pictures, error);
     if (error) {
-        return unexpected(environment_error(fmt::format(
-            "cannot make the folder {}: {}", (folder / pictures).string(), error.message())));
+        return unexpected(
+            environment_error(fmt::format("cannot make the folder {}: {}",
+                                          (folder / pictures).string(), error.message()),
+                              "choose another folder"));
     }
     for (const auto& [name, text] : files)
         if (auto done = write_plain_file(folder / name, as_bytes(text)); !done) return done;
@@ -81,24 +84,24 @@ std::string java_sources_in(const std::filesystem::path& folder, Shell shell) {
 void print_first_steps(const std::filesystem::path& folder, const std::string& language) {
     const auto word = [&](const char* name) { return shell_word((folder / name).string()); };
     if (language == "python") {
-        fmt::print("Read {}, write your code in {}, and test it:\n", word("handout.md"),
-                   word("node.py"));
+        say(fmt::format("Read {}, write your code in {}, and test it:\n", word("handout.md"),
+                        word("node.py")));
         fmt::print("  bezant lab test -- {} {}\n", system::python_command(), word("node.py"));
     } else if (language == "cpp") {
         fmt::print("{}\n", needs_of_starter(language, own_shell));
-        fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
-                   word("node.cpp"));
+        say(fmt::format("Read {}, write your code in {}, then build and test it:\n",
+                        word("handout.md"), word("node.cpp")));
         fmt::print("  make -C {}\n", shell_word(folder.string()));
         fmt::print("  bezant lab test -- {}\n", word("node"));
     } else if (language == "java") {
         fmt::print("{}\n", needs_of_starter(language, own_shell));
-        fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
-                   word("Node.java"));
+        say(fmt::format("Read {}, write your code in {}, then build and test it:\n",
+                        word("handout.md"), word("Node.java")));
         fmt::print("  javac -g -d {} {}\n", word("classes"), java_sources_in(folder, own_shell));
         fmt::print("  bezant lab test -- java -cp {} Node\n", word("classes"));
     } else {
-        fmt::print("Read {}, write your node, and test the command that starts it:\n",
-                   word("handout.md"));
+        say(fmt::format("Read {}, write your node, and test the command that starts it:\n",
+                        word("handout.md")));
         fmt::print("  bezant lab test -- COMMAND\n");
     }
 }

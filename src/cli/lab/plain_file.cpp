@@ -14,7 +14,8 @@ namespace {
 
 unexpected<Error> unwritable_plain_file(const std::filesystem::path& path, int error) {
     return unexpected(
-        environment_error(fmt::format("cannot write {}: {}", path.string(), std::strerror(error))));
+        environment_error(fmt::format("cannot write {}: {}", path.string(), std::strerror(error)),
+                          "choose a folder that you can write, on a disk that has room"));
 }
 
 }  // namespace

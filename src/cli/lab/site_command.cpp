@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant lab site`: writes the lab as one page (docs/lab-page.md).
+// `bezant lab site`: writes the lab as one page (docs/lab.md).
 #include <fmt/format.h>
 
 #include <memory>
 #include <string>
 
+#include "cli/common/fitted_text.hpp"
 #include "cli/lab/lab_commands.hpp"
 #include "cli/site/static_site.hpp"
 
@@ -16,7 +17,8 @@ Result<void> write_lab_page(const std::string& file) {
     const auto site = StaticSite::installed_lab();
     if (!site) return unexpected(site.error());
     if (auto done = site->write_as_one_file(file); !done) return done;
-    fmt::print("The lab is written to {}. Open it in a browser; it needs no network.\n", file);
+    say(fmt::format("The lab is written to {}. Open it in a browser; it needs no network.\n",
+                    file));
     return {};
 }
 

@@ -14,6 +14,7 @@
 #include "cli/network/chosen_network.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/network/network_command.hpp"
+#include "cli/network/network_facts.hpp"
 #include "cli/network/signers/signer_list.hpp"
 #include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
@@ -36,8 +37,8 @@ namespace bezant::cli {
 namespace {
 
 constexpr std::string_view privacy_of_members =
-    "Tell the members: each has one lasting address, so a payee can see a payer's\n"
-    "balance and all her purchases.\n";
+    "Tell the members: each member has one permanent address, so a payee can see a payer's balance "
+    "and all her purchases.\n";
 
 struct FoundingFlags {
     std::string path;
@@ -50,102 +51,11 @@ struct FoundingFlags {
     std::vector<std::string> peers;
     std::string password_file;
     std::optional<std::string> unit;
+    bool is_json = false;
 };
 
 /// The wallets of first owners, by the names of their files.
 using NewWallets = std::map<std::string, NewWallet>;
-
-void explain_blocks(const Parameters& rules) {
-    if (rules.is_signed()) {
-        print_fact("blocks", "one whenever payments wait; final once it is signed");
-        return print_signers(rules.signers, proposers_of(rules.begins_with_rounds()));
-    }
-    const double hashes =
-        work_of_target(target_from_compact(rules.first_target()).value()).to_double();
-    const std::uint32_t interval = rules.block_interval_seconds;
-    const std::uint32_t half_life = rules.half_life_seconds / interval;
-    print_fact("blocks",
-               fmt::format("one in {} s; the first takes {:.0f} hashes, which is {:.10g} a second",
-                           interval, hashes, std::round(hashes) / interval));
-    print_fact("clocks", fmt::format("may differ by {} s", rules.future_seconds_max));
-    if (rules.schedule == TargetSchedule::fixed) return print_fact("difficulty", "never changes");
-    if (rules.schedule == TargetSchedule::retarget)
-        return print_fact("difficulty", fmt::format("changes every {} blocks", half_life));
-    print_fact("difficulty", fmt::format("doubles when the chain is {} blocks ahead of its "
-                                         "schedule, and halves when it is behind",
-                                         half_life));
-    if (rules.schedule == TargetSchedule::bounded) {
-        print_fact("floor", fmt::format("no block takes less than 1/{} of the first one's work",
-                                        bounded_easing_max));
-        print_fact("pauses", fmt::format("count as {} s at most", counted_gap_max(rules)));
-        return print_fact("schedule", "bounded, from " + date_of(rules.genesis.header.time));
-    }
-    if (rules.schedule == TargetSchedule::realtime) {
-        print_fact("pauses", fmt::format("are forgotten; after {} s without a block, the next one "
-                                         "gets twice as easy every {} s",
-                                         overdue_gap(rules), interval));
-        return print_fact("schedule", "realtime, from " + date_of(rules.genesis.header.time));
-    }
-    const std::int64_t age = unix_seconds(system::time_of_day()) - rules.genesis.header.time;
-    print_fact("schedule",
-               fmt::format("from {}; by now it has {} blocks", date_of(rules.genesis.header.time),
-                           std::max<std::int64_t>(age, 0) / interval));
-}
-
-void explain_money(const Parameters& rules) {
-    constexpr std::size_t shown_max = 20;
-    if (!rules.currency) {
-        print_fact("subsidy",
-                   rules.is_signed()
-                       ? "none; the signer who proposes a block gets its fees"
-                       : fmt::format(
-                             "{} BZT a block, halved every {} blocks; can be spent after {} blocks",
-                             to_text(rules.initial_subsidy), rules.halving_interval,
-                             rules.coinbase_maturity));
-    }
-    print_fact("all money", money_text(maximum_supply(rules), rules.currency));
-    const std::vector<Output>& owners = rules.genesis.transactions.front().outputs;
-    for (std::size_t i = 0; i < std::min(owners.size(), shown_max); ++i) {
-        print_fact(rules.currency && i == 0 ? "reserve" : "first owner",
-                   fmt::format("{} has {}", address_of(owners[i].owner, rules.address_prefix),
-                               money_text(owners[i].amount, rules.currency)));
-    }
-    if (owners.size() > shown_max)
-        print_fact("", fmt::format("and {} more", owners.size() - shown_max));
-}
-
-Result<void> explain_network(const std::string& name) {
-    const auto network = network_named(name);
-    if (!network) return unexpected{network.error()};
-    const std::optional<Currency>& currency = network->parameters.currency;
-    print_fact("network", network->parameters.name);
-    if (currency) print_fact("club", currency->title);
-    if (currency) print_fact("unit", currency->unit + ", with two decimals and no fees");
-    print_fact("genesis", to_hex_reversed(network->parameters.genesis_hash.view()));
-    explain_blocks(network->parameters);
-    if (network->file && !weakness_of(*network->file).empty())
-        fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of(*network->file)));
-    explain_money(network->parameters);
-    const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
-    if (!currency) {
-        print_fact("minimum fee",
-                   rate == 0 ? "none"
-                             : fmt::format("{} BZT a byte; no output below {} BZT",
-                                           to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
-    }
-    print_fact(
-        "ports",
-        fmt::format("{} for peers, {} for calls{}", network->peer_port(), network->call_port(),
-                    network->parameters.is_signed()
-                        ? ""
-                        : fmt::format(", {} for mining programs", network->mining_port())));
-    print_fact("folder", "~/.bezant/" + network->data_folder().filename().string());
-    if (!network->file || network->file->peers.empty())
-        print_fact("first peer", "none; a node names one with --connect");
-    for (std::size_t i = 0; network->file && i < network->file->peers.size(); ++i)
-        print_fact("first peer", network->file->peers[i].text());
-    return {};
-}
 
 /// Returns the address that --owner names: itself, or the first of a new wallet.
 Result<std::string> address_of_owner(const std::string& name, NewWallets& wallets) {
@@ -161,22 +71,31 @@ Result<std::string> address_of_owner(const std::string& name, NewWallets& wallet
     return address_of(wallet.issue(), prefix);
 }
 
-/// Writes all files or none, so that no network has money without a wallet.
+/// Writes all files or none, so that no network has money without a wallet. Prints the seed
+/// phrases, with --json as a part of the command's result.
 Result<void> write_wallets(const FoundingFlags& flags, const NewWallets& wallets,
-                           const Parameters& rules, const std::string& draft) {
+                           const NetworkFile& file, const Parameters& rules,
+                           const std::string& draft) {
     std::vector written{draft};
+    json::array described;
     for (const auto& [path, wallet] : wallets) {
         if (flags.password_file.empty()) fmt::print(stderr, "For the wallet {}:\n", path);
-        if (auto done = wallet.write_and_show_words(path, network_of(rules), flags.password_file);
-            !done) {
+        auto done = flags.is_json ? wallet.write(path, network_of(rules), flags.password_file)
+                                  : wallet.write_and_show_seed_phrase(path, network_of(rules),
+                                                                      flags.password_file);
+        if (!done) {
             std::error_code ignored;
             for (const std::string& each : written) std::filesystem::remove(each, ignored);
             done.error().what += ", so no network and no wallet was created";
             return done;
         }
         written.push_back(path);
+        if (flags.is_json) described.push_back(wallet.with_seed_phrase(path, network_of(rules)));
     }
-    return {};
+    if (!flags.is_json) return {};
+    json::object result = network_in_json({.parameters = rules, .file = file});
+    result["wallets"] = std::move(described);
+    return print_or_remove(as_bytes(json_text(result) + '\n'), written);
 }
 
 /// Returns a name for folders that resembles a title, such as chess-club; it may be empty.
@@ -258,15 +177,11 @@ void warn_of_high_floor(double hash_rate) {
     const double own = hash_rate_of_processor();
     const double processors = std::ceil(hash_rate / own);
     if (2 * processors <= bounded_easing_max) return;
-    (void)std::fflush(stdout);
-    fmt::print(
-        stderr, "{}",
-        report::wrapped(
-            {}, "bezant: warning: ",
-            fmt::format("this hash rate needs {:.0f} processors like this one. With far fewer, "
-                        "blocks are slow or count as cheap: then delete the new files, and create "
-                        "the network again with --hash-rate {:.0f} or less",
-                        processors, own)));
+    print_warning(
+        fmt::format("this hash rate needs {:.0f} processors like this one. With far fewer, "
+                    "blocks are slow or count as cheap: then delete the new files, and create "
+                    "the network again with --hash-rate {:.0f} or less",
+                    processors, own));
 }
 
 /// Writes the network's file and the wallets of its owners, and returns its rules.
@@ -287,7 +202,7 @@ Result<Parameters> write_network(const FoundingFlags& flags) {
     const std::string draft = flags.path + ".part";
     if (auto written = system::write_file(draft, as_bytes(text_of(*file, *rules))); !written)
         return unexpected{written.error()};
-    if (auto written = write_wallets(flags, wallets, *rules, draft); !written)
+    if (auto written = write_wallets(flags, wallets, *file, *rules, draft); !written)
         return unexpected{written.error()};
     std::error_code failure;
     std::filesystem::rename(draft, flags.path, failure);
@@ -298,15 +213,28 @@ Result<Parameters> write_network(const FoundingFlags& flags) {
     return rules;
 }
 
+Result<void> show_network(const FoundingFlags& flags) {
+    const auto network = network_named(flags.path);
+    if (!network) return unexpected{network.error()};
+    if (flags.is_json) {
+        print_result(true, network_in_json(*network), {});
+    } else {
+        explain_network(*network);
+    }
+    return {};
+}
+
 Result<void> found_network(const FoundingFlags& flags) {
     const auto rules = write_network(flags);
     if (!rules) return unexpected{rules.error()};
-    if (auto explained = explain_network(flags.path); !explained) return explained;
-    fmt::print("\nWhoever has {0} can join: bezant node --network {0}{1}\n", flags.path,
-               flags.peers.empty() ? " --connect HOST" : "");
-    if (rules->is_signed())
-        fmt::print("Each signer runs such a node, with --sign and the file of her key.\n");
-    if (rules->currency) fmt::print("{}", privacy_of_members);
+    if (!flags.is_json) {
+        if (auto explained = show_network(flags); !explained) return explained;
+        say(fmt::format("\nAnybody who has {0} can join:\n  bezant node --network {0}{1}\n",
+                        flags.path, flags.peers.empty() ? " --connect HOST" : ""));
+        if (rules->is_signed())
+            say("Each signer runs such a node, with --sign and the file of her key.\n");
+    }
+    if (rules->currency) say(privacy_of_members);
     if (rules->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }
@@ -330,7 +258,7 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
         ->option_text("NUMBER")
         ->check(allow_number(0.001, 1e18));
     app.add_option("--schedule", flags.schedule,
-                   "Difficulty rule: bounded, or the weaker realtime and asert, which older "
+                   "Difficulty adjustment: bounded, or the weaker realtime and asert, which older "
                    "programs know (default: bounded)")
         ->option_text("RULE")
         ->check(allow_one_of({"bounded", "realtime", "asert"}));
@@ -355,7 +283,7 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
         ->allow_extra_args(false);
     add_password_file(app, flags.password_file);
     app.add_option("--peer", flags.peers,
-                   "Name or address of a node to which all connect; may be repeated")
+                   "Name or address of a seed node, to which all nodes connect; may be repeated")
         ->option_text("HOST")
         ->allow_extra_args(false);
 }
@@ -372,7 +300,7 @@ Result<void> found_club(const std::filesystem::path& folder, const Currency& cur
     flags.signers = {(folder / club_key_name).string()};
     flags.password_file = password_file;
     if (const auto rules = write_network(flags); !rules) return unexpected{rules.error()};
-    fmt::print("{}", privacy_of_members);
+    say(privacy_of_members);
     return {};
 }
 
@@ -401,11 +329,12 @@ Command add_network(CLI::App& program) {
                      "A network file, a ledger file, or main, test, local or classroom")
         ->required()
         ->check(no_such_network);
+    for (CLI::App* each : {create, show}) add_json_flag(*each, flags->is_json);
     show->footer("Example: bezant network show test");
-    return {app, [flags, create] {
-                return exit_code_of(create->parsed() ? found_network(*flags)
-                                                     : explain_network(flags->path));
-            }};
+    return {
+        app, [flags, create] {
+            return exit_code_of(create->parsed() ? found_network(*flags) : show_network(*flags));
+        }};
 }
 
 }  // namespace bezant::cli

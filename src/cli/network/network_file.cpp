@@ -379,7 +379,8 @@ Result<NetworkFile> network_file_in(std::string_view text, const std::string& so
 
 Result<NetworkFile> read_network_file(const std::string& path) {
     const auto text = read_text(system::read_named_file, path, toml_bytes_max);
-    if (!text) return unexpected{input_error(text.error().what)};
+    if (!text)
+        return unexpected{input_error(text.error().what, "name a file of 'bezant network create'")};
     return network_file_in(*text, path);
 }
 

@@ -79,7 +79,9 @@ public:
 
     Result<void> read() {
         const auto text = read_text(system::read_named_file, path_, toml_bytes_max);
-        if (!text) return unexpected{input_error(text.error().what)};
+        if (!text)
+            return unexpected{
+                input_error(text.error().what, "'bezant config' prints an example of such a file")};
         return read_toml(*text, path_, [this](const toml::table& table) { return apply(table); });
     }
 
@@ -108,6 +110,8 @@ private:
         if (option->count() != 0 || overridden_.contains(key)) return {};
         if (words->empty() && option->get_expected_max() <= 1)
             return error_at(node, key + " is an empty list", "write one value, or remove the line");
+        if (words->size() > 1 && option->get_expected_max() <= 1)
+            return error_at(node, key + " is a list", "write one value");
         if (words->empty()) empty_lists_.insert(key);
         for (std::string& word : *words)
             if (names_file(*option, word)) word = located(word);

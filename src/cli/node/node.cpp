@@ -304,11 +304,11 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
 
 Command add_node(CLI::App& program) {
     CLI::App* app = program.add_subcommand(
-        "node", "Run a node: join a network, keep its ledger on disk, mine, and answer calls");
+        "node", "Run a node: join a network, keep its ledger on disk, mine, and serve RPC");
     const auto flags = std::make_shared<NodeFlags>();
     add_node_flags(*app, *flags);
     app->footer(
-        "Ctrl-C or SIGTERM stops the node.\n"
+        "Ctrl+C or SIGTERM stops the node.\n"
         "Example: bezant node --network local --data one --listen 127.0.0.1:7001");
     return {app, [app, flags] { return run_node(*app, *flags); }};
 }

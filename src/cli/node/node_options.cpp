@@ -180,7 +180,7 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
     option("--network", flags.network, "NAME|FILE",
            "Network to join: main, test, local or classroom; a file of 'bezant network create'; or "
            "a ledger file (.bzt), to join the network of that ledger (default: that of --data or "
-           "--wallet, or else local)")
+           "--wallet, otherwise local)")
         ->check(no_such_network);
     option(
         "--join", flags.invitation, "INVITATION",
@@ -197,8 +197,8 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "must stay with it");
     app.add_flag("--index", flags.index,
                  "Keep an index of all transactions and addresses, so that calls can look them up");
-    option("--pool-size", flags.pool_megabytes, "MEGABYTES",
-           "Most payments that wait for a block; those with the lowest fees are evicted (default: "
+    option("--mempool-size,--pool-size", flags.pool_megabytes, "MEGABYTES",
+           "Size of the mempool; the payments with the lowest fees are evicted (default: "
            "100)")
         ->check(allow_whole_number(1, 100));
     option("--config", flags.config_file, "FILE",
@@ -253,7 +253,8 @@ void add_mining_flags(CLI::App& app, NodeFlags& flags) {
         ->check(allow_whole_number(0, 1'024));
     option("--hash-rate", flags.hash_rate, "NUMBER",
            "Maximum hashes per second of all mining threads together (default: on local, "
-           "classroom and networks with the schedule bounded, enough for one block of the first "
+           "classroom and networks with bounded difficulty adjustment, enough for one block of the "
+           "first "
            "difficulty in each block interval; otherwise no maximum)")
         ->check(allow_number(0.001, 1e15));
     option("--payout", flags.payout, "ADDRESS",
@@ -262,18 +263,18 @@ void add_mining_flags(CLI::App& app, NodeFlags& flags) {
 }
 
 void add_rpc_flags(CLI::App& app, NodeFlags& flags) {
-    constexpr const char* group = "Calls from programs (JSON-RPC, REST, metrics)";
+    constexpr const char* group = "RPC for programs (JSON-RPC, REST, metrics)";
     const auto option = option_adder(app, group);
     option("--rpc-listen", flags.rpc_listen, "ADDRESS",
-           "Answer calls at this address; may be repeated (default: 127.0.0.1, at the network's "
+           "Listen for RPC at this address; may be repeated (default: 127.0.0.1, at the network's "
            "own port)")
         ->allow_extra_args(false);
-    app.add_flag("--no-rpc", flags.no_rpc, "Answer no calls")->group(group);
+    app.add_flag("--no-rpc", flags.no_rpc, "Do not listen for RPC")->group(group);
     app.add_flag("--rpc-allow-remote", flags.rpc_allow_remote,
                  "Allow --rpc-listen to serve other machines. Nothing is encrypted")
         ->group(group);
     option("--rpc-host", flags.rpc_hosts, "NAME",
-           "Answer calls that use this host name for this machine; may be repeated")
+           "Answer RPC calls that use this host name for this machine; may be repeated")
         ->allow_extra_args(false);
     option("--rpc-user", flags.rpc_users, "USER",
            "Let this user call with a password, besides those who can read the cookie; may be "
@@ -305,7 +306,7 @@ void add_stratum_flags(CLI::App& app, NodeFlags& flags) {
 void add_serving_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, "Light wallets");
     option("--serve-wallets", flags.serve_wallets, "ADDRESS",
-           "Serve wallets of phones and terminals at this address, such as 0.0.0.0:7434, and print "
+           "Serve light wallets at this address, such as 0.0.0.0:7434, and print "
            "their invitation. Needs --index. Nothing is encrypted");
     option("--wallets-url", flags.wallets_url, "URL",
            "Invite wallets to this URL, at which a proxy passes their requests on (default: the "

@@ -73,7 +73,8 @@ void print_wallet_invitation(const serving::WalletServer& server, bool has_page)
     const std::size_t first_own = links.size() - std::min(links.size(), server.urls().size());
     std::string text = fmt::format("Invitation for wallets: {}\n", links.front());
     if (!has_page) {
-        text += "It works only in a terminal: this program lacks the page for phones.\n";
+        text +=
+            "It works only with command-line wallets: this program lacks the page for phones.\n";
     } else if (isatty(STDOUT_FILENO) == 1) {
         text += qr_code_text(links.front(), output_style(Colour::automatic));
     }
@@ -124,7 +125,7 @@ Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
     if (auto files = read_wallet_page()) {
         options->files = *std::move(files);
     } else {
-        lines.warn("only wallets in a terminal are served, and none in a browser: {}; {}",
+        lines.warn("only command-line wallets are served, and none in a browser: {}; {}",
                    files.error().what, files.error().advice);
     }
     if (options->connections_max < serving::connections_max) {
@@ -226,8 +227,8 @@ void UrlWatch::look(bool is_first) {
         log_.warn(
             "this node's address has changed from {} to {}, so phones do not find their wallets, "
             "and printed codes lead nowhere. No money is lost. Get the old address back if you "
-            "can. Otherwise members open the new invitation and restore from their words, "
-            "terminals add it with --server, and you print the codes again",
+            "can. Otherwise members open the new invitation and restore from their seed phrases, "
+            "command-line wallets add it with --server, and you print the codes again",
             former, url);
     }
     if (!is_first) print_wallet_invitation(*server_, read_wallet_page().has_value());

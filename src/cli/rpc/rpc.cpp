@@ -63,7 +63,7 @@ ExitCode call_method(CallOptions options) {
         return print_failure(forbidden.error());
     auto node = connect_to_node(options.location);
     if (!node) return print_failure(node.error());
-    const auto answer = send_request(*node, *request);
+    const auto answer = send_request(*node, *request, ErrorCodes::shown);
     if (!answer) return print_failure(answer.error());
     if (!answer->empty()) fmt::print("{}\n", *answer);
     return ExitCode::good;
@@ -79,7 +79,7 @@ ExitCode run(const CallOptions& options) {
 }  // namespace
 
 Command add_rpc(CLI::App& program) {
-    CLI::App* app = program.add_subcommand("rpc", "Call a method of a running node");
+    CLI::App* app = program.add_subcommand("rpc", "Call an RPC method of a running node");
     const auto options = std::make_shared<CallOptions>();
     app->add_option("method", options->method, "Method to call; 'help' lists all methods");
     app->add_option(
@@ -98,6 +98,7 @@ Command add_rpc(CLI::App& program) {
         ->option_text("FILE")
         ->needs(user);
     add_node_location(*app, options->location);
+    app->require_option(1, 0);
     app->footer("Example: bezant rpc getblockchaininfo");
     return {app, [options] { return run(*options); }};
 }

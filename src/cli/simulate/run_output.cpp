@@ -15,7 +15,8 @@ Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
     std::filesystem::create_directories(folder, error);
     if (error) {
         return unexpected(environment_error(
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
+            "choose another folder for --out"));
     }
     return RunOutput{folder};
 }
@@ -25,7 +26,8 @@ Result<report::LineSink> RunOutput::open_file(const std::string& name) {
     file.open(folder_ / name, std::ios::binary | std::ios::trunc);
     if (!file) {
         return unexpected(
-            environment_error(fmt::format("cannot write to the folder {}", folder_.string())));
+            environment_error(fmt::format("cannot write to the folder {}", folder_.string()),
+                              "choose a folder that you can write, on a disk that has room"));
     }
     return report::LineSink{[&file](std::string_view line) { file << line; }};
 }
@@ -35,7 +37,8 @@ Result<void> RunOutput::finish(const std::vector<report::Table>& files) {
         file.close();
         if (!file)
             return unexpected(
-                environment_error(fmt::format("cannot write {}", (folder_ / name).string())));
+                environment_error(fmt::format("cannot write {}", (folder_ / name).string()),
+                                  "choose a folder that you can write, on a disk that has room"));
         names_.push_back(name);
     }
     for (const auto& [name, text] : files) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "cli/common/command.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/site/static_site.hpp"
 #include "core/text/shell_word.hpp"
@@ -19,13 +20,13 @@ Result<void> make_site(const std::string& destination) {
     if (!site) return unexpected(site.error());
     if (is_name_of_page(destination)) {
         if (auto done = site->write_as_one_file(destination); !done) return done;
-        fmt::print("The page is written to {}. Open it in a browser; it needs no network.\n",
-                   destination);
+        say(fmt::format("The page is written to {}. Open it in a browser; it needs no network.\n",
+                        destination));
         return {};
     }
     if (auto done = site->write_to_folder(destination); !done) return done;
-    fmt::print("The site is written to {}. Any web server can serve it, for example:\n",
-               destination);
+    say(fmt::format("The site is written to {}. Any web server can serve it, for example:\n",
+                    destination));
     fmt::print("  {} -m http.server --bind 127.0.0.1 --directory {}\n", system::python_command(),
                shell_word(destination));
     return {};

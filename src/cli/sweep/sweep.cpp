@@ -254,7 +254,7 @@ Command add_sweep(CLI::App& program) {
     app->add_flag("--list", options->list, "List the built-in plans");
     add_colour_flag(*app, options->colour);
     app->footer(
-        "The same command continues an interrupted sweep, and with more seeds it adds\n"
+        "The same command continues an interrupted sweep, and with more seeds it adds "
         "runs to a finished one. Under mpirun it uses several machines.\n"
         "Example: bezant sweep selfish --grid attack.hash_share=0.2,0.3,0.4 --seeds 20");
     return {app, [options] { return run_sweep(*options); }};

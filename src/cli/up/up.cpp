@@ -319,7 +319,7 @@ Command add_up(CLI::App& program) {
         ->option_text("FOLDER");
     CLI::Option* const keep =
         app->add_flag("--keep", flags->keep,
-                      "Keep the nodes running after the last round, until Ctrl-C, and keep their "
+                      "Keep the nodes running after the last round, until Ctrl+C, and keep their "
                       "data");
     add_view_flags(*app, flags->view);
     app->add_flag("--json", flags->json, "Print only the summary, as JSON")

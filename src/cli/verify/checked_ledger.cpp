@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cli/common/failure.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/verify/checking_steps.hpp"
 #include "core/base/check.hpp"
@@ -39,9 +40,9 @@ ExitCode print_file_violation(const std::string& path, const LedgerViolation& vi
     const ExitCode code = print_violation(
         path, violation, violation.block ? ExitCode::check_failed : ExitCode::input);
     if (violation.height == Height{1} && violation.check == to_text(Reason::insufficient_work)) {
-        fmt::print(stderr,
-                   "  if the run had sampled proof of work, its blocks prove none: "
-                   "simulate with --pow real\n");
+        say_aside(
+            "  if the run had sampled proof of work, its blocks prove none: "
+            "simulate with --pow real\n");
     }
     return code;
 }

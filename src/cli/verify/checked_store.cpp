@@ -57,7 +57,9 @@ Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path&
     const auto advice = [data = is_data_folder ? path : path / ".."] {
         return advice_for_running_node(data);
     };
-    const auto ledger = store::StoredLedger::open_to_read(folder, {.advice_if_in_use = advice});
+    auto ledger = store::StoredLedger::open_to_read(folder, {.advice_if_in_use = advice});
+    if (!ledger && ledger.error().kind == ErrorKind::missing && ledger.error().advice.empty())
+        ledger.error().advice = "or name a ledger file (.bzt), or the folder of 'simulate --out'";
     if (!ledger) return unexpected{print_failure(ledger.error())};
     const store::Database& database = (*ledger)->database();
     if (const auto read = database.read_all(); !read)

@@ -8,10 +8,11 @@
 #include <cstring>
 #include <iterator>
 
-#include "cli/client/fitted_text.hpp"
 #include "cli/client/secret_input.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/wallet/seed_phrase.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "core/crypto/mnemonic.hpp"
 #include "core/ledger/codec.hpp"
 #include "system/entropy.hpp"
 #include "system/os/terminal.hpp"
@@ -29,49 +30,61 @@ PublicKeyHash NewWallet::issue() {
     return public_key_hash(keyring_.public_key(keyring_.issue(keys::KeyBranch::receiving).value()));
 }
 
-Result<std::string> NewWallet::write_sealed(const std::string& path, const WalletNetwork& network,
-                                            const std::string& password_file) const {
+Result<void> NewWallet::write(const std::string& path, const WalletNetwork& network,
+                              const std::string& password_file) const {
     const auto password = new_password_from(password_file);
     if (!password) return unexpected{password.error()};
     auto file = sealed_wallet(network.genesis, keyring_, secret_, *password);
     if (!file) return unexpected{file.error()};
     file->currency = network.currency;
-    if (auto written = write_new_file(path, encoded(*file)); !written)
-        return unexpected{written.error()};
-    return fitted_text(system::standard_output,
-                       fmt::format("{}: a wallet on network {}, account {}", path, network.name,
-                                   keyring_.account().account));
+    return write_new_file(path, encoded(*file));
 }
 
-Result<void> NewWallet::write(const std::string& path, const WalletNetwork& network,
-                              const std::string& password_file) const {
-    const auto said = write_sealed(path, network, password_file);
-    if (!said) return unexpected{said.error()};
-    fmt::print("{}", *said);
-    return {};
-}
-
-Result<void> NewWallet::write_and_show_words(const std::string& path, const WalletNetwork& network,
-                                             const std::string& password_file,
-                                             const std::string& remark) const {
-    auto said = write_sealed(path, network, password_file);
-    if (!said) return unexpected{said.error()};
-    if (!remark.empty()) *said += fitted_text(system::standard_output, remark);
-    *said += fitted_text(
+Result<void> NewWallet::write_and_show_seed_phrase(const std::string& path,
+                                                   const WalletNetwork& network,
+                                                   const std::string& password_file,
+                                                   const std::string& remark) const {
+    if (auto written = write(path, network, password_file); !written) return written;
+    std::string said = fitted_text(system::standard_output, summary(path, network));
+    if (!remark.empty()) said += fitted_text(system::standard_output, remark);
+    said += fitted_text(
         system::standard_output,
-        "These words are the wallet. Write them down, and show them to nobody: they are not shown\n"
-        "again, and whoever has them has the money.");
+        "Write this seed phrase on paper, and show it to nobody. It is not shown again,\n"
+        "and anybody who has it can spend the money.");
     // All goes out in one write, so that a reader of the first line alone causes no failure.
-    SecretBuffer text = secret_copy(as_bytes(*said + '\n'));
+    SecretBuffer text = secret_copy(as_bytes(said + '\n'));
     std::ranges::copy(seed_phrase_lines(secret_.entropy), std::back_inserter(text));
     text.push_back('\n');
+    return print_or_remove(text, {&path, 1});
+}
+
+std::string NewWallet::summary(const std::string& path, const WalletNetwork& network) const {
+    return fmt::format("{}: a wallet on network {}, account {}", path, network.name,
+                       keyring_.account().account);
+}
+
+json::object NewWallet::in_json(const std::string& path, const WalletNetwork& network) const {
+    return {{"wallet", path},
+            {"network", network.name},
+            {"account", keyring_.account().account},
+            {"gap_limit", keyring_.gap_limit()}};
+}
+
+json::object NewWallet::with_seed_phrase(const std::string& path,
+                                         const WalletNetwork& network) const {
+    json::object object = in_json(path, network);
+    object["seed_phrase"] = as_text(mnemonic_phrase(secret_.entropy));
+    return object;
+}
+
+Result<void> print_or_remove(ByteView text, std::span<const std::string> paths) {
     if (print_secret(text)) return {};
     const Error failure = environment_error(
-        fmt::format("{} was removed, because its seed phrase cannot be printed ({})", path,
+        fmt::format("{} was removed, because its seed phrase cannot be printed ({})", paths.back(),
                     std::strerror(errno)),
         "repeat the command with its output on a terminal, or on a disk that has room");
     std::error_code ignored;
-    std::filesystem::remove(path, ignored);
+    for (const std::string& path : paths) std::filesystem::remove(path, ignored);
     return unexpected{failure};
 }
 

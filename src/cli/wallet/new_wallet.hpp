@@ -3,8 +3,10 @@
 
 #include <string>
 
+#include <span>
 #include "cli/wallet/wallet_network.hpp"
 #include "core/keys/wallet_file.hpp"
+#include "core/text/json.hpp"
 
 namespace bezant::cli {
 
@@ -17,29 +19,39 @@ public:
 
     /// Hands out an address.
     [[nodiscard]] PublicKeyHash issue();
-    /// Writes a new file, with the password of `password_file` or of the terminal, and says so. A
-    /// failure leaves no new file.
+    /// Writes a new file, with the password of `password_file` or of the terminal. A failure leaves
+    /// no new file.
     [[nodiscard]] Result<void> write(const std::string& path, const WalletNetwork& network,
                                      const std::string& password_file) const;
-    /// Does the same, and prints `remark`, unless it is empty, and the seed phrase. No command
-    /// shows the phrase later. So if it cannot be printed, this removes the file again and fails.
-    [[nodiscard]] Result<void> write_and_show_words(const std::string& path,
-                                                    const WalletNetwork& network,
-                                                    const std::string& password_file,
-                                                    const std::string& remark = {}) const;
+
+    /// Does the same, and prints `summary`, `remark` unless it is empty, and the seed phrase, as
+    /// `print_or_remove` does.
+    [[nodiscard]] Result<void> write_and_show_seed_phrase(const std::string& path,
+                                                          const WalletNetwork& network,
+                                                          const std::string& password_file,
+                                                          const std::string& remark = {}) const;
+
+    /// Returns the line that says which wallet a file has.
+    [[nodiscard]] std::string summary(const std::string& path, const WalletNetwork& network) const;
+
+    /// Returns the same for a program.
+    [[nodiscard]] json::object in_json(const std::string& path, const WalletNetwork& network) const;
+
+    /// Adds the seed phrase to that. Print the result only with `print_or_remove`.
+    [[nodiscard]] json::object with_seed_phrase(const std::string& path,
+                                                const WalletNetwork& network) const;
 
     [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
     [[nodiscard]] SecretBytes<64> seed() const { return secret_.seed(); }
 
 private:
-    /// Writes the file, and returns the line that says so.
-    [[nodiscard]] Result<std::string> write_sealed(const std::string& path,
-                                                   const WalletNetwork& network,
-                                                   const std::string& password_file) const;
-
     keys::WalletSecret secret_;
     keys::Keyring keyring_;
 };
+
+/// Prints a text that has the seed phrases of new files. No command shows a phrase later. So if the
+/// text cannot be printed, this removes the files and fails.
+[[nodiscard]] Result<void> print_or_remove(ByteView text, std::span<const std::string> paths);
 
 /// Draws the entropy of a seed phrase of 12 or 24 words.
 [[nodiscard]] SecretBuffer fresh_entropy(std::size_t words = 12);

@@ -65,8 +65,7 @@ void add_fee_flags(CLI::App& app, FeeFlags& flags) {
 
 void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
     app.add_option("address", flags.address,
-                   "Address to pay to, or the name of a member; or, in quotes, a link that asks "
-                   "for a payment")
+                   "Address to pay, name of a member, or a payment link in quotes")
         ->required();
     app.add_option("amount", flags.amount,
                    "Amount, such as 1.5; or 'all', for everything that can be spent now");
@@ -77,12 +76,20 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
 }
 
 Result<Payee> payee_of(const PaymentFlags& flags) {
+    if (flags.address.ends_with(".bzw") && !flags.address.contains('#'))
+        return unexpected{input_error(
+            flags.address + " is a wallet's file, and no address",
+            fmt::format("'bezant wallet address {}' prints an address to pay", flags.address))};
     const bool is_link = flags.address.find_first_of("#/") != std::string::npos;
+    if (is_amount(flags.address) && flags.amount.empty())
+        return unexpected{usage_error("no payee is named",
+                                      "write the address before the amount; a wallet's file in the "
+                                      "first place is the payer")};
     auto payee = is_link ? payee_in_link(flags) : Payee{flags.address, flags.amount};
     if (!payee || payee->amount == "all" || is_amount(payee->amount)) return payee;
     return unexpected{
         usage_error(payee->amount.empty()
-                        ? "amount is required"
+                        ? "no amount is named"
                         : fmt::format("'{}' is not an amount that can be paid", payee->amount),
                     "write a number with at most eight decimals, such as 1.5, or 'all'")};
 }
@@ -104,10 +111,11 @@ Error watch_only_error(const std::string& subject) {
                        "that has the keys");
 }
 
-std::string cost_text(const PaymentCost& cost, const std::string& address,
+std::string cost_text(const PaymentCost& cost, const Payee& payee,
                       const std::optional<Currency>& currency) {
-    return fmt::format("{} to {}{}", money_text(cost.amount, currency), address,
-                       currency ? "" : ", fee " + money_text(cost.fee, currency));
+    return fmt::format("{}{} to {}{}", money_text(cost.amount, currency),
+                       currency ? "" : " (fee " + money_text(cost.fee, currency) + ")",
+                       payee.member.empty() ? "" : payee.member + " at ", payee.address);
 }
 
 Result<void> ask_to_go_on(std::string_view question) {

@@ -44,6 +44,7 @@ struct Payee {
     light::Fingerprint network{};  ///< empty if any will do
     Amount requested{};            ///< as in SendOrder
     light::Fingerprint epoch{};
+    std::string member{};  ///< the name by which the user has called the payee, if any
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Returns the address in a link. Any other text is returned as it is.
@@ -61,8 +62,8 @@ struct PaymentCost {
     Amount fee;
 };
 
-/// Returns "1.50 BZT to ADDRESS, fee 0.00000364 BZT". A network with a currency has no fee.
-[[nodiscard]] std::string cost_text(const PaymentCost& cost, const std::string& address,
+/// Returns "1.50 BZT (fee 0.00000364 BZT) to ADDRESS". A network with a currency has no fee.
+[[nodiscard]] std::string cost_text(const PaymentCost& cost, const Payee& payee,
                                     const std::optional<Currency>& currency);
 
 /// In a terminal it asks, and fails unless the answer is yes.

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cli/client/fitted_text.hpp"
 #include "cli/client/secret_input.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/crypto/mnemonic_text.hpp"
 #include "system/os/terminal.hpp"
@@ -65,9 +65,9 @@ SecretBuffer seed_phrase_lines(ByteView entropy) {
 
 Result<SecretBuffer> read_seed_phrase() {
     if (system::is_terminal(system::standard_input))
-        fmt::print(
-            stderr,
-            "Type all words in one line, or paste the grid and end with an empty line.\nWords: ");
+        fmt::print(stderr,
+                   "Type the seed phrase in one line, or paste its grid and end with an empty "
+                   "line.\nSeed phrase: ");
     return read_secret_input(is_whole_entry);
 }
 

@@ -12,9 +12,9 @@ Command add_wallet(CLI::App& program) {
     CLI::App* app = program.add_subcommand("wallet", "Create wallets, pay, receive and sign");
     app->require_subcommand(1);
     app->footer(
-        "Name the wallet with --wallet FILE. A command that needs the chain uses the running node\n"
-        "that has this wallet, or else the wallet's servers. Name one of those once with "
-        "--server.\nWithout these flags, commands use the wallet of this machine's 'bezant club'.\n"
+        "Name the wallet with --wallet FILE, or put its .bzw file first. Without a file, a command "
+        "that needs the chain uses the wallet of 'bezant club' or of the running node. A light "
+        "wallet needs --server once.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
         add_wallet_create(*app),    add_wallet_restore(*app),      add_wallet_show(*app),

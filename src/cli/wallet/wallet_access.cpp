@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/client/node_call.hpp"
 #include "cli/client/secret_input.hpp"
 #include "system/entropy.hpp"
 #include "system/files.hpp"
@@ -40,12 +41,6 @@ Result<void> write_new_file(const std::filesystem::path& path, ByteView bytes) {
 CLI::Option* add_wallet_file(CLI::App& app, std::string& path, const std::string& help) {
     return app.add_option("file,--wallet", path, help + ". The flag's name may be left out")
         ->option_text("FILE");
-}
-
-void add_json_flag(CLI::App& app, bool& is_json) { app.add_flag("--json", is_json, "Print JSON"); }
-
-void print_result(bool is_json, const json::value& result, std::string_view text) {
-    fmt::print("{}", is_json ? json_text(result) + '\n' : text);
 }
 
 void add_password_file(CLI::App& app, std::string& password_file) {
@@ -97,7 +92,7 @@ Result<keys::WalletSecret> secret_of(const keys::WalletFile& file, const std::st
         const std::string what{keys::to_text(secret.error())};
         return unexpected{secret.error() == keys::SecretError::out_of_memory
                               ? environment_error(what, "close other programs and try again")
-                              : input_error(what, "nothing was signed or written")};
+                              : input_error(what, std::string{advice_on_password})};
     }
     return *std::move(secret);
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/client/printed_result.hpp"
 #include "cli/common/failure.hpp"
 #include "core/base/bytes.hpp"
 #include "core/text/json.hpp"
@@ -19,10 +20,6 @@ namespace bezant::cli {
 /// Adds the wallet's file, as --wallet and as the first argument.
 CLI::Option* add_wallet_file(CLI::App& app, std::string& path,
                              const std::string& help = "Wallet file (.bzw)");
-void add_json_flag(CLI::App& app, bool& is_json);
-/// Prints a command's result for a program, or the text for a person.
-void print_result(bool is_json, const json::value& result, std::string_view text);
-
 void add_password_file(CLI::App& app, std::string& password_file);
 
 /// Decrypts the secret of a wallet file. The password comes from the first line of `password_file`

@@ -24,7 +24,7 @@ struct Balance {
 constexpr std::array<Balance, 4> balances{{
     {"trusted", "can be spent"},
     {"change", "change, not yet spendable"},
-    {"untrusted_pending", "received, not confirmed yet"},
+    {"untrusted_pending", "received, still pending"},
     {"immature", "mined, not yet spendable"},
 }};
 
@@ -52,7 +52,8 @@ Result<void> print_balance(const json::value& object, WalletBackend& wallet, boo
         fmt::print("  {:<30}{} {}\n", balances[i].label, column.text(amounts[i]),
                    unit_of(currency));
     for (const json::value& warning : items_of(member_of(object, "warnings")))
-        if (const auto* text = warning.if_string()) fmt::print("{}\n", std::string_view{*text});
+        if (const auto* text = warning.if_string())
+            say(fmt::format("{}\n", std::string_view{*text}));
     return {};
 }
 
@@ -70,7 +71,8 @@ Result<void> print_statement(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto rows = (*wallet)->statement();
     if (!rows) return unexpected{rows.error()};
-    print_result(location.is_json, statement_json(*rows), statement_csv(*rows));
+    fmt::print("{}",
+               location.is_json ? json_text(statement_json(*rows)) + '\n' : statement_csv(*rows));
     return {};
 }
 

@@ -51,9 +51,10 @@ Result<void> abandon_payment(const DeliveryFlags& flags) {
     if (auto done = (*wallet)->abandon(flags.payment()); !done) return done;
     print_result(
         flags.location.is_json, json::object{{"txid", flags.subject}},
-        "the payment is given up. Anyone who has it can still have it confirmed, so pay again only "
+        "the payment is abandoned. Anyone who has it can still have it confirmed, so pay again "
+        "only "
         "with the same idempotency key; or the same amount to the same address, while the history "
-        "shows it as given up\n");
+        "shows it as abandoned\n");
     return {};
 }
 
@@ -90,7 +91,7 @@ Command add_wallet_submit(CLI::App& wallet) {
 
 Command add_wallet_abandon(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("abandon", "Give up a payment that is stuck, and free its coins");
+        wallet.add_subcommand("abandon", "Abandon a payment that is stuck, and free its coins");
     const auto flags = std::make_shared<DeliveryFlags>();
     app->add_option("payment", flags->subject, "Id of the payment, as the history shows it")
         ->required()

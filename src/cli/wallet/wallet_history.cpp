@@ -9,9 +9,11 @@
 #include <optional>
 #include <string>
 
+#include <set>
 #include "cli/client/node_answer.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 #include "core/text/csv.hpp"
@@ -58,25 +60,6 @@ std::string time_text(const json::value& item) {
     return fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(time));
 }
 
-std::string state_text(const json::value& item) {
-    const std::string status = text_in(item, "status");
-    if (member_of(item, "undone") == json::value(true))
-        return "undone: its block has left the chain, but it may be confirmed again";
-    if (status == "waiting") return "not confirmed yet";
-    if (status == "lost") return "LOST: it cannot be confirmed on this chain";
-    if (status == "abandoned") return "given up";
-    if (member_of(item, "final") == json::value(true)) return "final";
-    const auto count = count_in(item, "confirmations");
-    // An older node does not weigh them.
-    const auto weighed = item.as_object().contains("weighed_confirmations")
-                             ? count_in(item, "weighed_confirmations")
-                             : count;
-    return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
-                       weighed < count && weighed < safe_confirmations
-                           ? fmt::format(", counted as {}", weighed)
-                           : "");
-}
-
 Amount amount_or_zero(const json::value& item, std::string_view name) {
     return amount_in(item, name).value_or(Amount{});
 }
@@ -99,17 +82,20 @@ void print_for_people(const json::value& item, const std::string& unit) {
     const char* const earned = member_of(item, "final") == json::value(true) ? "fees, " : "mined, ";
     const char* const source =
         member_of(item, "blockheight") == json::value(0) ? "as a first owner, " : earned;
-    fmt::print("{}  {:>16} {}  {}{}{}{}\n", time_text(item),
-               gain.starts_with('-') ? gain : '+' + gain, unit,
-               category == "generate" ? source : "", state_text(item), remark_in(item, "comment"),
-               remark_in(item, "to"));
+    std::string text = fmt::format("{}  {:>16} {}  {}{}{}{}\n", time_text(item),
+                                   gain.starts_with('-') ? gain : '+' + gain, unit,
+                                   category == "generate" ? source : "", state_text(item),
+                                   remark_in(item, "comment"), remark_in(item, "to"));
+    std::set<std::string> shown;  // a payer with several coins is listed for each
     for (const json::value& other : items_of(member_of(item, "counterparts"))) {
-        fmt::print("    {} {}{}\n", amount_or_zero(item, "sent") > Amount{} ? "to  " : "from",
-                   text_in(other, "address"), remark_in(other, "label"));
+        if (!shown.insert(text_in(other, "address")).second) continue;
+        text +=
+            fmt::format("    {} {}{}\n", amount_or_zero(item, "sent") > Amount{} ? "to  " : "from",
+                        text_in(other, "address"), remark_in(other, "label"));
     }
     for (const json::value& own : items_of(member_of(item, "addresses")))
-        if (!remark_in(own, "label").empty()) fmt::print("    for{}\n", remark_in(own, "label"));
-    fmt::print("    payment {}\n", text_in(item, "txid"));
+        if (!remark_in(own, "label").empty()) text += "    for" + remark_in(own, "label") + '\n';
+    say(text + "    payment " + text_in(item, "txid") + '\n');
 }
 
 /// The addresses that a payment pays, or their labels, in one field.
@@ -209,8 +195,7 @@ Command add_wallet_history(CLI::App& wallet) {
         app->add_flag("--csv", flags->is_csv, "Print a table for a spreadsheet");
     add_wallet_location(*app, flags->location);
     csv->excludes("--json");
-    app->footer(
-        "Example: bezant wallet history --data one --since 2026-01-01 --until 2026-12-31 --csv");
+    app->footer("Example: bezant wallet history --since 2026-01-01 --until 2026-12-31 --csv");
     return {app, [flags] { return exit_code_of(show_history(*flags)); }};
 }
 

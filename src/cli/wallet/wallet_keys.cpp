@@ -47,6 +47,7 @@ struct ExportFlags {
     std::string out;
     std::uint32_t keys = 0;
     std::string password_file;
+    bool is_json = false;
 };
 
 /// New keys go into the wallet's own file, too, so that it can sign for them.
@@ -59,13 +60,16 @@ Result<void> export_watch_only(const std::string& path, const ExportFlags& flags
     const auto changed = change_wallet(path, *keyring);
     if (!changed) return unexpected{changed.error()};
     auto written = write_new_file(flags.out, encoded(keys::watch_only(*changed)));
-    if (written) fmt::print("{}: a watch-only wallet of {}; it cannot spend\n", flags.out, path);
+    if (written)
+        print_result(
+            flags.is_json, json::object{{"wallet", flags.out}},
+            fmt::format("{}: a watch-only wallet of {}; it cannot spend\n", flags.out, path));
     return written;
 }
 
 /// Deriving keys needs the password; a watch-only wallet keeps those that it has.
 Result<void> raise_gap_limit(const std::string& path, std::uint32_t limit,
-                             const std::string& password_file) {
+                             const std::string& password_file, bool is_json) {
     const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
     // Scripts for the earlier default may raise it to less than the present one.
@@ -81,14 +85,14 @@ Result<void> raise_gap_limit(const std::string& path, std::uint32_t limit,
     CHECK(keyring->merge({}, limit), "no keys differ from any");
     const auto changed = change_wallet(path, *keyring);
     if (!changed) return unexpected{changed.error()};
-    fmt::print(
-        "{}: the gap limit is {}; write it down with the words, because restoring needs it\n", path,
-        changed->gap_limit);
+    print_result(is_json, json::object{{"gap_limit", changed->gap_limit}},
+                 fmt::format("{}: the gap limit is {}; write it down with the seed phrase\n", path,
+                             changed->gap_limit));
     return {};
 }
 
 Result<void> change_password(const std::string& path, const std::string& old_file,
-                             const std::string& new_file) {
+                             const std::string& new_file, bool is_json) {
     const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
     const auto secret = secret_of(*file, old_file);
@@ -103,8 +107,9 @@ Result<void> change_password(const std::string& path, const std::string& old_fil
         return Result<void>{};
     });
     if (!changed) return unexpected{changed.error()};
-    fmt::print("{}: the password is changed; copies of the file still open with the old one\n",
-               path);
+    print_result(
+        is_json, json::object{{"wallet", path}},
+        path + ": the password is changed; copies of the file still open with the old one\n");
     return {};
 }
 
@@ -133,13 +138,15 @@ Command add_wallet_export(CLI::App& wallet) {
     const auto flags = std::make_shared<ExportFlags>();
     app->add_option("out", flags->out, "File to write; must not exist")->required();
     CLI::Option* const count =
-        app->add_option("--keys", flags->keys,
-                        "Export at least so many addresses, and as many keys for change; needs the "
-                        "password (default: those in the file)")
+        app->add_option(
+               "--keys", flags->keys,
+               "Export at least this many addresses, and as many keys for change; needs the "
+               "password (default: those in the file)")
             ->option_text("NUMBER")
             ->check(allow_whole_number(1, keys::requested_keys_max));
     add_password_file(*app, flags->password_file);
     app->get_option("--password-file")->needs(count);
+    add_json_flag(*app, flags->is_json);
     app->footer("Example: bezant wallet export my.bzw watch-only.bzw --keys 5000");
     return {app, [path, flags] { return exit_code_of(export_watch_only(*path, *flags)); }};
 }
@@ -154,10 +161,13 @@ Command add_wallet_gap_limit(CLI::App& wallet) {
         ->required()
         ->check(allow_whole_number(1, keys::gap_limit_max));
     add_password_file(*app, *password_file);
+    const auto is_json = std::make_shared<bool>();
+    add_json_flag(*app, *is_json);
     app->footer(
         "A node that uses the wallet need not be stopped.\nExample: bezant wallet gap-limit my.bzw "
         "2000");
-    return {app, [=] { return exit_code_of(raise_gap_limit(*path, *limit, *password_file)); }};
+    return {app,
+            [=] { return exit_code_of(raise_gap_limit(*path, *limit, *password_file, *is_json)); }};
 }
 
 Command add_wallet_password(CLI::App& wallet) {
@@ -165,6 +175,8 @@ Command add_wallet_password(CLI::App& wallet) {
     const auto path = add_file_argument(*app);
     const auto old_file = std::make_shared<std::string>();
     const auto new_file = std::make_shared<std::string>();
+    const auto is_json = std::make_shared<bool>();
+    add_json_flag(*app, *is_json);
     add_password_file(*app, *old_file);
     app->add_option(
            "--new-password-file", *new_file,
@@ -172,7 +184,8 @@ Command add_wallet_password(CLI::App& wallet) {
         ->option_text("FILE");
     app->footer(
         "A node that uses the wallet need not be stopped.\nExample: bezant wallet password my.bzw");
-    return {app, [=] { return exit_code_of(change_password(*path, *old_file, *new_file)); }};
+    return {app,
+            [=] { return exit_code_of(change_password(*path, *old_file, *new_file, *is_json)); }};
 }
 
 }  // namespace bezant::cli

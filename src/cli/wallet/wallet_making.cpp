@@ -35,6 +35,8 @@ struct MakingFlags {
     std::optional<std::uint32_t> gap_limit;
     std::string password_file;
     std::string passphrase_file;
+    bool is_json = false;
+    const CLI::App* app = nullptr;
 };
 
 constexpr std::size_t few_words = 12;
@@ -69,6 +71,12 @@ struct Home {
 
 Result<Home> home_of(const MakingFlags& flags) {
     if (flags.servers.empty()) {
+        // Released programs rely on this default, and on another network a seed phrase has other
+        // keys.
+        if (flags.app->count("--network") + flags.app->count("--genesis") == 0)
+            print_warning(
+                "no network is named, so this wallet is for main. To try Bezant, add "
+                "--network local; for a club, add --server 'INVITATION'");
         const auto network = network_of(flags.network);
         if (!network) return unexpected{network.error()};
         return Home{*network};
@@ -113,12 +121,17 @@ Result<void> create(const MakingFlags& flags) {
         wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, home->network);
     std::string remark;
     if (flags.gap_limit > keys::gap_limit_of_bip44 && flags.gap_limit != keys::gap_limit_default)
-        remark = fmt::format("Write down the gap limit, {}, with the words: restoring needs it.",
-                             *flags.gap_limit);
-    if (auto made =
-            wallet.write_and_show_words(flags.path, home->network, flags.password_file, remark);
-        !made)
-        return made;
+        remark =
+            fmt::format("Write down the gap limit, {}, with the seed phrase: restoring needs it.",
+                        *flags.gap_limit);
+    auto made = flags.is_json ? wallet.write(flags.path, home->network, flags.password_file)
+                              : wallet.write_and_show_seed_phrase(flags.path, home->network,
+                                                                  flags.password_file, remark);
+    if (made && flags.is_json)
+        made = print_or_remove(
+            as_bytes(json_text(wallet.with_seed_phrase(flags.path, home->network)) + '\n'),
+            {&flags.path, 1});
+    if (!made) return made;
     if (!home->served) return {};
     return join_servers(flags, *home, wallet, light::KeyAge::fresh);
 }
@@ -149,8 +162,10 @@ Result<void> restore(const MakingFlags& flags) {
         wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, home->network);
     if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)
         return made;
+    print_result(flags.is_json, wallet.in_json(flags.path, home->network),
+                 wallet.summary(flags.path, home->network) + '\n');
     if (home->served) return join_servers(flags, *home, wallet, light::KeyAge::used);
-    fmt::print("until a node has read the chain for it, it hands out its old addresses again\n");
+    say("start a node with this wallet before you take an address, or old ones repeat\n");
     return {};
 }
 
@@ -171,6 +186,8 @@ void add_making_flags(CLI::App& app, MakingFlags& flags) {
                    "more (default: 400)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(1, keys::gap_limit_max));
+    flags.app = &app;
+    add_json_flag(app, flags.is_json);
     add_password_file(app, flags.password_file);
     app.add_option("--passphrase-file", flags.passphrase_file,
                    "Read a passphrase from the first line of this file. The seed phrase restores "
@@ -197,12 +214,12 @@ Command add_wallet_create(CLI::App& wallet) {
 }
 
 Command add_wallet_restore(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand(
-        "restore", "Restore a wallet from its seed phrase (BIP 39 mnemonic), on standard input");
+    CLI::App* app = wallet.add_subcommand("restore", "Restore a wallet from its seed phrase");
     const auto flags = std::make_shared<MakingFlags>();
     add_making_flags(*app, *flags);
     app->footer(
-        "Use the same network, account, passphrase and gap limit as when the wallet was created.\n"
+        "Use the same network, account, passphrase and gap limit as when the wallet was created. "
+        "For a backup file, use 'bezant wallet recover'.\n"
         "Example: bezant wallet restore my.bzw --network local");
     return {app, [flags] { return exit_code_of(restore(*flags)); }};
 }

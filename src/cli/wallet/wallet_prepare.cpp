@@ -32,7 +32,7 @@ Result<void> prepare(const PrepareOptions& options) {
                   {"fee", in_json(cost.fee)},
                   {"unknown_epoch", is_epoch_unknown}},
                  fmt::format("{}: {}; sign it with 'bezant wallet sign'\n", options.out,
-                             cost_text(cost, payee->address, (*wallet)->currency())));
+                             cost_text(cost, *payee, (*wallet)->currency())));
     return {};
 }
 
@@ -46,7 +46,7 @@ Command add_wallet_prepare(CLI::App& wallet) {
     app->get_option("amount")->required();
     app->add_option("out", options->out, "File to write (.bzu); must not exist")->required();
     app->footer(
-        "A watch-only wallet is enough. Sign the payment with 'bezant wallet sign', and\n"
+        "A watch-only wallet is enough. Sign the payment with 'bezant wallet sign', and "
         "send it with 'bezant wallet submit'.\n"
         "Example: bezant wallet prepare tbzt1example 1.5 payment.bzu --data one");
     return {app, [options] { return exit_code_of(prepare(*options)); }};

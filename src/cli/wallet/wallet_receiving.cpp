@@ -6,6 +6,9 @@
 #include <memory>
 
 #include "cli/client/node_answer.hpp"
+#include "cli/client/qr_code.hpp"
+#include "cli/common/fitted_text.hpp"
+#include "cli/common/terminal.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/members.hpp"
 #include "cli/wallet/club/sheet.hpp"
@@ -17,6 +20,7 @@
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -85,6 +89,9 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests
     }
     print_result(flags.location.is_json,
                  flags.table.empty() ? requests.front() : json::value(requests), text);
+    if (flags.table.empty() && flags.sheet.empty() && !flags.location.is_json && draws_qr_codes() &&
+        !links.front().server.empty() && system::is_terminal(system::standard_output))
+        fmt::print("{}", qr_code_text(to_text(links.front()), output_style(Colour::automatic)));
     return flags.sheet.empty() ? Result<void>{}
                                : write_sheet(flags.sheet, links, wallet.currency());
 }
@@ -107,7 +114,7 @@ void print_requests(const json::value& requests, const std::optional<Currency>& 
         if (amount("received") > Amount{})
             text += fmt::format(", {} received", to_text(amount("received")));
         if (amount("waiting") > Amount{})
-            text += fmt::format(", {} not confirmed", to_text(amount("waiting")));
+            text += fmt::format(", {} pending", to_text(amount("waiting")));
         if (!text_in(each, "note").empty()) text += "  " + json_text(member_of(each, "note"));
         text += fmt::format("\n    {}\n", text_in(each, "link"));
     }
@@ -167,7 +174,7 @@ Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<D
     }
     const auto plan = plan_dues(dues, known, flags.note, flags.run, *facts);
     if (!plan) return unexpected{plan.error()};
-    fmt::print(stderr, "{}", plan->remarks);
+    say_aside(plan->remarks);
     json::array requests;
     bool has_found_money = false;
     for (std::size_t row = 0; row < dues.size(); ++row) {
@@ -179,8 +186,8 @@ Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<D
         has_found_money =
             has_found_money || (!kept && !items_of(member_of(*made, "txids")).empty());
         if (text_in(*made, "state") == "withdrawn") {
-            fmt::print(stderr, "{}: that request was withdrawn, and is left out\n",
-                       dues[row].where);
+            say_aside(
+                fmt::format("{}: that request was withdrawn, and is left out\n", dues[row].where));
         } else {
             requests.push_back(*made);
         }
@@ -257,8 +264,19 @@ Result<void> withdraw_request(const WalletLocation& location, const std::string&
     return {};
 }
 
+Result<void> print_address(const Result<std::string>& address, bool is_json) {
+    if (!address) return unexpected{address.error()};
+    print_result(is_json, json::object{{"address", *address}}, *address + '\n');
+    return {};
+}
+
 Result<void> hand_out(ReceivingFlags& flags) {
-    if (auto found = flags.location.find_file(); !found) return found;
+    if (auto found = flags.location.find_file(); !found) {
+        if (flags.lists || flags.is_link) return found;
+        const auto wallet = open_backend(flags.location, WalletUse::write);
+        if (!wallet) return unexpected{wallet.error()};
+        return print_address((*wallet)->new_address({}), flags.location.is_json);
+    }
     if (flags.is_link) return make_request(flags);
     const auto file = node::read_wallet_file(flags.location.wallet);
     if (!file) return unexpected{file.error()};
@@ -267,10 +285,7 @@ Result<void> hand_out(ReceivingFlags& flags) {
         list_addresses(file->keys.front(), network.address_prefix, flags.location.is_json);
         return {};
     }
-    const auto address = new_address(flags.location, *file, network);
-    if (!address) return unexpected{address.error()};
-    print_result(flags.location.is_json, json::object{{"address", *address}}, *address + '\n');
-    return {};
+    return print_address(new_address(flags.location, *file, network), flags.location.is_json);
 }
 
 std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
@@ -292,6 +307,8 @@ Command add_wallet_address(CLI::App& wallet) {
     app->add_flag("--list", flags->lists, "List the addresses given out so far instead");
     add_json_flag(*app, flags->location.is_json);
     add_password_file(*app, flags->location.password_file);
+    add_node_location(*app, flags->location.node);
+    app->get_option("--wallet")->excludes("--network", "--host", "--rpc-port");
     CLI::Option* const link =
         app->add_flag("--link", flags->is_link)->excludes("--list")->group("");
     for (CLI::Option* const term : add_terms(*app, *flags)) term->needs(link)->group("");
@@ -307,9 +324,9 @@ Command add_wallet_request(CLI::App& wallet) {
     add_terms(*app, *flags);
     app->add_option("--name", flags->name, "Your name, which the payer's phone shows")
         ->option_text("TEXT");
-    app->add_option(
-           "--table", flags->table,
-           "Make a request for each name in a CSV file, for --amount or else its column amount")
+    app->add_option("--table", flags->table,
+                    "Make a request for each name in a CSV file, with the amount of --amount or of "
+                    "its column amount")
         ->option_text("FILE")
         ->needs("--note")
         ->excludes("--standing");

@@ -8,6 +8,7 @@
 #include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/table_paying.hpp"
+#include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 
@@ -30,26 +31,18 @@ struct TidyingOptions {
     std::string subject;  ///< the payment to speed up, or the largest amount to merge
 };
 
-void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unknown,
-                const std::optional<Currency>& currency, bool is_json) {
+/// Prints the id as soon as the wallet has stored the payment. The backend has printed its cost.
+void announce(const SignedPayment& paid, const Payee& payee,
+              const std::optional<Currency>& currency, bool is_json) {
     if (paid.is_repeated) {
-        fmt::print(stderr, "{} was paid before, so nothing more is paid{}:\n",
-                   payee.requested > Amount{} ? "this request" : "this idempotency key",
-                   payee.requested > Amount{}
-                       ? " (to pay it twice, name its address in place of the link)"
-                       : "");
+        const bool is_request = payee.requested > Amount{};
+        say_aside(fmt::format(
+            "{} was paid before, with {}, so nothing more is paid{}\n",
+            is_request ? "this request" : "this idempotency key",
+            money_text(paid.cost.amount, currency),
+            is_request ? " (to pay it twice, name its address in place of the link)" : ""));
     }
-    const std::string id = to_hex_reversed(paid.id.view());
-    print_result(is_json,
-                 {{"txid", id},
-                  {"address", payee.address},
-                  {"amount", in_json(paid.cost.amount)},
-                  {"fee", in_json(paid.cost.fee)},
-                  {"repeated", paid.is_repeated},
-                  {"unknown_epoch", is_epoch_unknown}},
-                 fmt::format("{}{} to {}\npayment {}\n",
-                             currency ? "" : fmt::format("fee {} BZT\n", to_text(paid.cost.fee)),
-                             money_text(paid.cost.amount, currency), payee.address, id));
+    if (!is_json) say("payment " + to_hex_reversed(paid.id.view()) + '\n');
 }
 
 void print_tidied(const SignedPayment& paid, const std::optional<Currency>& currency,
@@ -83,8 +76,8 @@ Result<void> send(const SendOptions& options) {
     const PaymentFlags& flags = options.payment;
     if (!options.table.empty()) return pay_table(options.table, flags, options.run);
     if (flags.address.empty())
-        return unexpected{
-            usage_error("address is required", "name an address or a link, or use --table")};
+        return unexpected{usage_error("no payee is named",
+                                      "name an address, a member or a link, or use --table")};
     auto payee = payee_of(flags);
     if (!payee) return unexpected{payee.error()};
     if (!options.comment.empty()) payee->note = options.comment;
@@ -92,13 +85,25 @@ Result<void> send(const SendOptions& options) {
     if (!wallet) return unexpected{wallet.error()};
     const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
     const auto currency = (*wallet)->currency();
-    bool is_repeated = false;
+    std::optional<SignedPayment> paid;
     auto sent =
-        (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& paid) {
-            is_repeated = paid.is_repeated;
-            print_paid(paid, *payee, is_epoch_unknown, currency, flags.location.is_json);
+        (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& made) {
+            paid = made;
+            announce(made, *payee, currency, flags.location.is_json);
         });
-    if (sent && !is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
+    if (!paid) return sent;
+    if (sent && !paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
+    const PaymentProgress progress =
+        sent ? await_finality(**wallet, {&paid->id, 1}) : PaymentProgress{};
+    print_result(flags.location.is_json,
+                 {{"txid", to_hex_reversed(paid->id.view())},
+                  {"address", payee->address},
+                  {"amount", in_json(paid->cost.amount)},
+                  {"fee", in_json(paid->cost.fee)},
+                  {"repeated", paid->is_repeated},
+                  {"unknown_epoch", is_epoch_unknown},
+                  {"final", progress.is_final}},
+                 progress.text);
     return sent;
 }
 
@@ -124,7 +129,7 @@ Result<void> merge_small(const TidyingOptions& options) {
 
 Command add_wallet_bump(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("bump", "Speed up a waiting payment, your own or one to you");
+        wallet.add_subcommand("bump", "Speed up a pending payment, your own or one to you");
     const auto options = std::make_shared<TidyingOptions>();
     app->add_option("payment", options->subject, "Id of the payment, as the history shows it")
         ->required()
@@ -175,10 +180,12 @@ Command add_wallet_send(CLI::App& wallet) {
     app->add_flag("--again", options->run.may_repeat,
                   "Also pay rows that were refused because they resemble a paid one")
         ->needs("--table");
+    app->require_option(1, 0);
     app->footer(
-        "A locked wallet is unlocked for this payment only.\n"
+        "A locked wallet is unlocked for this payment only. On a signed network the command waits "
+        "up to three seconds, and says whether the payment is final.\n"
         "Example: bezant wallet send tbzt1example 1.5 --data one\n"
-        "Example: bezant wallet send tbzt1example 2.5 --wallet mia.bzw --server http://ada:7434");
+        "Example: bezant wallet send tbzt1example 2.5 --wallet mia.bzw");
     return {app, [options] { return exit_code_of(send(*options)); }};
 }
 

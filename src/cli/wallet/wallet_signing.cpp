@@ -26,6 +26,7 @@ struct SigningFlags {
     std::string payment;
     std::string out;
     bool yes = false;
+    bool is_json = false;
     std::string address;
     std::string signature;
     std::string text;
@@ -78,9 +79,9 @@ void show_payment(const keys::UnsignedPayment& payment, const WalletNetwork& net
                   const keys::Keyring& keyring) {
     const std::string unit = unit_of(network.currency);
     const auto line = [&](std::string_view label, Amount amount, const Address& address) {
-        fmt::print("  {:<9}{:>18} {}  {}{}\n", label, to_text(amount), unit,
-                   address_of(address, network.address_prefix),
-                   keyring.path_of(address.owner) ? "  (this wallet)" : "");
+        say(fmt::format("  {:<9}{:>18} {}{}\n    {}\n", label, to_text(amount), unit,
+                        keyring.path_of(address.owner) ? "  (this wallet)" : "",
+                        address_of(address, network.address_prefix)));
     };
     for (const Output& coin : payment.spent) line("spends", coin.amount, {coin.owner});
     const Transaction& paying = payment.transaction;
@@ -89,7 +90,7 @@ void show_payment(const keys::UnsignedPayment& payment, const WalletNetwork& net
             line("pays", paying.outputs[i].amount, address_paid_by(paying, i));
     const auto fee = keys::fee_of(payment);
     if (!network.currency || fee != Amount{})
-        fmt::print("  {:<9}{:>18} {}\n", "fee", fee ? to_text(*fee) : "negative", unit);
+        say(fmt::format("  {:<9}{:>18} {}\n", "fee", fee ? to_text(*fee) : "negative", unit));
 }
 
 Result<void> refuse_unsigned() {
@@ -97,19 +98,25 @@ Result<void> refuse_unsigned() {
                                   "answer y, or add --yes to sign without a question")};
 }
 
-Result<void> write_signed(const std::string& out, keys::UnsignedPayment payment,
+Result<void> write_signed(const SigningFlags& flags, keys::UnsignedPayment payment,
                           const keys::SignedPayment& done) {
+    const std::string& out = flags.out;
+    const json::object result{{"file", out}, {"complete", done.is_complete()}};
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
         if (auto written = write_new_file(out, as_bytes(text)); !written) return written;
-        fmt::print("{0}: the signed transaction; send it with 'bezant wallet submit {0}'\n", out);
+        print_result(
+            flags.is_json, result,
+            fmt::format("{0}: the signed payment; send it with 'bezant wallet submit {0}'\n", out));
         return {};
     }
     payment.transaction = done.transaction;
     if (auto written = write_new_file(out, encoded(payment)); !written) return written;
-    fmt::print("{}: signed for {} of {} coins; the owners of the others must sign it too\n", out,
-               done.signed_inputs, payment.spent.size());
-    fmt::print("{}\n", advice_on_keys);
+    print_result(
+        flags.is_json, result,
+        fmt::format(
+            "{}: signed for {} of {} coins; the owners of the others must sign it too\n{}\n", out,
+            done.signed_inputs, payment.spent.size(), advice_on_keys));
     return {};
 }
 
@@ -130,12 +137,12 @@ Result<void> sign(const SigningFlags& flags) {
     if (!done && done.error() == keys::SigningError::nothing_ours)
         return unexpected{input_error(
             std::string{keys::to_text(done.error())},
-            fmt::format("check its words, passphrase and account; {}", advice_on_keys))};
+            fmt::format("check its seed phrase, passphrase and account; {}", advice_on_keys))};
     if (!done) {
         return unexpected{input_error(std::string{keys::to_text(done.error())},
                                       "ask for a new payment where this one was prepared")};
     }
-    return write_signed(flags.out, std::move(*payment), *done);
+    return write_signed(flags, std::move(*payment), *done);
 }
 
 Result<PublicKeyHash> owner_from(const std::string& address, std::string_view prefix) {
@@ -156,8 +163,9 @@ Result<void> sign_text(const SigningFlags& flags) {
         return unexpected{input_error("the address does not belong to this wallet",
                                       "'bezant wallet address FILE --list' lists its addresses")};
     }
-    fmt::print("{}\n", keys::to_hex_text(keys::sign_message(keyring->signing_key(*path), flags.text,
-                                                            file->genesis)));
+    const std::string signature = keys::to_hex_text(
+        keys::sign_message(keyring->signing_key(*path), flags.text, file->genesis));
+    print_result(flags.is_json, json::object{{"signature", signature}}, signature + '\n');
     return {};
 }
 
@@ -189,8 +197,9 @@ Result<void> verify_text(const SigningFlags& flags) {
     }
     for (const WalletNetwork& network : *networks) {
         if (!keys::is_signed_by(*owner, flags.text, network.genesis, *proof)) continue;
-        fmt::print("good: the owner of {} signed this text, for network {}\n", flags.address,
-                   network.name);
+        print_result(flags.is_json, {{"address", flags.address}, {"network", network.name}},
+                     fmt::format("good: the owner of {} signed this text, for network {}\n",
+                                 flags.address, network.name));
         return {};
     }
     return unexpected{
@@ -202,6 +211,7 @@ Result<void> verify_text(const SigningFlags& flags) {
 void add_wallet_flags(CLI::App& app, SigningFlags& flags) {
     add_wallet_file(app, flags.path)->required();
     add_password_file(app, flags.password_file);
+    add_json_flag(app, flags.is_json);
 }
 
 }  // namespace
@@ -242,6 +252,7 @@ Command add_wallet_verify_message(CLI::App& wallet) {
         ->required();
     app->add_option("text", flags->text, "Text that was signed")->required();
     add_network_flags(*app, flags->network);
+    add_json_flag(*app, flags->is_json);
     app->footer("Example: bezant wallet verify-message ADDRESS SIGNATURE \"I am Alice.\"");
     return {app, [flags] { return exit_code_of(verify_text(*flags)); }};
 }

@@ -4,6 +4,7 @@
 
 #include <memory>
 
+#include "cli/common/fitted_text.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/light/light_driver.hpp"
@@ -57,7 +58,7 @@ Result<void> back_up(const BackupFlags& flags) {
     const auto summary = node::write_backup({flags.wallet, flags.backup, flags.data});
     if (!summary) return unexpected{summary.error()};
     print_content(flags,
-                  fmt::format("{}: a backup of {}; put it back with 'bezant wallet recover'\n",
+                  fmt::format("{}: a backup of {}; 'bezant wallet recover' reads it\n",
                               flags.backup, flags.wallet),
                   *summary);
     if (*stored) {
@@ -65,7 +66,7 @@ Result<void> back_up(const BackupFlags& flags) {
         (*stored)->is_cache = true;
         if (auto written = write_new_file(second, encoded(**stored)); !written) return written;
         if (!flags.is_json)
-            fmt::print("{}: its servers; keep it beside {}\n", second.string(), flags.backup);
+            say(fmt::format("{}: its servers; keep it beside {}\n", second.string(), flags.backup));
         return {};
     }
     if (!summary->had_database)
@@ -93,12 +94,11 @@ Result<void> recover(const BackupFlags& flags) {
         print_warning("the wallet's database could not be read, and is now " +
                       summary->damaged->string());
     if (auto copied = recover_light_file(flags); !copied) return copied;
-    print_content(
-        flags,
-        fmt::format("{}: it has all of {} again; {} the rest\n", flags.wallet, flags.backup,
-                    node::has_light_file(flags.wallet) ? "its servers tell"
-                                                       : "its node reads the chain for"),
-        *summary);
+    print_content(flags,
+                  fmt::format("{}: recovered from {}; {} the rest\n", flags.wallet, flags.backup,
+                              node::has_light_file(flags.wallet) ? "its servers tell"
+                                                                 : "its node reads the chain for"),
+                  *summary);
     if (!summary->had_database) {
         print_warning(
             "requests, idempotency keys and labels from after the backup are gone, and addresses "
@@ -145,7 +145,7 @@ Command add_wallet_backup(CLI::App& wallet) {
 }
 
 Command add_wallet_recover(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("recover", "Put a backup back");
+    CLI::App* app = wallet.add_subcommand("recover", "Recover a wallet from a backup file");
     const auto flags = std::make_shared<BackupFlags>();
     add_wallet_file(*app, flags->wallet, "Wallet file (.bzw); it is written if it is missing")
         ->required();

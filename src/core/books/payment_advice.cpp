@@ -37,7 +37,7 @@ constexpr auto wordings = std::to_array<Wording>({
     {SendError::chain_too_long, FrontEnd::phone, {}},
     {SendError::chain_too_long, {}, payable_advice},
     {SendError::change_not_held, FrontEnd::phone,
-     phrase_id("wait until that is confirmed, or give it up"),
+     phrase_id("wait until that is confirmed, or abandon it"),
      phrase_id("the money is change of a payment that no server holds")},
     {SendError::change_not_held, FrontEnd::terminal, payable_advice,
      "the money is change of a payment that is not in a server's mempool; wait until that is "

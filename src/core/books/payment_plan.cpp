@@ -139,13 +139,13 @@ std::string_view text_of_repeat(SendError error) {
     switch (error) {
         case SendError::cannot_exclude:
             return phrase_id(
-                "this repeats a payment that was lost or given up but could still be confirmed, "
+                "this repeats a payment that was lost or abandoned but could still be confirmed, "
                 "and none of its coins is free; after six more blocks, when the wallet is up "
-                "to date, try again only if the history shows that payment as lost or given up. "
-                "If it spent an undone payment to you, first give that up, too");
+                "to date, try again only if the history shows that payment as lost or abandoned. "
+                "If it spent an undone payment to you, first abandon that, too");
         case SendError::lost_key:
             return "the payment of this idempotency key is lost; unless the history shows that you "
-                   "have paid in another way, give it up with 'bezant wallet abandon' or "
+                   "have paid in another way, abandon it with 'bezant wallet abandon' or "
                    "abandontransaction, and repeat this";
         case SendError::paid_by_rival:
             return phrase_id(
@@ -174,7 +174,7 @@ std::string_view text_of_bump(SendError error) {
         return "the payment has no free output of this wallet, so no child of it can pay for it";
     if (error == SendError::fee_is_enough)
         return "the payment pays this fee rate already; name a higher one";
-    return "peers refuse this payment, so a child cannot speed it up; give it up with "
+    return "peers refuse this payment, so a child cannot speed it up; abandon it with "
            "abandontransaction, and pay again with a higher fee";
 }
 

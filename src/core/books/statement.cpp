@@ -146,7 +146,7 @@ std::string_view status_text(const StatementRow& row) {
 Error error_of_stuck(const StatementRow& row) {
     return check_error(
         "an earlier payment for this is neither confirmed nor in a mempool",
-        fmt::format("wait, or give it up with 'bezant wallet abandon {}'; then repeat this command",
+        fmt::format("wait, or abandon it with 'bezant wallet abandon {}'; then repeat this command",
                     to_hex_reversed(row.payment.view())));
 }
 

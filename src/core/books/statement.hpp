@@ -74,7 +74,7 @@ using WalletStatement = std::vector<StatementRow>;
 /// Returns the error for an order that must not go on, because its earlier payment is stuck.
 [[nodiscard]] Error error_of_stuck(const StatementRow& row);
 
-// The formats (statement_formats.cpp) have the columns of docs/club.md, all as texts.
+// The formats (statement_formats.cpp) have the columns of docs/wallet-reference.md, all as texts.
 
 /// Returns the result of the method getstatement.
 [[nodiscard]] json::array statement_json(const WalletStatement& statement);

@@ -275,13 +275,13 @@ Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
     if (!books_.item_of(first)) return refusal(phrase_id("the wallet has no payment of this id"));
     const PaymentStatus status = books_.status_of(first);
     if (status == PaymentStatus::confirmed || first->transaction.is_coinbase())
-        return refusal(phrase_id("the payment is confirmed, or a reward: it cannot be given up"));
+        return refusal(phrase_id("the payment is confirmed, or a reward: it cannot be abandoned"));
     if (status == PaymentStatus::abandoned)
-        return refusal(phrase_id("the payment was given up already"));
+        return refusal(phrase_id("the payment was abandoned already"));
     if (has_unread_blocks(source_.state)) return refusal(to_text(SendError::scanning));
     if (source_.is_on_its_way(*first)) {
         return refusal(phrase_id(
-            "the payment waits for a block in a mempool, so it cannot be given up for two weeks; "
+            "the payment waits for a block in a mempool, so it cannot be abandoned for two weeks; "
             "speed it up with 'bezant wallet bump' or bumppayment"));
     }
     // Nothing tells since when a missing coin is gone, so exclusion_of must count from now.

@@ -8,7 +8,7 @@ namespace bezant {
 
 // Wallets weigh confirmations against the usual work of a block, in hashes. It begins as the work
 // of the genesis block, and follows the difficulty. Only work lowers it, so free blocks cannot make
-// themselves usual. This is no consensus rule (docs/wallet.md, "Cheap confirmations").
+// themselves usual. This is no consensus rule (docs/wallet-reference.md, "Cheap confirmations").
 
 /// Returns the usual work after so many more blocks, which took `work` together.
 [[nodiscard]] inline double usual_work_after(double usual, double work, std::uint32_t blocks = 1) {

@@ -7,7 +7,7 @@
 
 namespace bezant {
 
-/// Whether a wallet knows the network's chain, from best to worst (docs/wallet.md).
+/// Whether a wallet knows the network's chain, from best to worst (docs/wallet-reference.md).
 enum class WalletState : std::uint8_t {
     up_to_date,
     unsure,       ///< newer blocks may exist, but none is on its way

@@ -28,7 +28,7 @@ unexpected<MnemonicError> refusal(MnemonicReason reason, const Phrase& why,
 
 unexpected<MnemonicError> wrong_word_count(std::uint64_t words) {
     return refusal(MnemonicReason::word_count,
-                   phrase("a phrase has 12, 15, 18, 21 or 24 words, this one has {number}",
+                   phrase("a seed phrase has 12, 15, 18, 21 or 24 words, this one has {number}",
                           {{"number", words}}));
 }
 

@@ -33,7 +33,8 @@ std::string_view to_text(KeyringError error) {
         case KeyringError::gap_limit:
             return phrase_id(
                 "the gap limit is reached: this wallet knows of no payment to the last "
-                "addresses that it handed out, and a wallet restored from its words would not "
+                "addresses that it handed out, and a wallet restored from its seed phrase would "
+                "not "
                 "find further ones; allow more with 'bezant wallet gap-limit'");
         case KeyringError::no_key_left:
             return phrase_id(

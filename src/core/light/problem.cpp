@@ -60,7 +60,7 @@ constexpr auto wordings = std::to_array<Wording>({
     {"leaves_out",
      phrase_id("{server} has left out a payment of block {detail}; do not rely on it alone")},
     {"refuses_payment", phrase_id("{server} refuses a payment ({detail}); the wallet offers it "
-                                  "again after each block, until you give it up")},
+                                  "again after each block, until you abandon it")},
     {"unverified_payment",
      phrase_id(
          "{server} reports a payment of your coins that this wallet cannot check, so it does "
@@ -93,7 +93,7 @@ constexpr auto wordings = std::to_array<Wording>({
      "as this wallet"},
     {"old_gap_limit",
      phrase_id("an older program made this wallet, so it may miss money that another device with "
-               "its words has asked for; unlock it once with its password")},
+               "its seed phrase has asked for; unlock it once with its password")},
     {"cheap_confirmations", cheap_confirmations_warning},
     {"undone", phrase_id("a payment to you has left the chain, and a server refuses it now, but it "
                          "may come back; make no new request for it: ask the payer to open her "
@@ -101,10 +101,11 @@ constexpr auto wordings = std::to_array<Wording>({
     {"ignores_crumbs",
      phrase_id(
          "this wallet has received so many amounts below {detail} BZT that it ignores further "
-         "ones; they are not lost: a node counts them if you restore your words there")},
+         "ones; they are not lost: a node counts them if you restore the wallet there from your "
+         "seed phrase")},
     {"held", held_payment_warning},
-    {"expired", phrase_id("a payment has waited for two weeks, and is no longer offered; give it "
-                          "up, and pay the same amount to the same address again")},
+    {"expired", phrase_id("a payment has waited for two weeks, and is no longer offered; abandon "
+                          "it, and pay the same amount to the same address again")},
 });
 static_assert(wordings.size() == static_cast<std::size_t>(ProblemKind::expired) + 1);
 

@@ -8,8 +8,8 @@
 
 namespace bezant::serving {
 
-// What strangers may take from a node that serves wallets (docs/operations.md, "Serve wallets").
-// core/light/messages.hpp limits the size of requests and replies.
+// What strangers may take from a node that serves wallets (docs/node-reference.md, "Limits for
+// wallets"). core/light/messages.hpp limits the size of requests and replies.
 
 inline constexpr std::size_t connections_max = 2'000;
 /// Memory for the bodies of all requests and replies that are under way.

@@ -23,10 +23,10 @@ Result<std::unique_ptr<NodeWallet>> NodeWallet::open(const boost::asio::any_io_e
                                                      Driver& driver, WalletSource source,
                                                      WalletOptions options) {
     const auto refusal = [&](const std::string& why) {
-        return unexpected{
-            input_error("the wallet " + source.path.string() + " cannot be used: " + why,
-                        "name a wallet of this network, or the wallet's network with --network; "
-                        "'bezant wallet restore' makes one for any network from the same words")};
+        return unexpected{input_error(
+            "the wallet " + source.path.string() + " cannot be used: " + why,
+            "name a wallet of this network, or the wallet's network with --network; "
+            "'bezant wallet restore' makes one for any network from the same seed phrase")};
     };
     if (source.file.genesis != driver.archive().parameters().genesis_hash)
         return refusal("it is for another network than this node, which is on " +

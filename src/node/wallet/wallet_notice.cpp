@@ -43,7 +43,7 @@ std::string_view to_text(Obstacle::Kind kind) {
 
 std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
     const std::string abandon =
-        fmt::format("give it up with 'bezant rpc abandontransaction {}' and the node's --data",
+        fmt::format("abandon it with 'bezant rpc abandontransaction {}' and the node's --data",
                     to_hex_reversed(payment.view()));
     if (obstacle.kind == Obstacle::Kind::expired)
         return "a payment has waited for two weeks, and is no longer submitted; " + abandon +

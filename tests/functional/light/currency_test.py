@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""A club's own money (docs/currency.md)."""
+"""A club's own money (docs/wallet-reference.md)."""
 import os
 import re
 import subprocess

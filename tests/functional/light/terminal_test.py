@@ -51,7 +51,7 @@ class ClubTest(ProgramTest):
         self.run_good("wallet", "abandon", payment_in(refused), "--wallet", "ada.bzw")
         self.assertEqual(amounts_in(self.run_good("wallet", "balance", "--wallet", "ada.bzw")), [1000, 0, 0, 0])
         taken = self.run_good(*order).split()[-1]
-        self.assert_refused(INPUT, "cannot be given up", "wallet", "abandon", taken, "--wallet", "ada.bzw")
+        self.assert_refused(INPUT, "cannot be abandoned", "wallet", "abandon", taken, "--wallet", "ada.bzw")
 
 
 class TerminalTest(LightWalletTest):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A club with its own money, made by the commands of docs/currency.md."""
+"""A club with its own money, made by the commands of docs/node-reference.md."""
 import json
 import os
 import subprocess

@@ -30,7 +30,7 @@ export function stateText({ status, isDelivered, isUndone, isFinal, confirmation
   if (status === "confirmed") return confirmationsText(confirmations, weighedConfirmations);
   if (isUndone) return t("undone, but it may come back");
   if (status === "waiting") return isDelivered ? t("not in a block yet") : t("no server reports it now");
-  return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: given up");
+  return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: abandoned");
 }
 
 function titleOf({ name, note, isReward, isVoucher, isRefund, isOutgoing, address }: Entry): ReactNode {
@@ -75,13 +75,13 @@ function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canAbandon 
   if (isDelivered && !canAbandon) return <p>{t("Only the server says that it is on its way. It counts when this phone has seen it in a block.")}</p>;
   if (!isOutgoing) {
     return (
-      <Form action={t("Give it up")} look="secondary" submit={() => ask("abandon", { id })}>
+      <Form action={t("Abandon it")} look="secondary" submit={() => ask("abandon", { id })}>
         <p>{t("The wallet offers it to its servers again. It counts when this phone has seen it in a block of the chain, so make no new request for it.")}</p>
       </Form>
     );
   }
   return (
-    <Form action={t("Give it up")} look="secondary" submit={() => ask("abandon", { id })}>
+    <Form action={t("Abandon it")} look="secondary" submit={() => ask("abandon", { id })}>
       <p>{t("The wallet offers it to its servers for two weeks, whenever this page is open. A server that does not answer may have it already.")}</p>
       <p>{t("Giving it up frees its money, but cannot stop a server that has it. So do not pay in another way instead.")}</p>
     </Form>

@@ -67,7 +67,7 @@ export function Limit({ limit }: { limit: string }): ReactNode {
       <p>{limit ? t("The wallet pays up to {limit} {unit} in 24 hours without your password.", { unit, limit: localAmount(limit) }) : t("The wallet asks for your password for each payment.")}</p>
       <p className="warning">
         {rich(
-          "With a limit, this browser keeps your keys <b>without encryption</b>. A person with the unlocked phone can pay up to the limit. A person who sets its clock, reads the browser's data, or changes this page can take <b>all the money of your words</b>.",
+          "With a limit, this browser keeps your keys <b>without encryption</b>. A person with the unlocked phone can pay up to the limit. A person who sets its clock, reads the browser's data, or changes this page can take <b>all the money of your seed phrase</b>.",
         )}{" "}
         {!isSecureContext && t("Without TLS, others on this network can change the page.")}
       </p>
@@ -88,7 +88,7 @@ export function Settings({ view }: { view: View }): ReactNode {
         {t("Invite a friend")}
       </button>
       <button type="button" onClick={() => go({ name: "words" })}>
-        {t("Show my words")}
+        {t("Show my seed phrase")}
       </button>
       <button type="button" onClick={() => go({ name: "limit" })}>
         {t("Pay with one tap")}
@@ -97,8 +97,8 @@ export function Settings({ view }: { view: View }): ReactNode {
       <Servers view={view} />
       <h2>{t("This browser")}</h2>
       <Trust />
-      <p className="soft small">{t("The browser may delete the wallet, for example after a week without a visit. Only your words bring the money back.")}</p>
-      {location.protocol === "https:" && <p className="soft small">{t("To keep it longer, add this page to the home screen. On an iPhone, then restore your words there.")}</p>}
+      <p className="soft small">{t("The browser may delete the wallet, for example after a week without a visit. Only your seed phrase brings the money back.")}</p>
+      {location.protocol === "https:" && <p className="soft small">{t("To keep it longer, add this page to the home screen. On an iPhone, then restore the wallet there from your seed phrase.")}</p>}
       <button type="button" className="danger" onClick={() => go({ name: "remove" })}>
         {t("Remove this wallet")}
       </button>
@@ -131,10 +131,10 @@ export function Remove({ why }: { why?: string }): ReactNode {
   return (
     <Page title={t("Remove this wallet")} corner={why ? null : undefined}>
       {why && <Alert>{why}</Alert>}
-      <p>{t("This deletes the keys and the notes from this browser. Without your words, the money is then lost for ever.")}</p>
+      <p>{t("This deletes the keys and the notes from this browser. Without your seed phrase, the money is then lost for ever.")}</p>
       <Form action={t("Remove it")} look="danger" submit={() => ask("remove", {}).then(() => replace(home))}>
         <label className="choice">
-          <input type="checkbox" required /> {t("I have my words, or I give up this money")}
+          <input type="checkbox" required /> {t("I have my seed phrase, or I give up this money")}
         </label>
       </Form>
       {why && <LanguageMenu />}

@@ -50,9 +50,9 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
             })}
           </p>
           <button type="button" className="primary" onClick={() => go({ name: "restore" })}>
-            {t("Get my money with my words")}
+            {t("Get my money with my seed phrase")}
           </button>
-          <p className="soft small">{t("Without your words, keep this browser's data, and ask the club to bring the old address back for a day.")}</p>
+          <p className="soft small">{t("Without your seed phrase, keep this browser's data, and ask the club to bring the old address back for a day.")}</p>
         </section>
       )}
       {address && (
@@ -77,7 +77,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
         {t("Create a wallet")}
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>
-        {t("Restore from words")}
+        {t("Restore from seed phrase")}
       </button>
       {!address && !isVoucher && <Elsewhere opened={opened} link={link} />}
       <Trust />
@@ -123,20 +123,20 @@ export function Restore({ hasWallet }: { hasWallet: boolean }): ReactNode {
   };
   return (
     <Page title={t("Restore")}>
-      <p>{hasWallet ? t("This wallet's words let you choose a new password. Its notes stay.") : t("The words bring back your money and its history, but not your notes and requests.")}</p>
+      <p>{hasWallet ? t("This wallet's seed phrase lets you choose a new password. Its notes stay.") : t("The seed phrase brings back your money and its history, but not your notes and requests.")}</p>
       <Form action={t("Restore the wallet")} submit={restore}>
         <label>
-          {t("Your words, in their order")}
+          {t("Your seed phrase, word by word")}
           <textarea name="words" lang="en" rows={4} required {...verbatim} />
         </label>
         <details>
-          <summary>{t("My words have a passphrase or a number")}</summary>
+          <summary>{t("My seed phrase has a passphrase or a number")}</summary>
           <Field label={t("Passphrase, as in the terminal")} name="passphrase" {...verbatim} />
           {!hasWallet && <Field label={t("Gap limit, if the terminal told you to write one down")} name="gap" type="number" min={1} max={10_000} />}
         </details>
         <NewPassword />
       </Form>
-      {hasWallet ? <Link press={() => go({ name: "remove" })}>{t("I have lost the words, too")}</Link> : <Trust />}
+      {hasWallet ? <Link press={() => go({ name: "remove" })}>{t("I have lost the seed phrase, too")}</Link> : <Trust />}
     </Page>
   );
 }

@@ -12,7 +12,7 @@ export const Forgotten = (): ReactNode => <Link press={() => go({ name: "restore
 function WordList({ words: { words, hasPassphrase } }: { words: Words }): ReactNode {
   return (
     <>
-      <p>{t("Write them on paper, in this order. The browser may delete this wallet at any time, and then only these words bring your money back.")}</p>
+      <p>{t("These words are your seed phrase. Write them on paper, in this order. The browser may delete this wallet at any time, and then only these words bring your money back.")}</p>
       {locale() !== "en" && <p>{t("The words are English. Copy them exactly, and do not translate them.")}</p>}
       <ol className="card words" lang="en" translate="no">
         {words.split(" ").map((word, index) => (
@@ -69,7 +69,7 @@ export function WriteWords({ words, opened }: { words: Words | null; opened: (wo
         </>
       ) : (
         <>
-          <p>{t("You have not finished writing down your words.")}</p>
+          <p>{t("You have not finished writing down your seed phrase.")}</p>
           <OpenWords opened={opened} />
           <Link press={() => go({ name: "remove" })}>{t("Start anew")}</Link>
         </>

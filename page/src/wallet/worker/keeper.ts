@@ -101,7 +101,7 @@ export class Keeper {
   /** Throws unless a wallet is open. */
   expectWallet(): void {
     if (!this.record || this.damage)
-      throw new ProgramError(phrasedFailure(phrase("the wallet is no longer in this browser"), phrase("restore it from its words")));
+      throw new ProgramError(phrasedFailure(phrase("the wallet is no longer in this browser"), phrase("restore it from its seed phrase")));
   }
 
   /** Asks the module about the open wallet. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the browser keeps of a wallet: one record in IndexedDB for each network (docs/phone.md, "What is stored").
+// What the browser keeps of a wallet: one record in IndexedDB for each network (docs/wallet-reference.md, "What a phone stores").
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { WalletFiles } from "./module";

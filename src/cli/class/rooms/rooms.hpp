@@ -15,8 +15,8 @@
 
 namespace bezant::cli {
 
-/// The classes of a server, each in a folder that is named after its code. docs/rooms.md describes
-/// the files. One program at a time can use them.
+/// The classes of a server, each in a folder that is named after its code. docs/design/class.md
+/// describes the files. One program at a time can use them.
 class Rooms {
 public:
     /// Makes the folder and its password if they do not exist. A class that cannot be read is

@@ -7,6 +7,7 @@
 #include <csignal>
 #include "cli/class/class_command.hpp"
 #include "cli/class/rooms/rooms_service.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "system/http/as_result.hpp"
 #include "system/wall_clock.hpp"
 
@@ -33,12 +34,13 @@ Result<void> serve_rooms(const std::string& folder, const RoomLimits& limits,
     boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
     const auto server = listen_for_class(loop, rooms_service(*rooms, pages), listen);
     if (!server) return unexpected(server.error());
-    fmt::print("Classes in {}: {}. Each is deleted when its wall has not been open for {} days.\n",
-               folder, rooms->size(), limits.kept_days);
-    fmt::print("The teachers' password is in {}.\n", rooms->password_path().string());
-    fmt::print(
+    say(fmt::format(
+        "Classes in {}: {}. Each is deleted when its wall has not been open for {} days.\n", folder,
+        rooms->size(), limits.kept_days));
+    say(fmt::format("The teachers' password is in {}.\n", rooms->password_path().string()));
+    say(fmt::format(
         "The server listens at http://{}/, without encryption. Put a TLS proxy in front of it.\n",
-        to_text((*server)->addresses().front()));
+        to_text((*server)->addresses().front())));
     std::fflush(stdout);
     boost::asio::co_spawn(loop, tend_rooms(*rooms), boost::asio::detached);
     signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/client/fitted_text.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "core/base/hex.hpp"
 #include "node/driver/signing_files.hpp"
@@ -49,11 +49,6 @@ Result<NamedSigners> signers_named(const std::vector<std::string>& names, Missin
         signers.list.push_back(*key);
     }
     return signers;
-}
-
-void print_fact(std::string_view label, std::string_view value) {
-    fmt::print("{}", fitted_text(system::standard_output, std::string{value},
-                                 fmt::format("  {:<12}  ", label)));
 }
 
 void print_signers(const Signers& signers, Proposers proposers) {

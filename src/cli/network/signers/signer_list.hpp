@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/common/command.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "core/base/error.hpp"
 #include "core/ledger/certificate.hpp"
@@ -22,9 +23,6 @@ enum class MissingKey : std::uint8_t { make, refuse };
 /// Reads the values of --signer: files of keys, and public keys.
 [[nodiscard]] Result<NamedSigners> signers_named(const std::vector<std::string>& names,
                                                  MissingKey missing);
-
-/// Prints a row of the table that explains a network.
-void print_fact(std::string_view label, std::string_view value);
 
 /// Who proposes the blocks of a list. A light wallet does not know.
 enum class Proposers : std::uint8_t { in_turn, first, unknown };

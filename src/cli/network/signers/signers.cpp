@@ -15,6 +15,7 @@
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "core/base/hex.hpp"
+#include "node/rpc/json/ledger_json.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/private_file.hpp"
 
@@ -25,7 +26,8 @@ namespace {
 Result<void> print_signer_key(const SignersFlags& flags) {
     const auto named = signers_named({flags.key}, MissingKey::make);
     if (!named) return unexpected{named.error()};
-    fmt::print("{}\n", to_hex(named->list.front().view()));
+    const std::string key = to_hex(named->list.front().view());
+    print_result(flags.is_json, json::object{{"key", key}}, key + '\n');
     return {};
 }
 
@@ -33,7 +35,9 @@ Result<void> show_conflict(const SignersFlags& flags, const Bytes& file) {
     const auto proof = content_in<ConflictProof>(file);
     if (proof) print_fact("has seen", conflict_text(proof->culprits(), proof->conflict));
     if (flags.file.empty()) return {};
-    if (!proof) return unexpected{input_error("no conflict was seen here, so there is no proof")};
+    if (!proof)
+        return unexpected{input_error("no conflict was seen here, so there is no proof",
+                                      "ask at a node or wallet that has stopped for a conflict")};
     return system::write_private_file(flags.file, file, system::Existing::keep);
 }
 
@@ -43,11 +47,16 @@ Result<void> show_signers_of_wallet(const SignersFlags& flags) {
     if (auto refreshed = (*driver)->refresh(); !refreshed) return refreshed;
     const light::LightWallet& wallet = (*driver)->wallet();
     const auto& finality = wallet.stored().finality;
-    if (!finality) return unexpected{input_error("this network is mined, and has no signers")};
-    print_fact("epoch", epoch_name(finality->epochs.current().id));
-    print_signers(finality->epochs.current().signers, Proposers::unknown);
-    print_fact("height", std::to_string(wallet.stored().chain.tip().height().value));
+    if (!finality)
+        return unexpected{input_error("this network is mined, and has no signers",
+                                      "name a wallet of a signed network")};
+    if (!flags.is_json) {
+        print_fact("epoch", epoch_name(finality->epochs.current().id));
+        print_signers(finality->epochs.current().signers, Proposers::unknown);
+        print_fact("height", std::to_string(wallet.stored().chain.tip().height().value));
+    }
     (*driver)->warn();
+    print_epoch_as_json(flags, wallet);
     const auto proof = wallet.source().proof();
     return show_conflict(flags, proof ? file_with(*proof) : Bytes{});
 }
@@ -72,28 +81,32 @@ void print_safety(const json::value& info) {
     }
 }
 
+void print_signing_info(const json::value& info) {
+    print_fact("epoch", text_in(info, "epoch"));
+    print_signers(signers_in(info), proposers_in(info));
+    print_safety(info);
+    print_changes(info);
+    print_fact("height", std::to_string(count_in(info, "blocks")));
+    const auto key = fixed_from_hex<PublicKey>(text_in(info, "key"));
+    print_fact("own key", !key ? "none"
+                               : short_keys({*key}) + (position_in(signers_in(info), *key)
+                                                           ? ""
+                                                           : ", which is not in the list"));
+    print_fact("state", text_in(info, text_in(info, "stop") == "none" ? "state" : "stop"));
+    print_advice(info);
+    if (member_of(info, "disputed") == json::value(true))
+        print_fact("warning", "a peer follows a forced handover; ask your club whether it counts");
+    if (!text_in(info, "way_out").empty() &&
+        std::cmp_less_equal(count_in(info, "handovers_left"), handovers_max / 4))
+        print_fact("warning", fmt::format("this chain has room for only {} more handovers",
+                                          count_in(info, "handovers_left")));
+}
+
 Result<void> show_signers(const SignersFlags& flags) {
     if (!flags.wallet.empty()) return show_signers_of_wallet(flags);
     const auto info = ask_node(flags, "getsigninginfo");
     if (!info) return with_advice_of_wallet(info.error());
-    print_fact("epoch", text_in(*info, "epoch"));
-    print_signers(signers_in(*info), proposers_in(*info));
-    print_safety(*info);
-    print_changes(*info);
-    print_fact("height", std::to_string(count_in(*info, "blocks")));
-    const auto key = fixed_from_hex<PublicKey>(text_in(*info, "key"));
-    print_fact("own key", !key ? "none"
-                               : short_keys({*key}) + (position_in(signers_in(*info), *key)
-                                                           ? ""
-                                                           : ", which is not in the list"));
-    print_fact("state", text_in(*info, text_in(*info, "stop") == "none" ? "state" : "stop"));
-    print_advice(*info);
-    if (member_of(*info, "disputed") == json::value(true))
-        print_fact("warning", "a peer follows a forced handover; ask your club whether it counts");
-    if (!text_in(*info, "way_out").empty() &&
-        std::cmp_less_equal(count_in(*info, "handovers_left"), handovers_max / 4))
-        print_fact("warning", fmt::format("this chain has room for only {} more handovers",
-                                          count_in(*info, "handovers_left")));
+    if (!flags.is_json) print_signing_info(*info);
     return show_conflict(flags, from_hex(text_in(*info, "proof")).value_or(Bytes{}));
 }
 
@@ -101,14 +114,14 @@ Result<void> resume_signer(const SignersFlags& flags) {
     const auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     if (text_in(*info, "way_out") != "resume") print_advice(*info);
-    fmt::print(
-        "This node is at height {}. If its key has signed later blocks, or still runs on\nanother "
+    say(fmt::format(
+        "This node is at height {}. If its key has signed later blocks, or still runs on another "
         "machine, it will sign two blocks for one height.\n",
-        count_in(*info, "blocks"));
+        count_in(*info, "blocks")));
     if (auto agreed = ask_consent(flags, "Sign again?"); !agreed) return agreed;
     if (const auto resumed = ask_node(flags, "resumesigning"); !resumed)
         return unexpected{resumed.error()};
-    fmt::print("The key may sign.\n");
+    say("The key may sign.\n");
     return {};
 }
 
@@ -117,11 +130,12 @@ struct SignersCommand {
     const char* help;
     const char* example;
     Result<void> (*run)(const SignersFlags&);
+    bool prints_own_json = false;  ///< otherwise its result is the node's getsigninginfo
 };
 
 constexpr auto signers_commands = std::to_array<SignersCommand>({
     {"key", "Print the public key of a signer's file, which is made if it is missing", "ben.key",
-     print_signer_key},
+     print_signer_key, true},
     {"show", "Say who signs, who is reachable, and for whom payments wait", "--network club.toml",
      show_signers},
     {"add", "Approve further signers; they sign once a quorum has done so", "KEY", add_signer_keys},
@@ -130,8 +144,9 @@ constexpr auto signers_commands = std::to_array<SignersCommand>({
     {"renew", "Approve a new epoch of the same signers, in turns; it voids pending changes",
      "--network club.toml", renew_signers},
     {"change", "Write a new list into a file, for keys that have no running node",
-     "next.bzh --network club.toml --signer ada.key --signer ben.key", begin_change},
-    {"approve", "Add an approval to that file", "next.bzh ben.key", approve_change},
+     "next.bzh --signer ada.key --signer ben.key", begin_change, true},
+    {"approve", "Add a key's approval to the file of a change", "next.bzh ben.key", approve_change,
+     true},
     {"submit", "Give the approved file to a node, and wait for the handover",
      "next.bzh --network club.toml", submit_change},
     {"force", "Name new signers without the old ones; each member must accept that",
@@ -142,12 +157,22 @@ constexpr auto signers_commands = std::to_array<SignersCommand>({
      "--network club.toml", resume_signer},
 });
 
+Result<void> run_signers_command(const SignersCommand& command, const SignersFlags& flags) {
+    auto done = command.run(flags);
+    if (!done || !flags.is_json || command.prints_own_json || !flags.wallet.empty()) return done;
+    const auto info = ask_node(flags, "getsigninginfo");
+    if (!info) return unexpected{info.error()};
+    print_result(true, *info, {});
+    return {};
+}
+
 void add_signers_flags(CLI::App& app, SignersFlags& flags) {
     const auto of = [&](std::initializer_list<const char*> names) {
         std::vector<CLI::App*> commands;
         for (const char* name : names) commands.push_back(app.get_subcommand(name));
         return commands;
     };
+    for (CLI::App* each : app.get_subcommands({})) add_json_flag(*each, flags.is_json);
     for (CLI::App* each : of({"change", "approve", "submit"}))
         each->add_option("FILE", flags.file, "File of the change, such as next.bzh")->required();
     for (CLI::App* each : of({"key", "approve"}))
@@ -155,8 +180,9 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
             ->required()
             ->check(allow_signer());
     for (CLI::App* each : of({"add", "remove"}))
-        each->add_option("KEY", flags.signers,
-                         "Public keys or their files; to remove one, its first eight digits do")
+        each->add_option(
+                "KEY", flags.signers,
+                "Public keys or their files; the first eight digits of a present signer are enough")
             ->required();
     app.get_subcommand("accept")
         ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
@@ -200,9 +226,18 @@ Result<json::value> settled_info(const SignersFlags& flags) {
     }
 }
 
+void print_epoch_as_json(const SignersFlags& flags, const light::LightWallet& wallet) {
+    const auto& epoch = wallet.stored().finality.value().epochs.current();
+    print_result(flags.is_json,
+                 {{"epoch", epoch_name(epoch.id)},
+                  {"signers", rpc::keys_in_json(epoch.signers)},
+                  {"blocks", wallet.stored().chain.tip().height().value}},
+                 {});
+}
+
 void print_advice(const json::value& info) {
     if (const std::string advice = text_in(info, "advice"); !advice.empty())
-        fmt::print("{}", report::wrapped({}, "  advice        ", advice));
+        print_fact("advice", advice);
 }
 
 unexpected<Error> with_advice_of_wallet(Error failure) {
@@ -242,8 +277,8 @@ Command add_signers(CLI::App& program) {
     add_signers_flags(*app, *flags);
     return {app, [app, flags] {
                 const std::string& name = app->get_subcommands().front()->get_name();
-                return exit_code_of(
-                    std::ranges::find(signers_commands, name, &SignersCommand::name)->run(*flags));
+                return exit_code_of(run_signers_command(
+                    *std::ranges::find(signers_commands, name, &SignersCommand::name), *flags));
             }};
 }
 

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "cli/client/node_call.hpp"
+#include "cli/client/printed_result.hpp"
 #include "cli/network/signers/signer_list.hpp"
+#include "core/light/light_wallet.hpp"
 #include "core/text/json.hpp"
 
 namespace bezant::cli {
@@ -17,12 +19,16 @@ struct SignersFlags {
     std::string epoch;  ///< a name or a link
     std::vector<std::string> signers;
     bool yes = false;
+    bool is_json = false;
 };
 
 [[nodiscard]] Result<json::value> ask_node(const SignersFlags& flags, std::string_view method,
                                            const std::vector<std::string>& words = {});
 /// Returns the node's getsigninginfo once its advice is no longer to wait, or after ten seconds.
 [[nodiscard]] Result<json::value> settled_info(const SignersFlags& flags);
+/// With --json, prints the epoch, signers and height of a light wallet on a signed network.
+void print_epoch_as_json(const SignersFlags& flags, const light::LightWallet& wallet);
+
 /// Prints the advice in that answer, if it has any.
 void print_advice(const json::value& info);
 /// Adds --wallet to the advice of a failed call, for the commands that take a light wallet.

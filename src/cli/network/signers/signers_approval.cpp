@@ -65,7 +65,7 @@ Result<void> approve_list(const SignersFlags& flags, const json::value& before,
     if (info) info = await_handover(flags, epoch);
     if (!info) return unexpected{info.error()};
     if (text_in(*info, "epoch") == epoch) {
-        fmt::print("Approved. The nodes hand over by themselves once nothing is missing:\n");
+        say("Approved. The nodes hand over by themselves once nothing is missing:\n");
         print_changes(*info);
         print_advice(*info);
         return {};
@@ -73,7 +73,7 @@ Result<void> approve_list(const SignersFlags& flags, const json::value& before,
     if (signers_in(*info) != next)
         return unexpected{environment_error("another change of signers has come first",
                                             "look at 'bezant signers show', and approve again")};
-    fmt::print("These sign now. Nodes and wallets follow by themselves.\n");
+    say("These sign now. Nodes and wallets follow by themselves.\n");
     return {};
 }
 
@@ -91,7 +91,7 @@ Result<void> approve_edited(const SignersFlags& flags,
                                       fmt::format("a network has 1 to {}", signers_max))};
     if (next != current) return approve_list(flags, *info, next);
     print_signers(current, proposers_in(*info));
-    fmt::print("These are the signers already, so nothing was approved.\n");
+    say("These are the signers already, so nothing was approved.\n");
     return {};
 }
 

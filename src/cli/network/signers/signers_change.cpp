@@ -5,6 +5,7 @@
 #include "cli/network/signers/signers.hpp"
 #include "core/base/hex.hpp"
 #include "core/rules/signer_files.hpp"
+#include "node/rpc/json/ledger_json.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
 
@@ -23,18 +24,23 @@ Result<SignerChange> read_change(const std::string& path) {
                     "'bezant signers change' writes one")};
 }
 
-Result<void> write_change(const std::string& path, const SignerChange& change,
+Result<void> write_change(const SignersFlags& flags, const SignerChange& change,
                           system::Existing existing) {
+    const std::string& path = flags.file;
     if (auto written = system::write_private_file(path, file_with(change), existing); !written)
         return written;
-    if (const Signers keys = change.awaited(); !keys.empty()) {
-        fmt::print(
-            "It needs each new key, and {} of the {} present ones. Not yet there: {}\nPass the "
-            "file on for: bezant signers approve {} KEY\n",
-            quorum_of(change.current.size()), change.current.size(), short_keys(keys), path);
-    } else {
-        fmt::print("It is approved. At any node: bezant signers submit {}\n", path);
-    }
+    const Signers keys = change.awaited();
+    print_result(flags.is_json,
+                 {{"file", path},
+                  {"signers", rpc::keys_in_json(change.next)},
+                  {"awaited", rpc::keys_in_json(keys)}},
+                 keys.empty()
+                     ? fmt::format("It is approved. At any node: bezant signers submit {}\n", path)
+                     : fmt::format("It needs each new key, and {} of the {} present ones. Not yet "
+                                   "there: {}\nPass the "
+                                   "file on for: bezant signers approve {} KEY\n",
+                                   quorum_of(change.current.size()), change.current.size(),
+                                   short_keys(keys), path));
     return {};
 }
 
@@ -54,7 +60,7 @@ Result<void> begin_change(const SignersFlags& flags) {
         return unexpected{usage_error("these are the signers already", "name another list")};
     for (const SigningKey& key : named->at_hand) change.approve(key);
     print_signers(change.next, proposers_of(change.has_rounds));
-    return write_change(flags.file, change, system::Existing::keep);
+    return write_change(flags, change, system::Existing::keep);
 }
 
 Result<void> approve_change(const SignersFlags& flags) {
@@ -68,13 +74,13 @@ Result<void> approve_change(const SignersFlags& flags) {
     if (named->at_hand.empty() || is_stranger(named->list.front()))
         return unexpected{input_error(flags.key + " is not the file of a present or new signer",
                                       "name your own key's file")};
-    fmt::print("After the epoch {}, these are to sign:\n", epoch_name(change->epoch));
+    say("After the epoch " + epoch_name(change->epoch) + ", these are to sign:\n");
     print_signers(change->next, proposers_of(change->has_rounds));
     if (auto agreed = ask_consent(flags, "An approval cannot be withdrawn. Approve?"); !agreed)
         return agreed;
     std::erase_if(change->approvals, [&](const auto& each) { return is_stranger(each.first); });
     change->approve(named->at_hand.front());
-    return write_change(flags.file, *change, system::Existing::replace);
+    return write_change(flags, *change, system::Existing::replace);
 }
 
 Result<void> submit_change(const SignersFlags& flags) {
@@ -96,7 +102,7 @@ Result<void> submit_change(const SignersFlags& flags) {
             "the handover is not signed yet; repeat this command to see when it is",
             text_in(*info, "advice"))};
     print_signers(change->next, proposers_of(change->has_rounds));
-    fmt::print("These sign now. Nodes and wallets follow by themselves.\n");
+    say("These sign now. Nodes and wallets follow by themselves.\n");
     return {};
 }
 

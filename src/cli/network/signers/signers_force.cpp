@@ -16,10 +16,10 @@ constexpr std::string_view question_of_trust =
     "Anybody can make such a handover. Has your club agreed on these signers?";
 
 Result<void> say_accepted(bool was_known) {
-    fmt::print("{}\n", was_known ? "This chain has that epoch already, so nothing has changed. To "
-                                   "leave a later one, see\n\"Force a handover\" in the manual."
-                                 : "Accepted. Undone payments are offered again; one that stays "
-                                   "undone must be paid anew.");
+    say(was_known ? "This chain has that epoch already, so nothing has changed. To leave a later "
+                    "one, see \"Force a handover\" in the manual.\n"
+                  : "Accepted. Undone payments are offered again; one that stays undone must be "
+                    "paid anew.\n");
     return {};
 }
 
@@ -73,8 +73,10 @@ Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link
     source.consider(link.epoch);
     if (auto synced = driver.sync(); !synced) return synced;
     if (const auto& own = driver.wallet().stored().finality;
-        own && own->epochs.named(link.epoch) != nullptr)
+        own && own->epochs.named(link.epoch) != nullptr) {
+        print_epoch_as_json(flags, driver.wallet());
         return say_accepted(true);
+    }
     const auto terms = source.handover();
     if (!terms) {
         driver.warn();
@@ -86,6 +88,7 @@ Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (auto accepted = source.accept_handover(terms->undone.size()); !accepted) return accepted;
     if (auto synced = driver.sync(); !synced) return synced;
+    print_epoch_as_json(flags, driver.wallet());
     return say_accepted(false);
 }
 
@@ -113,10 +116,11 @@ Result<void> force_signers(const SignersFlags& flags) {
         return agreed;
     info = ask_node(flags, "forcehandover", {json_text(rpc::keys_in_json(named->list))});
     if (!info) return unexpected{info.error()};
-    fmt::print(
-        "\nTell each member with a node: bezant signers accept {}\nLight wallets and phones need "
-        "the new invitation, which this node prints if it runs\nwith --index --serve-wallets.\n",
-        text_in(*info, "epoch"));
+    say(fmt::format(
+        "\nTell each member who has a node to run:\n  bezant signers accept {}\nLight wallets and "
+        "phones need "
+        "the new invitation, which this node prints if it runs with --index --serve-wallets.\n",
+        text_in(*info, "epoch")));
     return {};
 }
 

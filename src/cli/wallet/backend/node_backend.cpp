@@ -81,6 +81,17 @@ public:
         return currency_in(*wallet_info_);
     }
 
+    bool is_signed() override {
+        return !member_of(ask("getblockchaininfo").value_or(json::value()), "signers").is_null();
+    }
+
+    json::value payment(const TransactionId& id) override {
+        return ask("gettransaction", {text_argument("txid", to_hex_reversed(id.view()))})
+            .value_or(json::value());
+    }
+
+    void fetch_news() override {}
+
     Result<json::value> balances() override { return ask("getbalances"); }
 
     Result<json::value> history(const HistoryQuery& query) override {
@@ -248,7 +259,7 @@ public:
         Arguments arguments = arguments_of(flags, payee);
         const auto quote = ask("quotepayment", arguments);
         const auto cost = quote ? cost_in(*quote, "quotepayment") : unexpected{quote.error()};
-        if (cost) fmt::print(stderr, "paying {}\n", cost_text(*cost, payee.address, currency()));
+        if (cost) say_aside("paying " + cost_text(*cost, payee, currency()) + '\n');
         // A repeated payment may have been made already, and have left no money to quote for.
         if (!cost && payee.requested == Amount{} && key.empty()) return unexpected{cost.error()};
         if (auto unlocked = unlock(); !unlocked) return unlocked;
@@ -266,7 +277,7 @@ public:
         if (member_of(made, "stuck") != json::value(true)) return {};
         return unexpected{check_error(
             "the payment is neither confirmed nor in the node's mempool",
-            fmt::format("give it up with 'bezant wallet abandon {}', and repeat this command",
+            fmt::format("abandon it with 'bezant wallet abandon {}', and repeat this command",
                         text_in(made, "txid")))};
     }
 

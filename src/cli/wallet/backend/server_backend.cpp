@@ -44,6 +44,20 @@ public:
 
     std::optional<Currency> currency() override { return rules().currency; }
 
+    bool is_signed() override { return rules().is_signed(); }
+
+    json::value payment(const TransactionId& id) override {
+        const WalletBooks& books = wallet_.books();
+        const PaymentFacts* const facts = books.graph().find(id);
+        if (facts == nullptr || !books.item_of(facts)) return {};
+        return rpc::payment_in_json(*facts, books, wallet_.keyring(), wallet_.stored().records);
+    }
+
+    void fetch_news() override {
+        wallet_.source().wake();
+        if (driver_->sync()) driver_->warn();
+    }
+
     Result<json::value> balances() override {
         json::object object = rpc::balances_in_json(wallet_.books());
         json::array warnings;
@@ -235,8 +249,8 @@ public:
         if (!*before) {
             const auto plan = decider().quote(*order);
             if (!plan) return refusal_of(plan.error(), *order);
-            fmt::print(stderr, "paying {}\n",
-                       cost_text({plan->paid, plan->fee}, payee.address, rules().currency));
+            say_aside("paying " + cost_text({plan->paid, plan->fee}, payee, rules().currency) +
+                      '\n');
         }
         const auto receipt = *before ? **before : pay(*order);
         if (!receipt) return unexpected{receipt.error()};
@@ -399,7 +413,7 @@ private:
         const Error failure = environment_error(
             "no server has said that it took the payment",
             fmt::format("the wallet keeps it, and offers it again whenever it asks its servers, so "
-                        "do not pay again. To give it up: bezant wallet abandon {} --wallet {}{}",
+                        "do not pay again. To abandon it: bezant wallet abandon {} --wallet {}{}",
                         to_hex_reversed(payment.view()), shell_word(driver_->path()), repeating));
         return unexpected{is_refused ? as_kind(ErrorKind::check, failure) : failure};
     }

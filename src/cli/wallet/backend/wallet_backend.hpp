@@ -54,6 +54,17 @@ public:
     /// answer; so it serves only to word what people read.
     [[nodiscard]] virtual std::optional<Currency> currency() = 0;
 
+    /// Whether signers make the network's blocks; false if a node does not answer.
+    [[nodiscard]] virtual bool is_signed() = 0;
+
+    /// Returns the result of gettransaction; null if the payment is unknown or a node does not
+    /// answer.
+    [[nodiscard]] virtual json::value payment(const TransactionId& id) = 0;
+
+    /// Asks a light wallet's servers once more. After a failure the wallet knows what it knew
+    /// before.
+    virtual void fetch_news() = 0;
+
     /// Returns the result of getbalances.
     [[nodiscard]] virtual Result<json::value> balances() = 0;
     /// Returns the result of listtransactions. Each item has the amounts `received` and `sent`.

@@ -70,11 +70,11 @@ Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) 
 
 Result<void> WalletLocation::find_file() {
     if (!wallet.empty()) return {};
-    const std::filesystem::path folder = node.data.empty() && node.network.empty()
-                                             ? usual_club_folder()
-                                             : std::filesystem::path{node.data};
+    const bool is_elsewhere = !node.network.empty() || !node.host.empty() || node.port != 0;
+    const std::filesystem::path folder =
+        node.data.empty() && !is_elsewhere ? usual_club_folder() : std::filesystem::path{node.data};
     if (folder.empty() || !system::is_taken(folder / club_wallet_name))
-        return unexpected{usage_error("--wallet is required", "name the wallet's file")};
+        return unexpected{usage_error("this command needs the wallet's file", "add --wallet FILE")};
     wallet = (folder / club_wallet_name).string();
     return {};
 }
@@ -93,8 +93,7 @@ Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee
         const auto address =
             members ? members->address_of(payee.address) : unexpected{members.error()};
         if (!address) return unexpected{address.error()};
-        fmt::print(stderr, "{} has the address {}\n", payee.address, *address);
-        payee.address = *address;
+        payee.member = std::exchange(payee.address, *address);
     }
     if (!wallet || payee.network.empty()) return wallet;
     const auto genesis = (*wallet)->genesis();
@@ -110,9 +109,9 @@ void add_wallet_location(CLI::App& app, WalletLocation& location) {
     add_json_flag(app, location.is_json);
     add_password_file(app, location.password_file);
     CLI::Option* const wallet =
-        app.add_option(
-               has_arguments ? "--wallet" : "file,--wallet", location.wallet,
-               "Wallet file (.bzw). It uses the running node that has it, or else its servers")
+        app.add_option(has_arguments ? "--wallet" : "file,--wallet", location.wallet,
+                       "Wallet file (.bzw). The command uses the running node that has this "
+                       "wallet, and otherwise the wallet's servers")
             ->option_text("FILE")
             ->check(allow_name_of("file"))
             ->group(group);
@@ -121,7 +120,7 @@ void add_wallet_location(CLI::App& app, WalletLocation& location) {
         ->needs(wallet)
         ->group(group);
     add_node_location(app, location.node);
-    wallet->excludes("--network", "--host", "--port");
+    wallet->excludes("--network", "--host", "--rpc-port");
 }
 
 }  // namespace bezant::cli

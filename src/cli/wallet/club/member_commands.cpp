@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/wallet/club/members.hpp"
+#include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 #include "core/books/order_ids.hpp"
@@ -149,12 +150,16 @@ Result<void> refund_sale(const MemberFlags& flags) {
     const auto paid = (*wallet)->send_many({&payout, 1}, {}, {}, {});
     if (!paid) return unexpected{paid.error()};
     const std::string id = to_hex_reversed(paid->view());
+    const PaymentProgress progress = await_finality(**wallet, {&*paid, 1});
     print_result(flags.location.is_json,
-                 {{"txid", id}, {"amount", in_json(sale->amount)}, {"repeated", is_repeated}},
-                 fmt::format("{} {} back to {}\npayment {}\n",
+                 {{"txid", id},
+                  {"amount", in_json(sale->amount)},
+                  {"repeated", is_repeated},
+                  {"final", progress.is_final}},
+                 fmt::format("{} {} back to {}\npayment {}\n{}",
                              money_text(sale->amount, (*wallet)->currency()),
                              is_repeated ? "has already gone" : "goes",
-                             sale->name.empty() ? sale->payer : sale->name, id));
+                             sale->name.empty() ? sale->payer : sale->name, id, progress.text));
     return {};
 }
 
@@ -174,7 +179,8 @@ Command add_wallet_members(CLI::App& wallet) {
 Command add_wallet_name(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("name", "Give a member's address a name to pay her by");
     const auto flags = std::make_shared<MemberFlags>();
-    app->add_option("name", flags->subject, "Her name; an earlier address with it loses it")
+    app->add_option("name", flags->subject,
+                    "The member's name; an address that had this name before loses it")
         ->required();
     app->add_option("address", flags->address, "Her address; or, in quotes, a link with it")
         ->required();

@@ -8,6 +8,7 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/members.hpp"
 #include "cli/wallet/club/table_file.hpp"
+#include "cli/wallet/payment_state.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/text/table.hpp"
@@ -100,10 +101,10 @@ std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     return count == 0 ? most : count;
 }
 
-Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePlan& plan,
-                                 WalletBackend& wallet, const PaymentFlags& flags,
-                                 const RunTerms& run) {
-    json::array ids;
+Result<std::vector<TransactionId>> pay_in_parts(std::span<const Payout> payouts,
+                                                const TablePlan& plan, WalletBackend& wallet,
+                                                const PaymentFlags& flags, const RunTerms& run) {
+    std::vector<TransactionId> ids;
     for (std::size_t at = 0, count = 0; at < payouts.size(); at += count) {
         count = rows_in_next_payment(payouts.subspan(at));
         auto id = wallet.send_many(payouts.subspan(at, count), flags.fee,
@@ -114,7 +115,7 @@ Result<json::array> pay_in_parts(std::span<const Payout> payouts, const TablePla
             return unexpected{id.error()};
         }
         if (!flags.location.is_json) fmt::print("payment {}\n", to_hex_reversed(id->view()));
-        ids.emplace_back(to_hex_reversed(id->view()));
+        ids.push_back(*id);
     }
     return ids;
 }
@@ -151,12 +152,12 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
         const ListedRow& row = (*rows)[position];
         Payout& payout = payouts.emplace_back(payout_of(row));
         if (!plan->ids.empty()) payout.id = plan->ids[payouts.size() - 1];
-        fmt::print(stderr, "{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
-                   row.member.empty() ? payout.address : row.member, payout.note);
+        say_aside(fmt::format("{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
+                              row.member.empty() ? payout.address : row.member, payout.note));
     }
     const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
                                             payouts.size(), all->size());
-    fmt::print(stderr, "{}paying {}\n", plan->remarks, summary);
+    say_aside(fmt::format("{}paying {}\n", plan->remarks, summary));
     if (!payouts.empty()) {
         if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
         if (auto unlocked = wallet.unlock(); !unlocked) return unlocked;
@@ -169,13 +170,18 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     }
     const auto ids = pay_in_parts(payouts, *plan, wallet, flags, run);
     if (!ids) return unexpected{ids.error()};
+    json::array txids;
+    for (const TransactionId& id : *ids) txids.emplace_back(to_hex_reversed(id.view()));
+    const PaymentProgress progress =
+        ids->empty() ? PaymentProgress{} : await_finality(wallet, *ids);
     print_result(flags.location.is_json,
-                 {{"txids", *ids},
+                 {{"txids", txids},
                   {"amount", in_json(plan->sum)},
                   {"rows", payouts.size()},
                   {"skipped", all->size() - payouts.size()},
-                  {"unknown_epoch", is_epoch_unknown}},
-                 "paid " + summary + '\n');
+                  {"unknown_epoch", is_epoch_unknown},
+                  {"final", progress.is_final}},
+                 "paid " + summary + '\n' + progress.text);
     return {};
 }
 

@@ -2,6 +2,7 @@
 // `bezant wallet vouchers`, `take-back` and `redeem` (docs/design/light.md, "Vouchers and tables").
 #include <fmt/format.h>
 #include <thread>
+#include "cli/common/fitted_text.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
@@ -84,9 +85,9 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
     Amount sum;
     for (const VoucherOrder& each : orders) {
         const IssuedVoucher* const old = issuer.book.named(each.name);
-        fmt::print(stderr, "{:>12} {} for {}{}\n", to_text(each.amount), unit_of(issuer.currency),
-                   each.name,
-                   old != nullptr ? ": issued on " + old->time + ", and perhaps used" : "");
+        say_aside(fmt::format(
+            "{:>12} {} for {}{}\n", to_text(each.amount), unit_of(issuer.currency), each.name,
+            old != nullptr ? ": issued on " + old->time + "; not paid again" : ""));
         if (old == nullptr) add(sum, each.amount);
     }
     fmt::print(stderr, "vouchers to pay for: {}, with {}\n", unfunded.size(),
@@ -153,7 +154,8 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
                         {"link", to_text(link)}});
     print_result(
         flags.location.is_json, list,
-        flags.sheet + ": print it, and then delete it. Whoever sees a code can take its money.\n");
+        flags.sheet +
+            ": print it, and then delete it. Anybody who sees a code can take its money.\n");
     return {};
 }
 
@@ -262,9 +264,9 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     const auto misdirected = take_misdirected(issuer->book, server, taking);
     if (!misdirected) return unexpected{misdirected.error()};
     if (*misdirected > Amount{} || flags.is_only_misdirected)
-        fmt::print(stderr,
-                   "{} that was sent to the addresses of vouchers is on its way to this wallet\n",
-                   money_text(*misdirected, issuer->currency));
+        say_aside(fmt::format(
+            "{} that was sent to the addresses of vouchers is on its way to this wallet\n",
+            money_text(*misdirected, issuer->currency)));
     if (auto known = issuer->settle(); !known) return known;
     if (!flags.is_only_misdirected || flags.location.is_json)
         print_taken_back(*chosen, *issuer, flags.location.is_json);
@@ -355,6 +357,7 @@ Command add_wallet_take_back(CLI::App& wallet) {
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, UINT32_MAX));
     add_wallet_location(*app, flags->location);
+    app->require_option(1, 0);
     app->footer("Example: bezant wallet take-back Mia --wallet ada.bzw");
     return {app, [flags] { return exit_code_of(take_vouchers_back(*flags)); }};
 }

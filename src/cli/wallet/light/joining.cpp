@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <thread>
 
-#include "cli/client/fitted_text.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "core/light/problem.hpp"
 #include "system/os/terminal.hpp"
 
@@ -29,9 +29,7 @@ Result<light::Network> network_in(const WebClient::Ended& ended, const light::Li
                     "name a server of the wallet's network, or create a wallet for this one")};
 }
 
-void say(const std::string& text) {
-    fmt::print(stderr, "{}", fitted_text(system::standard_error, text));
-}
+void tell_user(const std::string& text) { say_aside(text + '\n'); }
 
 /// Asks the first links at once, and each further one when those before it fail or are slow.
 Result<light::Network> ask_for_network(std::span<const light::Link> links, std::size_t at_once,
@@ -129,7 +127,8 @@ Result<light::Network> network_of_servers(std::span<const light::Link> links,
 
 void add_stand_in(std::vector<light::Link>& links, const light::Network& network) {
     if (std::ranges::count(links, network.server, &light::Link::server) > 0) return;
-    say(fmt::format("{} does not answer, so the wallet also uses another server of the invitation.",
+    tell_user(
+        fmt::format("{} does not answer, so the wallet also uses another server of the invitation.",
                     links.front().server));
     links.push_back({.server = network.server});
 }
@@ -144,7 +143,7 @@ light::StoredState first_state(light::Network network, std::span<const light::Li
 }
 
 void explain_trust(const std::string& server) {
-    say(fmt::format(
+    tell_user(fmt::format(
         "{} is now a server of this wallet. It learns your addresses{}, and can withhold "
         "payments; it cannot spend your money.",
         server, server.starts_with("https") ? "" : ", as does the network without TLS"));
@@ -152,7 +151,7 @@ void explain_trust(const std::string& server) {
 
 void explain_signers_servers(const std::vector<std::string>& servers) {
     if (servers.empty()) return;
-    say(
+    tell_user(
         fmt::format("The wallet now also uses these servers of the signers: {}. Each learns your "
                     "addresses; 'bezant wallet servers --remove URL' ends that.",
                     fmt::join(servers, ", ")));
@@ -160,7 +159,7 @@ void explain_signers_servers(const std::vector<std::string>& servers) {
 
 void explain_offers(const std::vector<std::string>& servers) {
     if (servers.empty()) return;
-    say(
+    tell_user(
         fmt::format("Further servers are offered: {}. Each would learn your addresses, so add only "
                     "one that you know, with --server.",
                     fmt::join(servers, ", ")));

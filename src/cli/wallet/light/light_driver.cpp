@@ -86,7 +86,8 @@ Result<light::StoredState> state_for(const LightFlags& flags, const keys::Wallet
             "light wallet, name a server with --server")};
     }
     if (file.keys.front().keys.empty())
-        return unexpected{input_error(flags.wallet + " has no keys", "restore it from its words")};
+        return unexpected{
+            input_error(flags.wallet + " has no keys", "restore it from its seed phrase")};
     const auto network = network_of_servers(links, file.genesis, flags.wait_seconds);
     if (!network) return unexpected{network.error()};
     add_stand_in(links, *network);

@@ -40,7 +40,7 @@ Error error_of_long_list(std::uint32_t needed, const RunFacts& facts) {
         enough > keys::gap_limit_max
             ? "shorten the list, or wait until earlier requests are paid"
             : fmt::format("allow more with 'bezant wallet gap-limit WALLET {}', and write that "
-                          "number down with the words",
+                          "number down with the seed phrase",
                           enough));
 }
 

@@ -12,7 +12,7 @@ namespace bezant {
 
 // A *run* is one use of a table or a list of dues, under a name such as "June". The name tells a
 // repeat, which completes the run, from a new month, which pays or asks all again
-// (docs/paying-once.md, "Tables").
+// (docs/wallet-reference.md, "Tables").
 
 /// Without a name, what was done longer ago may belong to another month.
 inline constexpr Duration unnamed_repeat_max = seconds(std::int64_t{20} * 86'400);

@@ -5,7 +5,7 @@
 
 namespace bezant {
 
-/// What getsigninginfo calls the `stop` (docs/signed.md, "Stops"). Programs rely on these.
+/// What getsigninginfo calls the `stop` (docs/node-reference.md, "Stops"). Programs rely on these.
 enum class SigningStop : std::uint8_t {
     none,
     conflict,

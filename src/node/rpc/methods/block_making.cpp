@@ -156,7 +156,7 @@ std::vector<Method> block_making_methods() {
          "a warning says so. The node does "
          "its other work meanwhile.",
          {{ErrorCode::invalid_parameter, "`nblocks` is above 10000"},
-          {ErrorCode::catching_up, "the node is a [newcomer](node.md#a-network-of-your-own)"},
+          {ErrorCode::catching_up, "the node is a [newcomer](node-reference.md#mined-networks)"},
           {ErrorCode::invalid_address_or_key, "`address` is not an address of this network"},
           {ErrorCode::verify_rejected,
            "a block breaks a rule: after many blocks in a short time, the next one's time is too "

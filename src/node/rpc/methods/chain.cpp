@@ -114,7 +114,8 @@ std::vector<Method> chain_methods() {
          "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`) "
          "and "
          "`advice` (what is wrong and what to do, for a person). A [network with a "
-         "unit](currency.md) also has `title`, `unit`, `reserve` (its address) and `held_payments` "
+         "unit](node-reference.md#a-clubs-own-money) also has `title`, `unit`, `reserve` (its "
+         "address) and `held_payments` "
          "(that this node holds back in a flood).",
          {},
          "",

@@ -83,7 +83,8 @@ std::vector<Method> coin_methods() {
          "An object: `height`, `bestblock`, `txouts` (number of coins), `transactions` (that have "
          "one), `total_amount` (BZT), and `hash_serialized`: the SHA-256 of the key and the record "
          "of each coin, as in the [store](formats.md#store), in the order of the keys. Nodes with "
-         "the same tip have the same hash. On a [network with a unit](currency.md), "
+         "the same tip have the same hash. On a [network with a "
+         "unit](node-reference.md#a-clubs-own-money), "
          "`in_circulation` is all money outside the reserve.",
          {},
          "",

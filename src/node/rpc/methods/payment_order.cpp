@@ -87,7 +87,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
     } else if (is_stuck) {
         call.afterwards.warn(fmt::format(
             "the payment of this idempotency key is {}, and not in the node's mempool; to "
-            "pay again with the key, give it up with abandontransaction",
+            "pay again with the key, abandon it with abandontransaction",
             to_text(status)));
     }
     if (status != PaymentStatus::confirmed && wallet.books().has_held_payment(call.node.now()))
@@ -285,7 +285,8 @@ std::vector<ErrorCase> payment_errors() {
              "the money is change from too long a chain of unconfirmed payments, or from one that "
              "is not in the mempool"},
             {ErrorCode::wallet_error,
-             "the node is catching up, the payment [could pay twice](wallet.md#paying-again), the "
+             "the node is catching up, the payment [could pay "
+             "twice](wallet-reference.md#stuck-and-lost-payments), the "
              "database is locked, the payment needs too many coins, or the fee is "
              "above `max_fee`"}};
 }

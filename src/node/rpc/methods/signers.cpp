@@ -183,13 +183,14 @@ std::vector<Method> signer_methods() {
          "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
          "claims), `disputed` (a peer follows a forced handover that was not accepted here), "
          "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
-         "proposes every block), [`reachable`](signed.md#how-safe-is-it) (those of them that "
+         "proposes every block), [`reachable`](node-reference.md#signers) (those of them that "
          "answer), "
          "`may_fail` (how many more, whichever they are; negative if payments would wait), "
          "`changes` (pending lists, each with `signers`, the `awaited` approvals, the `absent` "
          "keys that are not known to run, and `advice` if something else holds it up), `state` and "
          "`advice` as in getblockchaininfo, "
-         "[`stop`](signed.md#stops) or `none`, `way_out` (the first step of the advice: `none`, "
+         "[`stop`](node-reference.md#stops) or `none`, `way_out` (the first step of the advice: "
+         "`none`, "
          "`wait`, `connect`, `resume`, `accept`, `refetch` or `force`), `handovers_left`, "
          "`awaited` (the keys for which payments wait), and "
          "if there is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). "
@@ -202,7 +203,7 @@ std::vector<Method> signer_methods() {
          signers_group,
          "Lets a key sign again whose record was missing or old, or that waits for peers",
          {},
-         "That of getsigninginfo. [Read first](signed.md#accidents) when this is safe.",
+         "That of getsigninginfo. [Read first](signed.md#restore-a-signer) when this is safe.",
          {cannot_sign},
          "",
          resume_signing},

@@ -216,9 +216,10 @@ constexpr Parameter counted_confirmations{"minconf", ParameterType::number,
 constexpr Parameter counts_immature{"include_immature_coinbase", ParameterType::boolean,
                                     "whether coinbases count that cannot be spent yet", "false"};
 
-constexpr ErrorCase no_new_address{ErrorCode::wallet_keypool_ran_out,
-                                   "the [gap limit](wallet.md#receive) is reached, no key is left, "
-                                   "or the wallet's file or database cannot be written"};
+constexpr ErrorCase no_new_address{
+    ErrorCode::wallet_keypool_ran_out,
+    "the [gap limit](wallet-reference.md#addresses) is reached, no key is left, "
+    "or the wallet's file or database cannot be written"};
 constexpr ErrorCase no_address{ErrorCode::invalid_address_or_key,
                                "`address` is not an address of this network"};
 
@@ -247,7 +248,7 @@ std::vector<Method> wallet_address_methods() {
            "\"\""},
           {"address_type", text, "only `bech32m`", "null"}},
          "The address. The call waits, fails or warns unless the wallet is [up to "
-         "date](wallet.md#is-it-up-to-date).",
+         "date](wallet-reference.md#is-it-up-to-date).",
          {no_wallet,
           no_new_address,
           {ErrorCode::wallet_error, "the node is catching up"},
@@ -301,7 +302,8 @@ std::vector<Method> wallet_label_methods() {
           no_new_address,
           {ErrorCode::wallet_invalid_label_name, "the label is empty"},
           {ErrorCode::wallet_error,
-           "the wallet is not [up to date](wallet.md#is-it-up-to-date), so it cannot know which "
+           "the wallet is not [up to date](wallet-reference.md#is-it-up-to-date), so it cannot "
+           "know which "
            "addresses were paid"}},
          "'order 17'",
          get_label_address},

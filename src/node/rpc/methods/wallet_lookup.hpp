@@ -56,7 +56,7 @@ inline constexpr ErrorCase no_wallet{ErrorCode::wallet_not_found, "the node has 
 inline constexpr Parameter weighs_confirmations{
     "weighed", ParameterType::boolean,
     "whether the confirmations that this call asks for are [weighed by "
-    "work](wallet.md#cheap-confirmations)",
+    "work](wallet-reference.md#cheap-confirmations)",
     "false"};
 
 /// Returns the confirmations that a call asks for, by the positions of its number and of `weighed`.

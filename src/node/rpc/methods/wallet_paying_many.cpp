@@ -207,7 +207,7 @@ std::vector<Method> wallet_paying_many_methods() {
          "Pays several links by one payment, and keeps the note of each",
          {{"links", ParameterType::texts,
            "[links](formats.md#links), each with `to` and `amount`; only a [network with a "
-           "unit](currency.md) reads their `kind`"},
+           "unit](node-reference.md#a-clubs-own-money) reads their `kind`"},
           fee_rate_parameter,
           max_fee_parameter,
           idempotency_parameter,
@@ -238,7 +238,7 @@ std::vector<Method> wallet_paying_many_methods() {
          "Wallet",
          "Lists the wallet's payments with a row for each payee, oldest first",
          {},
-         "A list of objects with the [columns of a statement](club.md#the-treasurer) as "
+         "A list of objects with the [columns of a statement](wallet-reference.md#statements) as "
          "strings. Empty ones may be missing.",
          {no_wallet, {ErrorCode::wallet_error, "the wallet is not up to date"}},
          "",

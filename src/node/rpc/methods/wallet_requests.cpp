@@ -85,7 +85,8 @@ std::vector<Method> wallet_request_methods() {
            "whether to return the last request if that has these terms, and nobody has paid it",
            "false"},
           {"key", text,
-           "on a [network with a unit](currency.md): the same text gives the same request, on each "
+           "on a [network with a unit](node-reference.md#a-clubs-own-money): the same text gives "
+           "the same request, on each "
            "device of the wallet",
            "\"\""},
           {"run", text, "there, for dues: the name of their run", "\"\""},
@@ -102,7 +103,7 @@ std::vector<Method> wallet_request_methods() {
          "Lists the wallet's requests for money, newest first",
          {},
          "A list of objects: `address`, `link`, `kind` (`once` or `standing`), `amount` (BZT, or "
-         "null), `note`, `time`, [`state`](wallet.md#ask-for-money) (`open`, `paid_in_part`, "
+         "null), `note`, `time`, [`state`](wallet-reference.md#requests) (`open`, `paid_in_part`, "
          "`paid`, `paid_more_than_once` or `withdrawn`), `received` and `waiting` (BZT with and "
          "without a "
          "weighed confirmation), `txids`, and `run` and `member` if it has them.",

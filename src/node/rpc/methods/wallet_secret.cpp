@@ -107,7 +107,8 @@ std::vector<Method> wallet_secret_methods() {
          "An object: `keypoolsize` (number of keys that the wallet watches), `gap_limit`, "
          "`private_keys_enabled` (false: a watch-only wallet, which has no secrets), "
          "`scanned_height` (height of the last block that was scanned), `scanning` (whether there "
-         "are blocks left to scan), [`state`](wallet.md#is-it-up-to-date), `stuck` (the payments "
+         "are blocks left to scan), [`state`](wallet-reference.md#is-it-up-to-date), `stuck` (the "
+         "payments "
          "to give up, each with `txid`, `reason`: `expired`, `fee_too_low`, `dust` or "
          "`missing_coin`, the "
          "`fee_rate` that peers demand or 0, and `advice`), `warnings` (as in getbalances, and "
@@ -115,7 +116,8 @@ std::vector<Method> wallet_secret_methods() {
          "missing or old at the start), `time` (of its clock, in seconds since 1970), "
          "`requests_left` (that the gap limit allows), `undone_blocks` (whether its chain has a "
          "forced handover), `unlocked_until` (seconds "
-         "since 1970; 0: locked). On a [network with a unit](currency.md) it also has `title` and "
+         "since 1970; 0: locked). On a [network with a unit](node-reference.md#a-clubs-own-money) "
+         "it also has `title` and "
          "`unit`.",
          {no_wallet},
          "",

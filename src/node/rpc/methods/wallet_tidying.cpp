@@ -53,7 +53,7 @@ std::vector<Method> wallet_tidying_methods() {
     return {
         {"bumppayment",
          "Wallet",
-         "Speeds up a waiting payment, the wallet's own or an incoming one, by a child that pays "
+         "Speeds up a pending payment, the wallet's own or an incoming one, by a child that pays "
          "for it: together they reach the fee rate",
          {{"txid", hash, "id of the payment"},
           fee_rate_parameter,

@@ -35,7 +35,7 @@ public:
         }
     }
 
-    /// Ends all faults, and compares this wallet and one from its words with the recount.
+    /// Ends all faults, and compares this wallet and one from its seed phrase with the recount.
     void heal() {
         world_.lost_in_hundred = 0;
         for (auto& [url, host] : world_.hosts) host.is_down = false;

@@ -128,7 +128,7 @@ private:
                        {host_.paid_elsewhere({coin, {bezants(10), WalletHost::address(0)}})}, {});
         return "spent elsewhere";
     }
-    /// The words know only confirmed payments (docs/wallet.md, "Two devices").
+    /// The words know only confirmed payments (docs/wallet-reference.md, "Two devices").
     std::string restore() {
         for (int i = 0; i < 4; ++i) host_.mine();
         const auto paid = paid_on(host_.tip());
