@@ -21,7 +21,7 @@ VARYING = {
     "address": r"\bt?bzt1[a-z0-9]{8,}",
     "version": r"\b\d+\.\d+\.\d+\+[\w.]+",
     "hash": r"\b[0-9a-f]{8,}\b",
-    "seed phrase": r"^( +\d+\. [a-z]+)+$",
+    "seed phrase": r"^( +\d+\. [a-z]+)+$|(?<=^Seed phrase: )[a-z ]+$",
     "date": r"\b\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d(\.\d+)?)?Z?)?",
     "duration": r"\b[\d.]+ m?s\b",
 }

@@ -16,6 +16,8 @@ Error system_error(const std::filesystem::path& path, std::string_view doing) {
     const int code = errno;
     return {
         .what = fmt::format("cannot {} {}: {}", doing, utf8_of(path), std::strerror(code)),
+        .advice =
+            code == ENOENT || code == ENOTDIR ? "check the name, and in which folder you are" : "",
         .kind = code == ENOENT || code == ENOTDIR ? ErrorKind::missing : ErrorKind::environment};
 }
 

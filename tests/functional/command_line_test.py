@@ -127,6 +127,7 @@ class TableTest(ScreenTest):
         self.assertRegex(self.assert_advised("wallet", "history", "--csv", "--json"), "--csv cannot be used with --json")
         self.assertIn("add --table FILE", self.assert_advised("wallet", "send", "--again"))
         self.assertIn("'b' is one argument too many", self.assert_advised("replay", "a", "b"))
+        self.assertIn("did you mean wallet balance?", self.assert_advised("balance"))
         self.assertIn("did you mean --version?", self.assert_advised("version"))
 
     def test_a_missing_or_foreign_file_and_a_missing_node_get_advice(self):
@@ -141,6 +142,11 @@ class TableTest(ScreenTest):
                     code, shown = on_terminal(self.folder, *command, *([name] * len(needed) or ["--data", name]))
                     if code != GOOD:
                         self.assert_advice_in(shown)
+
+    def test_the_tables_of_a_sweep_fit(self):
+        shown = on_terminal(self.folder, "sweep", "selfish", "--grid", "attack.hash_share=0.2,0.3", "--set", "workload.blocks=1000")[1]
+        self.assertIn("change", shown)
+        self.assert_readable(shown)
 
     def test_released_names_of_flags_work(self):
         self.assertIn("cannot read", self.assert_advised("rpc", "--port", 1, "uptime"))
@@ -213,7 +219,6 @@ class JsonTest(OwnMoneyTest, ScreenTest):
             printed[command] = json.loads(self.run_good(*command.split(), *words, "--json"))
 
         self.life_of_a_club(run)
-        self.assertIs(printed["wallet send"]["final"], True)
         self.assertEqual(printed["verify"]["genesis"], printed["network show"]["genesis"])
         self.assertEqual(printed["verify"]["forced_epochs"], [printed["signers force"]["epoch"]])
         self.assertEqual(printed["signers approve"]["awaited"], [])
@@ -243,7 +248,7 @@ class JsonTest(OwnMoneyTest, ScreenTest):
             shown = on_terminal(self.folder, *line)[1]
             self.assertEqual([shown.count(payee), shown.count(amount), shown.count("payment ")], [1, 1, 2], shown)
             self.assertEqual(shown.splitlines()[-1], "The payment is final.")
-            self.assertRegex(on_terminal(self.folder, *line)[1], r"nothing more is\s+paid\n.*\nThe payment is final.\n$")
+            self.assertRegex(on_terminal(self.folder, *line)[1], r"(?s)nothing more is paid\n.*\nThe payment is final.\n$")
 
     def test_send_does_not_call_a_payment_final_that_the_signers_have_not_signed(self):
         address = self.join("mia")
@@ -251,8 +256,20 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         self.node.stop()
         (self.folder / "ada/ada.key.votes").unlink()
         self.start()
-        self.assertIn("The payment is pending", self.wallet("ada/ada", "send", address, 1).stdout.splitlines()[-1])
-        self.assertIs(self.listed("ada/ada", "send", address, 2)["final"], False)
+        for payer in ("ada/ada", "mia"):
+            said = self.wallet(payer, "send", self.join(f"ben{len(payer)}"), 1).stderr.splitlines()
+            self.assertIn("The payment is pending", said[-1])
+            self.assertEqual(len(said), len(set(said)), "the wait repeats no warning")
+        self.assertIn("of change that is pending", bezant("status", "--data", "ada/data", folder=self.folder).stdout)
+
+    def test_a_script_gets_the_receipt_and_the_id_before_any_wait(self):
+        address = self.join("mia")
+        paid = self.wallet("ada/ada", "send", address, 5)
+        self.assertRegex(paid.stdout, rf"^5\.00 Pawn to {address}\npayment [0-9a-f]{{64}}\n$")
+        self.assertNotIn("The payment is", self.wallet("ada/ada", "send", address, 5, "--json").stderr)
+
+    def test_an_empty_name_of_a_wallet_does_not_give_the_address_of_another(self):
+        self.assert_advised("wallet", "address", "", "--data", "ada/data", code=USAGE)
 
     def test_a_wrong_password_or_payee_gets_advice_and_no_error_number(self):
         (self.folder / "wrong").write_text("wrong")

@@ -161,11 +161,11 @@ class PaymentTest(WalletNodesTest):
         self.assertIn(" BZT  mined, ", wallet(alice, "history", "--count", 1000))
         (self.folder / "wrong").write_text("wrong horse\n")
         for words, message, code in (
-                ((address, "1", "--password-file", "wrong"), "(-14)", INPUT),
+                ((address, "1", "--password-file", "wrong"), "the password is wrong", INPUT),
                 ((address, "0", "--password-file", "password"), "'0' is not an amount", USAGE),
                 ((address, "1e9", "--password-file", "password"), "'1e9' is not an amount", USAGE),
-                ((address, "1000000", "--password-file", "password"), "(-6)", INPUT),
-                (("tbzt1nonsense", "1", "--password-file", "password"), "(-5)", INPUT)):
+                ((address, "1000000", "--password-file", "password"), "wallet balance", INPUT),
+                (("tbzt1nonsense", "1", "--password-file", "password"), "copy the whole address", INPUT)):
             self.assert_refused(code, message, "wallet", "send", *words, "--data", alice.folder / "data")
         self.assertEqual(self.call(alice, "getwalletinfo")["unlocked_until"], 0, "locked after failures, too")
         self.assert_refused(ENVIRONMENT, "check that the node is running", "wallet", "balance", "--data", "nowhere")

@@ -76,7 +76,7 @@ class RpcTest(ProgramTest):
             answer = json.dumps({"error": {"code": number, "message": "why"}, "id": 1}).encode()
             refused = self.rpc("x", answer=answer)
             self.assertEqual(refused.returncode, code)
-            self.assertEqual(refused.stderr, f"bezant: error: why ({number})\n")
+            self.assertEqual(refused.stderr.splitlines()[0], f"bezant: error: why ({number})")
 
     def test_names_problems_with_the_node(self):
         self.node.status = 401
@@ -92,7 +92,7 @@ class RpcTest(ProgramTest):
                             "--port", self.node.server_port, "uptime")
 
     def test_a_method_is_needed(self):
-        self.assert_refused(USAGE, "no method is named", "rpc")
+        self.assert_refused(USAGE, "no method is named", "rpc", "--named")
 
 
 if __name__ == "__main__":

@@ -129,7 +129,7 @@ export class Phone {
   }
 
   async restore(words: string, chosen = password): Promise<void> {
-    await this.type("Your words", words);
+    await this.type("Your seed phrase", words);
     await this.inspect("restore");
     await this.choosePassword("Restore the wallet", chosen);
   }

@@ -127,7 +127,7 @@ void test("a member sees every screen", async (context) => {
     await mia.press("I forgot my password");
     await mia.restore(`${"abandon ".repeat(11)}about`);
     await mia.sees(/These are the words of another wallet/);
-    await mia.type("Your words", mia.words.toUpperCase());
+    await mia.type("Your seed phrase", mia.words.toUpperCase());
     await mia.choosePassword("Restore the wallet", "new");
     await mia.sees(/<img/);
     await mia.page.goBack();

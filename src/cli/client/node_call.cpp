@@ -9,6 +9,7 @@
 #include <thread>
 
 #include <tuple>
+#include <utility>
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/network/club_folder.hpp"
@@ -165,7 +166,9 @@ Result<std::string> send_request(rpc::HttpClient& node, const std::string& reque
         return environment(
             fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
             "name the node's address with --host and --rpc-port");
-    if (!reply->warning.empty()) print_warning(reply->warning);
+    static std::string last_warning;  // a command that polls gets the same one with each answer
+    if (!reply->warning.empty() && std::exchange(last_warning, reply->warning) != reply->warning)
+        print_warning(reply->warning);
     if (!answer->error) return std::move(answer->text);
     const auto& [code, message] = std::tie(answer->error->code, answer->error->message);
     const bool shows_code = codes == ErrorCodes::shown;

@@ -15,6 +15,7 @@
 #include "cli/network/network_file.hpp"
 #include "cli/wallet/payment_flags.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "node/rpc/client/address_file.hpp"
 #include "system/files.hpp"
 #include "system/os/terminal.hpp"
 #include "system/private_file.hpp"
@@ -138,13 +139,18 @@ Result<void> prepare_club(ClubFlags& flags) {
 
 ExitCode run_club(ClubFlags& flags) {
     if (auto ready = prepare_club(flags); !ready) return print_failure(ready.error());
+    const std::filesystem::path earlier = usual_club_folder();
     remember_club(flags.folder);
     std::vector<std::string> words = node_words(flags);
     std::vector<char*> arguments;
     arguments.reserve(words.size());
     for (std::string& word : words) arguments.push_back(word.data());
     constexpr std::array<AddCommand, 1> node{add_node};
-    return run_command(static_cast<int>(arguments.size()), arguments.data(), node);
+    const ExitCode code = run_command(static_cast<int>(arguments.size()), arguments.data(), node);
+    // A club that could not start must not hide one that runs.
+    if (code != ExitCode::good && !earlier.empty() && rpc::AddressFile::read(earlier))
+        remember_club(earlier);
+    return code;
 }
 
 }  // namespace

@@ -23,6 +23,7 @@ struct NodeAnswers {
     json::value balances;
     json::value invitation;
     json::value coins;
+    json::value signing;
     std::string peers;
 };
 
@@ -37,8 +38,10 @@ Result<NodeAnswers> answers_of(rpc::HttpClient& node) {
                         ask("getbalances"),
                         ask("getinvitation"),
                         {},
+                        {},
                         call(node, "getconnectioncount").value_or("?")};
     if (!text_in(answers.chain, "reserve").empty()) answers.coins = ask("gettxoutsetinfo");
+    if (!member_of(answers.chain, "signers").is_null()) answers.signing = ask("getsigninginfo");
     return answers;
 }
 
@@ -80,8 +83,17 @@ void print_facts(const NodeAnswers& answers) {
     print_fact("blocks", std::to_string(count_in(chain, "blocks")));
     print_fact("other nodes", answers.peers);
     if (!member_of(chain, "signers").is_null()) print_fact("signers", signers_text(chain));
-    if (const auto own = amount_in(member_of(answers.balances, "mine"), "trusted"))
-        print_fact("wallet", fmt::format("{} {}", to_text(*own), unit));
+    if (const std::string key = text_in(answers.signing, "key"); !key.empty())
+        print_fact("signer key", key);
+    const json::value& mine = member_of(answers.balances, "mine");
+    if (const auto own = amount_in(mine, "trusted")) {
+        const Amount change = amount_in(mine, "change").value_or(Amount{});
+        print_fact("wallet", fmt::format("{} {}{}", to_text(*own), unit,
+                                         change == Amount{}
+                                             ? ""
+                                             : fmt::format(", and {} of change that is pending",
+                                                           to_text(change))));
+    }
     if (const auto others = amount_in(answers.coins, "in_circulation"))
         print_fact("members have", fmt::format("{} {}", to_text(*others), unit));
     if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())

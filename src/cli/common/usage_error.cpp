@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <cctype>
+#include <iterator>
 #include <optional>
 #include "cli/common/known_words.hpp"
 #include "core/base/suggestion.hpp"
@@ -35,6 +36,19 @@ const std::string* unknown_flag(std::span<const std::string> words, const CLI::A
         return is_flag && app.get_option_no_throw(word.substr(0, word.find('='))) == nullptr;
     });
     return found == words.end() ? nullptr : &*found;
+}
+
+/// Returns what to try in place of a command that `app` does not have.
+std::string advice_on_command(const std::string& word, const CLI::App& app,
+                              const std::string& name) {
+    Words known = command_names(app);
+    for (const std::string& command : known) {
+        const Words below = command_names(*app.get_subcommand(command));
+        if (std::ranges::find(below, word) != below.end())
+            return fmt::format("did you mean {} {}?", command, word);
+    }
+    std::ranges::copy(flags_of(app), std::back_inserter(known));
+    return suggestion(word, known, fmt::format("'{} --help' lists the commands", name));
 }
 
 /// Returns "--wallet" for a flag, and "FILE" for an argument.
@@ -93,12 +107,8 @@ Result<CalledCommand> command_called(const CLI::App& program, std::span<const st
         const Words commands = command_names(*called.app);
         if (commands.empty() || word.starts_with('-')) break;
         if (std::ranges::find(commands, word) == commands.end()) {
-            Words known = flags_of(*called.app);
-            known.insert(known.begin(), commands.begin(), commands.end());
-            return unexpected{usage_error(
-                fmt::format("there is no command '{}'", word),
-                suggestion(word, known,
-                           fmt::format("'{} --help' lists the commands", called.name)))};
+            return unexpected{usage_error(fmt::format("there is no command '{}'", word),
+                                          advice_on_command(word, *called.app, called.name))};
         }
         called.app = called.app->get_subcommand(word);
         called.name += ' ' + word;
@@ -112,7 +122,9 @@ Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
     const auto command = command_called(program, words);
     if (!command) return command.error();
     const auto& [app, called, rest] = *command;
-    const std::string help = fmt::format("'{} --help' lists all flags", called);
+    const std::string help =
+        fmt::format("{}'{} --help' lists all flags",
+                    command_names(*app).empty() ? "" : "put flags after the command; ", called);
     if (const std::string* flag = unknown_flag(rest, *app))
         return usage_error("there is no flag " + *flag, suggestion(*flag, flags_of(*app), help));
     // The text of this error is the name of the flag, and then that of our own check.
@@ -128,8 +140,12 @@ Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
     Words extra = program.remaining(true);
     std::erase(extra, "--");
     if (extra.empty()) return usage_error(fmt::format("'{}' needs more arguments", called), usage);
-    return usage_error(fmt::format("'{}' is one argument too many for '{}'", extra.front(), called),
-                       "put a text with spaces in quotes; " + usage);
+    return usage_error(
+        fmt::format("'{}' is one argument too many for '{}'", extra.front(), called),
+        (std::ranges::any_of(rest, [](const std::string& word) { return word.ends_with(".bzw"); })
+             ? "put a text with spaces in quotes, and the wallet's file first; "
+             : "put a text with spaces in quotes; ") +
+            usage);
 }
 
 }  // namespace bezant::cli

@@ -91,7 +91,7 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
         usage_error(payee->amount.empty()
                         ? "no amount is named"
                         : fmt::format("'{}' is not an amount that can be paid", payee->amount),
-                    "write a number with at most eight decimals, such as 1.5, or 'all'")};
+                    "write a number with a decimal point, such as 1.50, or 'all'")};
 }
 
 std::string address_or_link(const std::string& text) {

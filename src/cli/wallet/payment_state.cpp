@@ -6,7 +6,9 @@
 #include <chrono>
 #include <thread>
 
+#include <cstdio>
 #include "cli/client/node_answer.hpp"
+#include "cli/common/fitted_text.hpp"
 
 namespace bezant::cli {
 namespace {
@@ -45,7 +47,9 @@ std::string state_text(const json::value& item) {
                            : "");
 }
 
-PaymentProgress await_finality(WalletBackend& wallet, std::span<const TransactionId> ids) {
+void say_finality(WalletBackend& wallet, std::span<const TransactionId> ids) {
+    if (ids.empty()) return;
+    std::fflush(stdout);
     const bool is_signed = wallet.is_signed();
     const auto end = std::chrono::steady_clock::now() + finality_wait_max;
     for (const TransactionId& id : ids) {
@@ -54,13 +58,13 @@ PaymentProgress await_finality(WalletBackend& wallet, std::span<const Transactio
              is_signed && is_pending(item) && std::chrono::steady_clock::now() < end;
              pause = std::min(2 * pause, std::chrono::milliseconds{250})) {
             std::this_thread::sleep_for(pause);
-            wallet.fetch_news();
+            wallet.fetch_news(end);
             item = wallet.payment(id);
         }
         if (member_of(item, "final") != json::value(true))
-            return {false, progress_text(item, is_signed)};
+            return say_aside(progress_text(item, is_signed));
     }
-    return {true, ids.size() == 1 ? "The payment is final.\n" : "The payments are final.\n"};
+    say_aside(ids.size() == 1 ? "The payment is final.\n" : "The payments are final.\n");
 }
 
 }  // namespace bezant::cli

@@ -19,6 +19,7 @@
 #include "core/books/club/dues.hpp"
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
+#include "study/report/text_style.hpp"
 #include "system/file_lock.hpp"
 #include "system/os/terminal.hpp"
 
@@ -209,6 +210,11 @@ Result<void> make_request(const ReceivingFlags& flags) {
     if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
     if (!flags.table.empty()) {
         if (auto known = check_members(*members, **wallet); !known) return known;
+        Amount sum;
+        for (const Due& due : *members) add(sum, due.amount);
+        say_aside(fmt::format("asking for {} in all, from {} of the list\n",
+                              money_text(sum, (*wallet)->currency()),
+                              report::counted(members->size(), "member", "members")));
         return request_of_members(flags, *members, **wallet);
     }
     const auto made = (*wallet)->request(flags.terms());
@@ -303,7 +309,7 @@ std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
 Command add_wallet_address(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("address", "Print an address to receive a payment");
     const auto flags = std::make_shared<ReceivingFlags>();
-    add_wallet_file(*app, flags->location.wallet);
+    add_wallet_file(*app, flags->location.wallet)->check(allow_name_of("file"));
     app->add_flag("--list", flags->lists, "List the addresses given out so far instead");
     add_json_flag(*app, flags->location.is_json);
     add_password_file(*app, flags->location.password_file);

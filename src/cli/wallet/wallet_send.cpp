@@ -11,6 +11,7 @@
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -31,18 +32,30 @@ struct TidyingOptions {
     std::string subject;  ///< the payment to speed up, or the largest amount to merge
 };
 
-/// Prints the id as soon as the wallet has stored the payment. The backend has printed its cost.
-void announce(const SignedPayment& paid, const Payee& payee,
-              const std::optional<Currency>& currency, bool is_json) {
+/// Prints a payment as soon as the wallet has stored it, so that its id survives an interruption.
+/// A terminal has just shown its cost. A pipe or a file gets the whole receipt.
+void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unknown,
+                const std::optional<Currency>& currency, bool is_json) {
+    const std::string amount = money_text(paid.cost.amount, currency);
     if (paid.is_repeated) {
         const bool is_request = payee.requested > Amount{};
         say_aside(fmt::format(
-            "{} was paid before, with {}, so nothing more is paid{}\n",
+            "{} was paid before, so nothing more is paid{}\n",
             is_request ? "this request" : "this idempotency key",
-            money_text(paid.cost.amount, currency),
             is_request ? " (to pay it twice, name its address in place of the link)" : ""));
     }
-    if (!is_json) say("payment " + to_hex_reversed(paid.id.view()) + '\n');
+    const std::string id = to_hex_reversed(paid.id.view());
+    const std::string fee = currency ? "" : fmt::format("fee {} BZT\n", to_text(paid.cost.fee));
+    const bool is_cost_shown = system::is_terminal(system::standard_output) && !paid.is_repeated;
+    print_result(is_json,
+                 {{"txid", id},
+                  {"address", payee.address},
+                  {"amount", in_json(paid.cost.amount)},
+                  {"fee", in_json(paid.cost.fee)},
+                  {"repeated", paid.is_repeated},
+                  {"unknown_epoch", is_epoch_unknown}},
+                 (is_cost_shown ? "" : fmt::format("{}{} to {}\n", fee, amount, payee.address)) +
+                     "payment " + id + '\n');
 }
 
 void print_tidied(const SignedPayment& paid, const std::optional<Currency>& currency,
@@ -89,22 +102,12 @@ Result<void> send(const SendOptions& options) {
     auto sent =
         (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& made) {
             paid = made;
-            announce(made, *payee, currency, flags.location.is_json);
+            print_paid(made, *payee, is_epoch_unknown, currency, flags.location.is_json);
         });
-    if (!paid) return sent;
-    if (sent && !paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
-    const PaymentProgress progress =
-        sent ? await_finality(**wallet, {&paid->id, 1}) : PaymentProgress{};
-    print_result(flags.location.is_json,
-                 {{"txid", to_hex_reversed(paid->id.view())},
-                  {"address", payee->address},
-                  {"amount", in_json(paid->cost.amount)},
-                  {"fee", in_json(paid->cost.fee)},
-                  {"repeated", paid->is_repeated},
-                  {"unknown_epoch", is_epoch_unknown},
-                  {"final", progress.is_final}},
-                 progress.text);
-    return sent;
+    if (!sent || !paid) return sent;
+    if (!paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
+    if (!flags.location.is_json) say_finality(**wallet, {&paid->id, 1});
+    return {};
 }
 
 Result<void> bump_waiting(const TidyingOptions& options) {

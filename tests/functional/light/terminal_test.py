@@ -63,7 +63,8 @@ class TerminalTest(LightWalletTest):
         paid = self.mia("send", STRANGER, 2.5, "--server", self.url, *PASSWORD)
         self.assertEqual(self.mempool(), [payment_in(paid)])
         fee = amounts_in(paid.stdout)[0]
-        self.assertEqual(paid.stderr, f"paying 2.50 BZT to {STRANGER}, fee {fee} BZT\n")
+        self.assertEqual(paid.stderr, f"paying 2.50 BZT (fee {fee} BZT) to {STRANGER}\n"
+                                      "The payment is pending until a miner puts it into a block.\n")
         self.mine()
         later = self.mia("balance")
         self.assertEqual((amounts_in(later.stdout)[0], later.stderr), (Decimal("2.5") - fee, ""))

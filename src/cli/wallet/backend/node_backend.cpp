@@ -90,7 +90,7 @@ public:
             .value_or(json::value());
     }
 
-    void fetch_news() override {}
+    void fetch_news(std::chrono::steady_clock::time_point /*end*/) override {}
 
     Result<json::value> balances() override { return ask("getbalances"); }
 

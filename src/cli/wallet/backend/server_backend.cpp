@@ -53,9 +53,9 @@ public:
         return rpc::payment_in_json(*facts, books, wallet_.keyring(), wallet_.stored().records);
     }
 
-    void fetch_news() override {
+    void fetch_news(std::chrono::steady_clock::time_point end) override {
         wallet_.source().wake();
-        if (driver_->sync()) driver_->warn();
+        if (driver_->sync(LightDriver::Offers::send, end)) driver_->warn();
     }
 
     Result<json::value> balances() override {

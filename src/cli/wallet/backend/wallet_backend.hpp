@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 
+#include <chrono>
 #include "cli/wallet/payment_flags.hpp"
 #include "core/books/club/payout_table.hpp"
 #include "core/keys/unsigned_payment.hpp"
@@ -61,9 +62,9 @@ public:
     /// answer.
     [[nodiscard]] virtual json::value payment(const TransactionId& id) = 0;
 
-    /// Asks a light wallet's servers once more. After a failure the wallet knows what it knew
-    /// before.
-    virtual void fetch_news() = 0;
+    /// Asks a light wallet's servers once more, but waits for no answer beyond `end`. After a
+    /// failure the wallet knows what it knew before.
+    virtual void fetch_news(std::chrono::steady_clock::time_point end) = 0;
 
     /// Returns the result of getbalances.
     [[nodiscard]] virtual Result<json::value> balances() = 0;

@@ -150,16 +150,13 @@ Result<void> refund_sale(const MemberFlags& flags) {
     const auto paid = (*wallet)->send_many({&payout, 1}, {}, {}, {});
     if (!paid) return unexpected{paid.error()};
     const std::string id = to_hex_reversed(paid->view());
-    const PaymentProgress progress = await_finality(**wallet, {&*paid, 1});
     print_result(flags.location.is_json,
-                 {{"txid", id},
-                  {"amount", in_json(sale->amount)},
-                  {"repeated", is_repeated},
-                  {"final", progress.is_final}},
-                 fmt::format("{} {} back to {}\npayment {}\n{}",
+                 {{"txid", id}, {"amount", in_json(sale->amount)}, {"repeated", is_repeated}},
+                 fmt::format("{} {} back to {}\npayment {}\n",
                              money_text(sale->amount, (*wallet)->currency()),
                              is_repeated ? "has already gone" : "goes",
-                             sale->name.empty() ? sale->payer : sale->name, id, progress.text));
+                             sale->name.empty() ? sale->payer : sale->name, id));
+    if (!flags.location.is_json) say_finality(**wallet, {&*paid, 1});
     return {};
 }
 

@@ -172,16 +172,14 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     if (!ids) return unexpected{ids.error()};
     json::array txids;
     for (const TransactionId& id : *ids) txids.emplace_back(to_hex_reversed(id.view()));
-    const PaymentProgress progress =
-        ids->empty() ? PaymentProgress{} : await_finality(wallet, *ids);
     print_result(flags.location.is_json,
                  {{"txids", txids},
                   {"amount", in_json(plan->sum)},
                   {"rows", payouts.size()},
                   {"skipped", all->size() - payouts.size()},
-                  {"unknown_epoch", is_epoch_unknown},
-                  {"final", progress.is_final}},
-                 "paid " + summary + '\n' + progress.text);
+                  {"unknown_epoch", is_epoch_unknown}},
+                 "paid " + summary + '\n');
+    if (!flags.location.is_json) say_finality(wallet, *ids);
     return {};
 }
 

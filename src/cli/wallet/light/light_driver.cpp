@@ -189,10 +189,10 @@ void LightDriver::take_replies() {
 
 // The owner's changes are saved before the first request. All that changes later, servers can tell
 // again, so saving it now and then is enough.
-Result<void> LightDriver::sync(Offers offers) {
+Result<void> LightDriver::sync(Offers offers, std::chrono::steady_clock::time_point end) {
     if (auto saved = save(); !saved) return saved;
     SyncProgress progress{wallet_};
-    for (double saved_at = 0;;) {
+    for (double saved_at = 0; std::chrono::steady_clock::now() < end;) {
         send_requests(offers);
         if (wallet_.source().is_settled() || client_.is_idle()) {
             const bool waits = progress.seconds() < flags_.wait_seconds;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <chrono>
 #include "cli/client/web_client.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
@@ -50,8 +51,11 @@ public:
     /// Stores what has changed. When this succeeds, it is on the disk.
     [[nodiscard]] Result<void> save() { return store_->save(); }
     /// Saves, and exchanges requests until each server has told all or has failed. Fails only if
-    /// the files do; the wallet's state says whether it is up to date.
-    [[nodiscard]] Result<void> sync(Offers offers = Offers::send);
+    /// the files do; the wallet's state says whether it is up to date. It stops at `end`, with
+    /// requests still open.
+    [[nodiscard]] Result<void> sync(
+        Offers offers = Offers::send,
+        std::chrono::steady_clock::time_point end = std::chrono::steady_clock::time_point::max());
     /// Syncs. If the keys run out, it unlocks the wallet, provided that it can get the password.
     [[nodiscard]] Result<void> refresh(Offers offers = Offers::send);
     /// Takes the password from its file or the terminal, unless the wallet is unlocked. That may

@@ -58,8 +58,7 @@ void add_numbers(std::vector<std::string>& row, const Estimate& estimate) {
     row.push_back(interval ? report::rounded_text(interval->high, interval) : "-");
 }
 
-std::string table_of(const Plan& plan, const Results& results, std::size_t measure) {
-    const bool compares = has_differences(plan);
+std::string table_of(const Plan& plan, const Results& results, std::size_t measure, bool compares) {
     const bool has_theory = results.has_theory(measure);
     std::vector<std::string> head = plan.keys;
     head.insert(head.end(), {"runs", "mean", "low", "high"});
@@ -86,6 +85,27 @@ std::string table_of(const Plan& plan, const Results& results, std::size_t measu
         table.add(std::move(row));
     }
     return table.text(plan.keys.size());
+}
+
+std::string differences_of(const Plan& plan, const Results& results, std::size_t measure) {
+    std::vector<std::string> head = plan.keys;
+    head.insert(head.end(), {"change", "low", "high"});
+    Table table{std::move(head)};
+    for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
+        std::vector<std::string> row;
+        for (const KeyValue& value : plan.cells[cell]) row.push_back(value_text(value));
+        add_numbers(row, results.differences[measure][cell]);
+        table.add(std::move(row));
+    }
+    return table.text(plan.keys.size());
+}
+
+/// The differences between cells get a table of their own if one table would be too wide.
+std::string tables_of(const report::TextStyle& style, const Plan& plan, const Results& results,
+                      std::size_t measure) {
+    std::string whole = table_of(plan, results, measure, has_differences(plan));
+    if (!has_differences(plan) || whole.find('\n') <= style.columns) return whole;
+    return table_of(plan, results, measure, false) + '\n' + differences_of(plan, results, measure);
 }
 
 std::string failed_text(const report::TextStyle& style, const std::vector<FailedRun>& failed) {
@@ -211,7 +231,7 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
     const std::vector<std::size_t> shown = shown_measures(plan, result.results);
     for (const std::size_t i : shown) {
         text += '\n' + report::toned(style, report::Tone::strong, result.results.measures[i].name);
-        text += '\n' + table_of(plan, result.results, i);
+        text += '\n' + tables_of(style, plan, result.results, i);
         if (const Population& population = result.results.populations[i]; population.is_partial())
             text += report::wrapped(style, "  ",
                                     population_note(population, result.results.measures[i].name));

@@ -295,7 +295,7 @@ TEST_F(WalletPaying, SaysWhyAPaymentCannotBeGivenUp) {
     host.now = host.now + pool_time_max;
     EXPECT_EQ(why(old), "");
     EXPECT_FALSE(host.pool().find(old));
-    EXPECT_TRUE(why(old).contains("given up already"));
+    EXPECT_TRUE(why(old).contains("abandoned already"));
 }
 
 TEST_F(WalletPaying, PaysItselfUpToTheMaximumFee) {
