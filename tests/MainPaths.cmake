@@ -9,7 +9,7 @@ endfunction()
 
 bezant_main_path(bench bench BenchTest.test_a_run_of_another_size_has_no_target)
 bezant_main_path(club_status network/club_command ClubCommand.test_the_same_folder_starts_again_and_status_says_what_to_do)
-bezant_main_path(completions_help_man texts)
+bezant_main_path(completions_help_man commands/texts)
 bezant_main_path(config_node node)
 bezant_main_path(lab lab/command InitTest.test_the_printed_command_fails_the_starter_and_passes_the_solution)
 bezant_main_path(light light/terminal TerminalTest.test_a_member_sees_her_money_and_pays)

@@ -148,7 +148,7 @@ class AbandonTest(WalletNodesTest):
         lost = next(item for item in self.ask(alice, "listtransactions") if item["txid"] == payment)
         self.assertEqual(lost["status"], "lost")
         self.assertEqual(self.call(alice, "abandontransaction", payment), "")
-        self.assertIn("given up already", self.refused(alice, "abandontransaction", payment))
+        self.assertIn("abandoned already", self.refused(alice, "abandontransaction", payment))
         self.assertIn("is confirmed", self.refused(alice, "abandontransaction", rival))
         self.assertEqual(self.ask(alice, "getbalances"), self.ask(bob, "getbalances"))
         alice.stop()

@@ -195,7 +195,7 @@ class PaymentTest(WalletNodesTest):
         self.assertEqual(self.paid(alice), [])
         meant = self.send(alice, *mistyped, "--max-fee", 10)
         self.assertEqual(meant.returncode, GOOD, meant.stderr)
-        self.assertIn(", fee 9.00 BZT\n", meant.stderr)
+        self.assertIn(" (fee 9.00 BZT) to ", meant.stderr)
         self.assertIn("fee 9.00 BZT\n", meant.stdout)
 
     def test_all_can_be_paid(self):

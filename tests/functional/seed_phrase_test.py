@@ -33,7 +33,7 @@ class SeedPhraseTest(ProgramTest):
         """Returns the first address of the wallet that this text restores."""
         if is_typed:
             terminal = self.at_terminal(f"wallet restore again.bzw {LOCAL}")
-            terminal.answer("Words: ", text)
+            terminal.answer("Seed phrase: ", text)
             terminal.finish()
         else:
             subprocess.run([os.environ["BEZANT"], "wallet", "restore", "again.bzw", *LOCAL.split()], cwd=self.folder,
@@ -78,12 +78,12 @@ class SeedPhraseTest(ProgramTest):
 
     def test_a_user_who_ends_her_line_halfway_learns_how_many_words_were_read(self):
         terminal = self.at_terminal(f"wallet restore again.bzw {LOCAL}")
-        terminal.answer("Words: ", "abandon " * 11 + "about")
+        terminal.answer("Seed phrase: ", "abandon " * 11 + "about")
         self.assertIn("That is 12 words.", "\n".join(terminal.finish()))
 
     def test_a_script_gets_the_words_in_one_line(self):
         self.assertRegex(self.run_good(*CREATE.split()),
-                         r"\Amy.bzw: a wallet on network local, account 0\nThese words .* not shown\nagain, .* money.\n\n"
+                         r"\Amy.bzw: a wallet on network local, account 0\nWrite this .* not shown again,\nand .* money.\n\n"
                          r"([a-z]+ ){11}[a-z]+\n\n\Z")
 
     def test_no_failure_leaves_a_wallet_whose_words_were_not_shown(self):

@@ -117,7 +117,7 @@ class UpTest(ProgramTest):
             self.assertEqual(real[counted], simulated[counted])
         self.assertEqual(real["transactions"]["created"], simulated["transactions"]["created"])
         self.assertEqual(real["transactions"]["confirmed"], real["transactions"]["created"])
-        self.assert_refused(USAGE, "--keep excludes --json", "up", "--json", "--keep")
+        self.assert_refused(USAGE, "--keep cannot be used with --json", "up", "--json", "--keep")
 
     def test_an_interrupt_stops_all_nodes(self):
         process = self.start(*ENDLESS)

@@ -125,7 +125,7 @@ class UpViewTest(ProgramTest):
         self.end()
 
     def test_a_summary_has_no_page(self):
-        self.assert_refused(USAGE, "--view excludes --json", "up", "--json", "--view")
+        self.assert_refused(USAGE, "--view cannot be used with --json", "up", "--json", "--view")
 
 
 if __name__ == "__main__":

@@ -28,13 +28,13 @@ async function liveInClub(context: TestContext, mia: Phone, ben: Phone): Promise
   await ben.sees(/the payment is in block \d+\s+the work of .* headers/, "home");
 
   const rest = less("25", "2.5", fee);
+  assert.ok((await founder.balanceOfWords(mia.words)).includes(rest));
   await mia.clearStorage();
   await mia.open(founder.invitation);
   await mia.press("Restore from seed phrase");
   await mia.restore(mia.words);
   await mia.seesBalance(rest, "restored");
   await mia.sees(/−2\.50.*\+25\.00/s);
-  assert.ok((await founder.balanceOfWords(mia.words)).includes(rest));
   assert.deepEqual([...mia.tab.errors, ...ben.tab.errors], []);
 }
 

@@ -98,7 +98,7 @@ void test("a refused payment can be given up", async (context) => {
   await mia.press("Pay 5.00");
   await mia.sees(/^Signed.*refuses a payment \(fee_too_low\).*no server reports it now/s, "signed");
   await mia.press("Abandon it");
-  await mia.sees(/^Not paid.*given up/s, "given-up");
+  await mia.sees(/^Not paid.*abandoned/s, "given-up");
   await mia.press("Done");
   await mia.seesBalance("25.00", "home");
 });

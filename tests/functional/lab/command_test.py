@@ -83,7 +83,7 @@ class FlagsTest(ShellTest):
     def test_wrong_flags_are_refused(self):
         wrong = [(["--stage", text], "such as 3, 1-4") for text in ("0", "9", "4-2", "1,", "-3", "1-2-3", "one", "")]
         wrong += [(["--stage", "1-6", "--ledger", "x"], "needs stage 7 or 8"), (["--view"], "exactly one"),
-                  (["--stage", 6, "--view"], "exactly one"), (["--stage", 7, "--view", "--json"], "excludes"),
+                  (["--stage", 6, "--view"], "exactly one"), (["--stage", 7, "--view", "--json"], "cannot be used with"),
                   (["--points", 2], "--gradescope"), (["--timeout", 0], "--timeout"), (["--seed", "x"], "--seed"),
                   (["--junit", "x", "--events", "./x"], "two flags"), (["--stages", 1], "did you mean --stage?"), ([3], "--stage")]
         for flags, message in wrong:

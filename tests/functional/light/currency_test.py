@@ -167,7 +167,7 @@ class Currency(OwnMoneyTest):
         [hat], [scarf] = shop("hat", "1.5"), shop("scarf", "2")
         self.assertEqual(shop("hat", "1.50"), [hat])
         self.wallet("mia", "prepare", hat, "1.5", "hat.bzu")
-        self.assertIn(f"1.50 Pawn  {hat}", self.wallet("mia", "sign", "hat.bzu", "hat.hex", "--yes").stdout)
+        self.assertIn(f"1.50 Pawn\n    {hat}", self.wallet("mia", "sign", "hat.bzu", "hat.hex", "--yes").stdout)
         self.wallet("mia", "submit", "hat.hex")
         self.wallet("mia", "send", scarf, 1)
         self.rpc("sendtoaddress", STRANGER, 5)

@@ -88,7 +88,7 @@ class LyingServerTest(LightWalletTest):
         refusing = WalletProxy(self, url_of(self.second_node(16)), {SUBMIT: lambda _: FEE_TOO_LOW})
         paid = self.mia("send", STRANGER, 1, "--server", refusing.url, "--server", self.url, *PASSWORD)
         self.assertIn("refuses a payment (fee_too_low)", paid.stderr)
-        self.assertIn("is given up", self.mia("abandon", payment_in(paid)).stdout)
+        self.assertIn("is abandoned", self.mia("abandon", payment_in(paid)).stdout)
         self.assertEqual(self.spendable(), 5)
 
     def test_no_address_is_beyond_the_gap_limit_after_a_reorganisation(self):

@@ -116,7 +116,7 @@ class TerminalTest(LightWalletTest):
         self.assertIn("not the URL of a server", self.mia("balance", "--server", "ftp://127.0.0.1", code=USAGE).stderr)
         self.assert_refused(USAGE, "--wallet", "wallet", "balance", "--server", self.url)
         self.mia("balance", "--server", self.url)
-        for code, message, words in ((INPUT, "at most 4.99", [STRANGER, 6]), (USAGE, "amount is required", [STRANGER]),
+        for code, message, words in ((INPUT, "at most 4.99", [STRANGER, 6]), (USAGE, "no amount is named", [STRANGER]),
                                      (INPUT, "copy the whole address", [STRANGER[:-1], 1]),
                                      (INPUT, "--max-fee", [STRANGER, 1, "--fee-rate", 1_000_000]),
                                      (USAGE, "control characters", [STRANGER, 1, "--comment", "\x1b[2J"])):

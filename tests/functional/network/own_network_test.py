@@ -79,7 +79,7 @@ class OwnNetworkTest(WalletNodesTest):
 
     def test_built_in_networks_keep_their_ports(self):
         for name, port in [("main", 7333), ("test", 17333), ("local", 27333), ("classroom", 37333)]:
-            self.assertIn(f"{port} for peers, {port - 1} for calls, {port - 2} for mining", self.run_good("network", "show", name))
+            self.assertIn(f"{port} for peers, {port - 1} for RPC, {port - 2} for mining", self.run_good("network", "show", name))
 
     def test_a_fast_clock_gains_little(self):
         file = self.create("--block-seconds", 2, "--hash-rate", 1000)

@@ -54,7 +54,7 @@ class WalletLifeTest(WalletNodesTest):
 
     def test_a_first_owner_needs_two_commands_and_never_names_the_network(self):
         ada = self.found()
-        self.assertIn("These words are the wallet", self.words)
+        self.assertIn("Write this seed phrase on paper", self.words)
         self.assertIn("as a first owner", self.wallet(ada, "history"))
         self.assertIn("no peer is connected", self.whole(ada, "sendtoaddress", address=STRANGER, amount=1)["warning"])
         self.assertRegex(self.wallet(ada, "balance"), "can be spent +98.99999556")

@@ -6,9 +6,12 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import unittest
+from pathlib import Path
 
-from support.program import SOURCE, USAGE, ProgramTest
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.program import SOURCE, USAGE, ProgramTest  # noqa: E402
 
 COMMANDS = ("simulate", "site", "class", "lab", "sweep", "verify", "show", "network", "node", "replay", "rpc", "wallet",
             "completions", "man", "config", "help")

@@ -7,13 +7,16 @@ import os
 import pty
 import re
 import subprocess
+import sys
 import unittest
 from contextlib import suppress
 from functools import cache
+from pathlib import Path
 
-from support.light_wallets import PASSWORD
-from support.own_money import OwnMoneyTest
-from support.program import GOOD, USAGE, ProgramTest, bezant
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.light_wallets import PASSWORD  # noqa: E402
+from support.own_money import OwnMoneyTest  # noqa: E402
+from support.program import GOOD, USAGE, ProgramTest, bezant  # noqa: E402
 
 # These run until Ctrl+C, print a document or a node's own JSON, or only write the files that their arguments name.
 REPORT_NOTHING = {"class", "club", "node", "rpc", "config", "help", "man", "completions", "site", "lab site", "lab init"}
@@ -257,7 +260,7 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         (self.folder / "ada/ada.key.votes").unlink()
         self.start()
         for payer in ("ada/ada", "mia"):
-            said = self.wallet(payer, "send", self.join(f"ben{len(payer)}"), 1).stderr.splitlines()
+            said = self.wallet(payer, "send", self.join(f"ben{len(payer)}"), 1, "--server", self.invitation).stderr.splitlines()
             self.assertIn("The payment is pending", said[-1])
             self.assertEqual(len(said), len(set(said)), "the wait repeats no warning")
         self.assertIn("of change that is pending", bezant("status", "--data", "ada/data", folder=self.folder).stdout)
