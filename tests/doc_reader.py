@@ -24,7 +24,8 @@ PRINTED = {
 ANSWERS = {"assword: $": "correct horse", r"\[y/N\] $": "y", "an invitation: $": "Chess Club", "Pawn: $": "Pawn", " down: $": ""}
 
 PASSWORD = "--password-file password"
-CLUB = f"""bezant club chess --name 'Chess Club' --unit Pawn {PASSWORD} -- --serve-wallets 127.0.0.1:7434 --no-listen > club.log 2>&1 &
+CLUB = f"""bezant club chess --name 'Chess Club' --unit Pawn {PASSWORD} \\
+    -- --serve-wallets 127.0.0.1:7434 --listen 127.0.0.1:7433 > club.log 2>&1 &
 until grep -m 1 '^Invitation' club.log; do sleep 0.1; done"""
 
 
@@ -34,6 +35,13 @@ def until(condition: str) -> str:
 
 def stop(folder: str) -> str:
     return f"bezant rpc --data {folder} stop; " + until(f"[ ! -e {folder}/rpc.address ]")
+
+
+def machine(name: str, port: int) -> str:
+    """A member adds her machine, and gives the founder its key."""
+    return f"""bezant club {name} --join 'INVITATION' -- --index=false --listen 127.0.0.1:{port} --rpc-listen 127.0.0.1:0 \\
+        > {name}.log 2>&1 &
+        {until(f"bezant signers show --data {name} | grep up_to_date")}; bezant signers key {name}/signer.key >> keys"""
 
 
 def voucher_of(name: str) -> str:
@@ -68,11 +76,9 @@ SCENES: dict[str, dict[str, list[str]]] = {
     "node.md": {"bezant wallet address": [until("bezant rpc --data one getbalance | grep '[1-9]'")],
                 "bezant wallet balance": [until("bezant rpc --data two getbalance | grep 1.5")],
                 "bezant verify": [until("[ ! -e one/rpc.address ]")], "bezant replay": [until("[ ! -e three/rpc.address ]")]},
-    "signed.md": {"bezant signers add": [CLUB.replace("--no-listen", "--listen 127.0.0.1:7433"), *(
-        f"bezant club {name} --join 'INVITATION' -- --index=false --listen 127.0.0.1:744{i} --rpc-listen 127.0.0.1:0 > {name}.log 2>&1 &\n"
-        + until(f"bezant signers show --data {name} | grep up_to_date") for i, name in enumerate(("ben", "cy", "dee"))),
-        "printf %s $PWD/chess > .bezant/last-club.txt; for name in ben cy dee; do bezant signers key $name/signer.key; done > keys"],
-        "bezant signers show": [until("bezant signers show | grep 'reachable *4 of 4'")]},
+    "signed.md": {"bezant signers add": [CLUB, machine("ben", 7441), machine("cy", 7442), machine("dee", 7443),
+                                         "printf %s $PWD/chess > .bezant/last-club.txt"],
+                  "bezant signers show": [until("bezant signers show | grep 'reachable *4 of 4'")]},
 }
 
 

@@ -18,7 +18,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from doc_reader import SCENES, Reader
-from documents import FENCE, Command, commands_of, first_mismatch
+from documents import FENCE, commands_of, first_mismatch
 
 ROOT = Path(os.environ.get("BEZANT_SOURCE_DIR", Path(__file__).resolve().parent.parent))
 LINK = re.compile(r"\]\(([^)\s]+)\)")

@@ -147,7 +147,7 @@ class TableTest(ScreenTest):
                         self.assert_advice_in(shown)
 
     def test_the_tables_of_a_sweep_fit(self):
-        shown = on_terminal(self.folder, "sweep", "selfish", "--grid", "attack.hash_share=0.2,0.3", "--set", "workload.blocks=1000")[1]
+        shown = on_terminal(self.folder, "sweep", "selfish", "--grid=attack.hash_share=0.2,0.3", "--set=workload.blocks=1000")[1]
         self.assertIn("change", shown)
         self.assert_readable(shown)
 
