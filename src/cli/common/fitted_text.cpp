@@ -13,7 +13,10 @@ namespace bezant::cli {
 
 namespace {
 
-int stream_for_people = system::standard_output;
+int& stream_for_people() {
+    static int descriptor = system::standard_output;
+    return descriptor;
+}
 
 void print_to(int descriptor, std::string_view text) {
     const bool is_error = descriptor == system::standard_error;
@@ -49,15 +52,15 @@ std::string fitted_text(int descriptor, std::string text, std::string_view lead)
     return report::wrapped({.columns = fitted_columns()}, lead, text);
 }
 
-void say(std::string_view lines) { print_fitted(stream_for_people, lines); }
+void say(std::string_view lines) { print_fitted(stream_for_people(), lines); }
 
 void say_aside(std::string_view lines) { print_fitted(system::standard_error, lines); }
 
 void print_fact(std::string_view label, std::string_view value) {
-    print_to(stream_for_people,
-             fitted_text(stream_for_people, std::string{value}, fmt::format("  {:<12}  ", label)));
+    print_to(stream_for_people(), fitted_text(stream_for_people(), std::string{value},
+                                              fmt::format("  {:<12}  ", label)));
 }
 
-void keep_output_for_json() { stream_for_people = system::standard_error; }
+void keep_output_for_json() { stream_for_people() = system::standard_error; }
 
 }  // namespace bezant::cli

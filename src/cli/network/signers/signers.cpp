@@ -179,11 +179,12 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
         each->add_option("KEY", flags.key, "File of a signer's key, such as ben.key")
             ->required()
             ->check(allow_signer());
-    for (CLI::App* each : of({"add", "remove"}))
+    for (CLI::App* each : of({"add", "remove"})) {
         each->add_option(
                 "KEY", flags.signers,
                 "Public keys or their files; the first eight digits of a present signer are enough")
             ->required();
+    }
     app.get_subcommand("accept")
         ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
         ->required();
