@@ -76,7 +76,7 @@ void test("a club with signers lives a month", async (context) => {
     for (const name of kept) cpSync(join(founder.folder, name), join(backup, name), { recursive: true });
     founder.port = await freePort();
     await club.serve();
-    await eventually(() => Promise.resolve(assert.match(founder.log, /address has changed from .* restore from their words/)));
+    await eventually(() => Promise.resolve(assert.match(founder.log, /address has changed from .* restore from their seed phrases/)));
     for (const phone of [mia, bar]) {
       await phone.open(founder.invitation);
       await phone.sees(/This club has moved here/, "moved");

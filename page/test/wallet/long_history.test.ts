@@ -76,7 +76,7 @@ void test("a bar with a long history saves only its news, in two tabs, and crumb
   const coins = (await founder.call("listunspent")) as { txid: string; vout: number }[];
   assert.ok(new Set(coins.map(({ txid, vout }) => txid + vout)).size > 256);
 
-  for (const name of ["Settings", "Remove this wallet", "I have my words", "Remove it"]) await bar.press(name);
+  for (const name of ["Settings", "Remove this wallet", "I have my seed phrase", "Remove it"]) await bar.press(name);
   await eventually(async () => assert.deepEqual(await bar.tab.evaluate(storedRecords), []));
   assert.deepEqual([...bar.tab.errors, ...second.tab.errors], []);
 });

@@ -72,7 +72,7 @@ void test("a damaged record is explained, and the words replace it", async (cont
   await mia.sees(/The wallet in this browser is damaged/);
   await mia.open(invitation);
   await mia.sees(/The wallet in this browser is damaged/, "record");
-  await mia.press("I have my words");
+  await mia.press("I have my seed phrase");
   await mia.press("Remove it");
   await mia.press("Restore from seed phrase");
   await mia.restore(mia.words);

@@ -126,7 +126,7 @@ void test("a member sees every screen", async (context) => {
   await context.test("the words replace a forgotten password, and the notes stay", async () => {
     await mia.press("I forgot my password");
     await mia.restore(`${"abandon ".repeat(11)}about`);
-    await mia.sees(/These are the words of another wallet/);
+    await mia.sees(/This is the seed phrase of another wallet/);
     await mia.type("Your seed phrase", mia.words.toUpperCase());
     await mia.choosePassword("Restore the wallet", "new");
     await mia.sees(/<img/);
@@ -153,7 +153,7 @@ void test("a member sees every screen", async (context) => {
     await ben.seesBalance("0.00");
     await mia.page.goBack();
     await mia.press("Remove this wallet");
-    await mia.press("I have my words");
+    await mia.press("I have my seed phrase");
     await mia.inspect("remove");
     await mia.press("Remove it");
     await mia.sees(/A wallet on this phone/);
