@@ -76,7 +76,8 @@ class RpcTest(ProgramTest):
             answer = json.dumps({"error": {"code": number, "message": "why"}, "id": 1}).encode()
             refused = self.rpc("x", answer=answer)
             self.assertEqual(refused.returncode, code)
-            self.assertEqual(refused.stderr.splitlines()[0], f"bezant: error: why ({number})")
+            self.assertEqual(refused.stderr, f"bezant: error: why ({number})\n"
+                             "  'bezant rpc help METHOD' explains the arguments and the error codes\n")
 
     def test_names_problems_with_the_node(self):
         self.node.status = 401
