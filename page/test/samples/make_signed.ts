@@ -8,7 +8,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { programPath } from "../browser/program";
 import { eventually, openBrowser } from "../browser/visit";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 import { Founder } from "../wallet/founder";
 import { ChromiumPhone, password, phoneSize } from "../wallet/phone";
 import { folder, keepClub, note, payee } from "./making";

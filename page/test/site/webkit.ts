@@ -10,6 +10,7 @@ import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scratchFolder } from "../browser/program";
 import type { OtherHost } from "../class/other_host";
+import { freePort } from "../free_port";
 import { forwardUpgrade } from "../upgrade";
 
 /** The browser uses no service of the user's desktop, and starts none that would outlive it. */
@@ -24,14 +25,6 @@ const noDesktop = {
 async function listen(server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
   return (server.address() as AddressInfo).port;
-}
-
-/** For programs that cannot choose a port and tell it, such as WebKitWebDriver. */
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  const port = await listen(server);
-  await once(server.close(), "close");
-  return port;
 }
 
 /**

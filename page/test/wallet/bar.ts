@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { violationsIn } from "../axe";
 import { browserOnOtherHost } from "../class/other_host";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 import { Founder } from "./founder";
 import { ChromiumPhone, password, phoneSize, type Phone } from "./phone";
 

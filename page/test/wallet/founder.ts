@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import { programPath, scratchFolder } from "../browser/program";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 
 const password = ["--password-file", "password"];
 const hashRate = ["--hash-rate", "1000"];

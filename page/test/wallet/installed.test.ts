@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
 import { eventually } from "../browser/visit";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
 

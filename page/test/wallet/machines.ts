@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { scratchFolder } from "../browser/program";
 import { eventually, openBrowser } from "../browser/visit";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
 

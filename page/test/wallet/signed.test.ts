@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
 import { browserOnOtherHost, otherHost } from "../class/other_host";
-import { freePort } from "../site/webkit";
+import { freePort } from "../free_port";
 import { payByPasting } from "./bar";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
