@@ -12,6 +12,16 @@ from pathlib import Path
 SILENCE_SECONDS = 1200
 
 
+def next_output(screen: int) -> bytes:
+    """Waits for more output on a pseudo-terminal. Returns no bytes once its writers have gone and all is read.
+
+    If the last writer writes and leaves during a read, Linux may report the end too early. A second read gets the rest."""
+    for _ in range(2):
+        with suppress(OSError):
+            return os.read(screen, 65_536)
+    return b""
+
+
 class Terminal:
     def __init__(self, command: str, folder: Path, environment: dict[str, str], patience: int = SILENCE_SECONDS) -> None:
         self.patience = patience
@@ -35,10 +45,9 @@ class Terminal:
         """Waits for more output. Returns False at its end."""
         if not select.select([self.screen], [], [], self.patience)[0]:
             raise self.failure(f"it was silent for {self.patience} s")
-        with suppress(OSError):
-            self.output += os.read(self.screen, 65_536)
-            return True
-        return False
+        piece = next_output(self.screen)
+        self.output += piece
+        return bool(piece)
 
     def wait_for(self, pattern: str) -> re.Match[str]:
         while not (found := re.search(pattern, "\n".join(self.lines()))):

@@ -8,9 +8,14 @@ import select
 import stat
 import struct
 import subprocess
+import sys
 import unittest
+from pathlib import Path
 
 from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, TIMEOUT_SECONDS, ProgramTest
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from terminal import next_output  # noqa: E402
 
 WORDS = "legal winner thank year wave sausage worth useful legal winner thank yellow"
 # docs/formats.md, "Wallet file": the first key of these words on a test network.
@@ -62,11 +67,8 @@ class WalletTest(ProgramTest):
             os.execv(program, [program, "wallet", *map(str, arguments)])
         printed = b""
         keys = list(keys)
-        while select.select([terminal], [], [], TIMEOUT_SECONDS)[0]:
-            try:
-                printed += os.read(terminal, 65536)
-            except OSError:  # the program has ended
-                break
+        while select.select([terminal], [], [], TIMEOUT_SECONDS)[0] and (piece := next_output(terminal)):
+            printed += piece
             if keys and printed.rstrip(b" ").endswith((b":", b"[y/N]")):
                 os.write(terminal, keys.pop(0))
         os.close(terminal)

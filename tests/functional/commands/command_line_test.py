@@ -9,14 +9,14 @@ import re
 import subprocess
 import sys
 import unittest
-from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1]))
+sys.path += map(str, Path(__file__).resolve().parents[1:3])
 from support.light_wallets import PASSWORD  # noqa: E402
 from support.own_money import OwnMoneyTest  # noqa: E402
 from support.program import GOOD, USAGE, ProgramTest, bezant  # noqa: E402
+from terminal import next_output  # noqa: E402
 
 # These run until Ctrl+C, print a document or a node's own JSON, or only write the files that their arguments name.
 REPORT_NOTHING = {"class", "club", "node", "rpc", "config", "help", "man", "completions", "site", "lab site", "lab init"}
@@ -58,9 +58,8 @@ def on_terminal(folder, *words):
                           stdout=terminal, stderr=terminal, start_new_session=True) as process:
         os.close(terminal)
         shown = b""
-        with suppress(OSError):
-            while piece := os.read(screen, 65_536):
-                shown += piece
+        while piece := next_output(screen):
+            shown += piece
     os.close(screen)
     text = re.sub(r"\x1b\[[\d;]*[A-Za-z]", "", shown.decode())
     return process.returncode, "\n".join(line.rpartition("\r")[2] for line in text.split("\r\n"))
