@@ -25,6 +25,8 @@ enum EclipseMoment : std::uint64_t {
 
 constexpr std::uint32_t aliases_max = 512;
 constexpr std::size_t dials_at_first = 16;
+/// A participant's default number of inbound slots is more than the attacker itself can hold.
+constexpr std::size_t connections_max = 1'024;
 /// By then the honest participants know each other.
 constexpr Duration first_dial = seconds(900);
 /// The time between two rounds of addresses. In that time a peer accepts as many addresses as the
@@ -119,7 +121,7 @@ void Eclipse::restart(AttackControl& control) {
     }
     plan_.visible_height = victim->chain().height();
     plan_.sends_addresses = false;
-    plan_.connections = inbound_slots_;
+    plan_.connections = std::min(inbound_slots_, connections_max);
     control.inflict(fault_of(FaultKind::crash, victim_, {}));
     control.inflict(fault_of(FaultKind::restart, victim_, down_time));
     control.wake(read_book, down_time + milliseconds(1));

@@ -106,6 +106,14 @@ TEST(Eclipse, CannotFillMoreSlotsThanItHasGroups) {
         << "although most addresses that it knows are the attacker's";
 }
 
+TEST(Eclipse, TheDefaultInboundSlotsDoNotStopTheRun) {
+    Scenario scenario = eclipsed(1);
+    scenario.participant.inbound_slots = ParticipantOptions{}.inbound_slots;
+    const AttackRun run{std::move(scenario), star_of_acquaintances()};
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
+    EXPECT_GT(run.figure("inbound_after").value, 0.99);
+}
+
 TEST(EclipseModel, ReachesAsManyBucketsAsTheRealHashesDo) {
     const AddressBookLimits limits{.new_buckets = 64,
                                    .tried_buckets = 16,
