@@ -2,10 +2,16 @@
 # The WebAssembly modules: the simulator, bezant.wasm.gz; the phone of a student, phone.wasm.gz; the light wallet, wallet.wasm.gz;
 # the lab's judge, lab.wasm.gz. Each page builds only its own (BezantSite.cmake).
 set(folder ${PROJECT_SOURCE_DIR}/src/wasm)
-# Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB.
+# Most of a run's time is spent in these layers. The others are optimised for size.
 foreach(layer base crypto chain participant)
   target_compile_options(bezant_${layer} PRIVATE -O2)
 endforeach()
+# These layers are the largest part of the site, so they give up some speed. The same option would slow the wallet's layers.
+if(NOT BEZANT_QUICK)
+  foreach(layer sim report web)
+    target_compile_options(bezant_${layer} PRIVATE -Oz)
+  endforeach()
+endif()
 set(exports request_buffer answer reply_data reply_bytes reply_type advance)
 list(TRANSFORM exports PREPEND LINKER:--export=)
 find_program(GZIP gzip REQUIRED)
