@@ -19,7 +19,8 @@ set(languages ${PROJECT_SOURCE_DIR}/page/languages)
 file(GLOB language_sources CONFIGURE_DEPENDS ${languages}/*.po ${languages}/*.ts)
 # A language that is removed changes only this list.
 file(CONFIGURE OUTPUT ${page_folder}/languages.txt CONTENT "${language_sources}")
-set(catalogues ${page_folder}/lessons_catalogue.js ${page_folder}/class_catalogue.js ${page_folder}/wallet_catalogue.js)
+set(catalogues served lessons class wallet)
+list(TRANSFORM catalogues REPLACE ".+" "${page_folder}/\\0_catalogue.js")
 add_custom_command(
   OUTPUT ${catalogues}
   DEPENDS ${language_sources} ${page_folder}/languages.txt ${PROJECT_SOURCE_DIR}/page/src/language/catalogue.ts
@@ -28,18 +29,20 @@ add_custom_command(
   COMMENT "Compiling the translations"
   VERBATIM)
 
-set(page_files index.html.gz main.js.gz main.css.gz index.html.br main.js.br main.css.br)
-list(TRANSFORM page_files PREPEND ${page_folder}/)
+file(GLOB translations RELATIVE ${PROJECT_SOURCE_DIR}/page ${languages}/*.po)
+list(TRANSFORM translations REPLACE "po$" json)
+set(page_names index.html main.js main.css ${translations})
+list(TRANSFORM page_names REPLACE ".+" "${page_folder}/\\0.gz" OUTPUT_VARIABLE page_files)
 add_custom_command(
-  OUTPUT ${page_files} ${page_folder}/main.js ${page_folder}/main.css
+  OUTPUT ${page_files}
   DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html
-  COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/main.tsx --outdir=${page_folder}
-          --inject:${page_folder}/lessons_catalogue.js
+  COMMAND ${page_bundler} main=${PROJECT_SOURCE_DIR}/page/src/served.ts --outdir=${page_folder}
+          --inject:${page_folder}/served_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/index.html ${page_folder}/index.html
-  COMMAND ${GZIP} --best --no-name --keep --force index.html main.js main.css
   COMMAND ${NODE} -e "process.argv.slice(1).map(name => fs.writeFileSync(name + '.br', zlib.brotliCompressSync(fs.readFileSync(name))))"
-          index.html main.js main.css
+          ${page_names}
+  COMMAND ${GZIP} --best --no-name --keep --force ${page_names}
   WORKING_DIRECTORY ${page_folder}
   COMMENT "Bundling the page"
   VERBATIM)
-bezant_embed(bezant_http page_files.cpp embed_page.cmake "Embedding the page" INPUTS ${page_files})
+bezant_embed(bezant_http page_files.cpp embed_page.cmake "Embedding the page" INPUTS ${page_files} WITH -DFOLDER=${page_folder})

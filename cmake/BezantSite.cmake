@@ -78,10 +78,11 @@ endfunction()
 
 bezant_page(
   lessons_site ${site_folder} bezant
-  DEPENDS ${module_folder}/licences.txt ${page_folder}/main.js ${page_folder}/main.css
+  DEPENDS ${module_folder}/licences.txt ${catalogues}
+  COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/main.tsx --outdir=${site_folder} --inject:${page_folder}/lessons_catalogue.js
   COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/worker/worker.ts --outdir=${site_folder}
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/site.html ${site_folder}/index.html
-  COMMAND ${CMAKE_COMMAND} -E copy ${page_folder}/main.js ${page_folder}/main.css ${module_folder}/licences.txt ${site_folder})
+  COMMAND ${CMAKE_COMMAND} -E copy ${module_folder}/licences.txt ${site_folder})
 
 bezant_page(
   class_site ${site_folder}/class phone

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Usage: compile LANGUAGES OUTPUT
 // Writes a script for each translated page that sets its `Catalogue`. A page gets no message that only other pages use.
-import { writeFileSync } from "node:fs";
+// The page that the program serves gets the lessons' catalogue without translations, and a file for each language.
+import { mkdirSync, writeFileSync } from "node:fs";
 import { type PoFile, poFilesIn, readPoFile } from "./po_file";
 
 const sourcesOfPage = {
@@ -12,12 +13,17 @@ const sourcesOfPage = {
 
 const isShared = (source: string): boolean => !Object.values(sourcesOfPage).some((pattern) => pattern.test(source));
 
-function scriptOf(files: PoFile[], sources: RegExp): string {
+function idsOf(files: PoFile[], sources: RegExp): string[] {
   const used = files.flatMap(({ messages }) => [...messages]).filter(([, each]) => each.files.some((source) => sources.test(source) || isShared(source)));
-  const ids = [...new Set(used.map(([id]) => id))];
-  const languages = files.map(({ tag, isByModel, pluralRule, messages }) => {
-    const data = JSON.stringify({ tag, isByModel, messages: ids.map((id) => messages.get(id)?.forms ?? []) });
-    return `{ ...${data}, formOf: (n) => Number(${pluralRule}) }`;
+  return [...new Set(used.map(([id]) => id))];
+}
+
+const formsOf = ({ messages }: PoFile, ids: string[]): string[][] => ids.map((id) => messages.get(id)?.forms ?? []);
+
+function scriptOf(files: PoFile[], ids: string[], translated = ids): string {
+  const languages = files.map((file) => {
+    const data = JSON.stringify({ tag: file.tag, isByModel: file.isByModel, messages: formsOf(file, translated) });
+    return `{ ...${data}, formOf: (n) => Number(${file.pluralRule}) }`;
   });
   return `globalThis.bezantCatalogue = { ids: ${JSON.stringify(ids)}, languages: [${languages.join()}] };\n`;
 }
@@ -25,7 +31,11 @@ function scriptOf(files: PoFile[], sources: RegExp): string {
 try {
   const [folder, output] = process.argv.slice(2);
   const files = poFilesIn(folder).map(readPoFile);
-  for (const [page, sources] of Object.entries(sourcesOfPage)) writeFileSync(`${output}/${page}_catalogue.js`, scriptOf(files, sources));
+  for (const [page, sources] of Object.entries(sourcesOfPage)) writeFileSync(`${output}/${page}_catalogue.js`, scriptOf(files, idsOf(files, sources)));
+  const ids = idsOf(files, sourcesOfPage.lessons);
+  writeFileSync(`${output}/served_catalogue.js`, scriptOf(files, ids, []));
+  mkdirSync(`${output}/languages`, { recursive: true });
+  for (const file of files) writeFileSync(`${output}/languages/${file.tag}.json`, JSON.stringify(formsOf(file, ids)));
 } catch (error) {
   console.error(`error: ${(error as Error).message}`);
   process.exitCode = 1;

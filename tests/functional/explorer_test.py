@@ -27,7 +27,8 @@ class ExplorerTest(ProgramTest):
         return response, response.read()
 
     def test_serves_the_page_without_the_cookie(self):
-        for path, part in (("/", b'id="page"'), ("/main.js", b"api/start"), ("/main.css", b"--first:")):
+        for path, part in (("/", b'id="page"'), ("/main.js", b"api/start"), ("/main.css", b"--first:"),
+                           ("/languages/de.json", b"Betrag")):
             response, body = self.ask(path, **{"Accept-Encoding": "gzip"})
             self.assertEqual(response.status, 200)
             self.assertIn(part, gzip.decompress(body))

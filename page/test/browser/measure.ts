@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
+import { poFilesIn, readPoFile } from "../../languages/po_file";
 import { blockNumber } from "../../src/numbers";
 import { largeRun, secondsBetweenBlocks } from "./large_run";
 import { notePlaying, playingSince } from "./playing";
@@ -36,6 +37,16 @@ async function firstLoad({ page, program }: Visitor): Promise<{ bytes: number; m
       milliseconds: performance.getEntriesByName("usable")[0].startTime,
     };
   });
+}
+
+async function largestTranslatedLoad(browser: Browser, program: Program): Promise<number> {
+  let largest = 0;
+  for (const { tag } of poFilesIn("languages").map(readPoFile)) {
+    const page = await browser.newPage({ locale: tag });
+    largest = Math.max(largest, (await firstLoad(new Visitor(page, program))).bytes);
+    await page.close();
+  }
+  return largest;
 }
 
 /** Frames a second while the page plays and blocks are on their way. */
@@ -77,6 +88,8 @@ try {
   const visitor = new Visitor(await browser.newPage({ viewport: { width: 1280, height: 720 } }), program);
   const { bytes, milliseconds } = await firstLoad(visitor);
   console.log(`first load: ${bytes} bytes (fewer than ${mostBytes})`);
+  const translatedBytes = await largestTranslatedLoad(browser, program);
+  console.log(`first load in the largest translation: ${translatedBytes} bytes (fewer than ${mostBytes})`);
   console.log(`usable after ${milliseconds.toFixed(0)} ms (1000)`);
   const firstBlock = (await visitor.run()).blocks[blockNumber(1)].found ?? 0;
   console.log(`ten participants: ${(await frameRate(visitor, firstBlock)).toFixed(0)} frames a second (60)`);
@@ -86,7 +99,7 @@ try {
   const [site, file] = [await serveSite(), writeSite("bezant.html")];
   const siteBytes = await measureSite(browser, "site", site.address, Array.from(site.parts.values()));
   const fileBytes = await measureSite(browser, "single file", pathToFileURL(file).href, [readFileSync(file)]);
-  if (bytes >= mostBytes) throw new Error("the page is too large");
+  if (Math.max(bytes, translatedBytes) >= mostBytes) throw new Error("the page is too large");
   if (siteBytes > mostSiteBytes.site || fileBytes > mostSiteBytes["single file"]) throw new Error("the site is too large");
 } finally {
   await browser.close();

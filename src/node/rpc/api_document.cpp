@@ -22,7 +22,7 @@ A node answers calls on loopback, over HTTP/1.1 with keep-alive and pipelining. 
 | `POST /` | [JSON-RPC 2.0](#json-rpc), with the methods below | needed |
 | `POST /longpoll`, `GET /longpoll` | [getwork](#getwork) as soon as the tip changes | needed |
 | `GET /events` | [events](#events) over a WebSocket | needed |
-| `GET /`, `GET /main.js`, `GET /main.css` | the [explorer](node.md#two-nodes), a page for browsers | none |
+| `GET /`, `GET /main.js`, `GET /main.css`, `GET /languages/TAG.json` | the [explorer](node.md#two-nodes), a page for browsers | none |
 | `GET /api/start` | an object with `kind` (always `node`), `version` and `network`, for this page | none |
 | `GET /rest/…` | [public data](#rest) | none |
 | `GET /metrics` | metrics for Prometheus | none |

@@ -36,12 +36,14 @@ std::string_view content_type_of_file(std::string_view name) {
 }
 
 std::optional<HttpResponse> page_file(std::string_view path, Framing framing) {
+    if (!path.starts_with('/') || path == "/index.html") return std::nullopt;
     const auto files = page_files();
-    const auto file = std::ranges::find(files, path, &PageFile::path);
+    const auto file =
+        std::ranges::find(files, path == "/" ? "index.html" : path.substr(1), &PageFile::name);
     if (file == files.end()) return std::nullopt;
     std::string policy{content_policy};
     if (framing == Framing::none) policy += "; frame-ancestors 'none'";
-    return HttpResponse{.content_type = file->content_type,
+    return HttpResponse{.content_type = content_type_of_file(file->name),
                         .body = std::string{file->gzip},
                         .more_headers = {{"Content-Encoding", "gzip"},
                                          {"Content-Security-Policy", policy},
