@@ -25,23 +25,25 @@ add_custom_command(
   OUTPUT ${catalogues}
   DEPENDS ${language_sources} ${page_folder}/languages.txt ${PROJECT_SOURCE_DIR}/page/src/language/catalogue.ts
   COMMAND ${page_bundler} ${languages}/compile.ts --platform=node --outfile=${page_folder}/compile_languages.cjs
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${page_folder}/languages
   COMMAND ${NODE} ${page_folder}/compile_languages.cjs ${languages} ${page_folder}
   COMMENT "Compiling the translations"
   VERBATIM)
 
-file(GLOB translations RELATIVE ${PROJECT_SOURCE_DIR}/page ${languages}/*.po)
-list(TRANSFORM translations REPLACE "po$" json)
-set(page_names index.html main.js main.css ${translations})
+set(page_names index.html main.js main.css)
 list(TRANSFORM page_names REPLACE ".+" "${page_folder}/\\0.gz" OUTPUT_VARIABLE page_files)
+# Only compile.ts knows the tags that name the translations, so the compression takes what it finds in their folder.
+string(CONCAT compress "process.argv.slice(1)"
+              ".concat(fs.readdirSync('languages').filter(name => name.endsWith('.json')).map(name => 'languages/' + name))"
+              ".forEach(name => (fs.writeFileSync(name + '.br', zlib.brotliCompressSync(fs.readFileSync(name))),"
+              " fs.writeFileSync(name + '.gz', zlib.gzipSync(fs.readFileSync(name), {level: 9}))))")
 add_custom_command(
   OUTPUT ${page_files}
   DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html
   COMMAND ${page_bundler} main=${PROJECT_SOURCE_DIR}/page/src/served.ts --outdir=${page_folder}
           --inject:${page_folder}/served_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/index.html ${page_folder}/index.html
-  COMMAND ${NODE} -e "process.argv.slice(1).map(name => fs.writeFileSync(name + '.br', zlib.brotliCompressSync(fs.readFileSync(name))))"
-          ${page_names}
-  COMMAND ${GZIP} --best --no-name --keep --force ${page_names}
+  COMMAND ${NODE} -e ${compress} ${page_names}
   WORKING_DIRECTORY ${page_folder}
   COMMENT "Bundling the page"
   VERBATIM)

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Makes a C++ file that holds the compressed files of the page, so that the program needs none of its source tree.
-# Each input is a file NAME.gz in the folder, and has NAME.br beside it.
+# Each input is a file NAME.gz in the folder, and has NAME.br beside it. The files in its subfolder `languages` are added.
 # Run as: cmake -DOUTPUT=FILE -DFOLDER=FOLDER "-DINPUTS=FOLDER/index.html.gz;FOLDER/main.js.gz" -P embed_page.cmake
-foreach(input IN LISTS INPUTS)
+file(GLOB translations ${FOLDER}/languages/*.gz)
+foreach(input IN LISTS INPUTS translations)
   file(RELATIVE_PATH name ${FOLDER} ${input})
   string(REGEX REPLACE "\\.gz$" "" name ${name})
   string(MAKE_C_IDENTIFIER ${name} array)

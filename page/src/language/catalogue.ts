@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The translations that the build puts in front of a page's script (page/languages/compile.ts).
+// The page that the program serves loads the messages of its language later (served.ts).
 
 export interface Language {
   /** As in BCP 47: "de", "pt-BR". */

@@ -11,9 +11,19 @@ const pseudo: Language = { ...english, tag: pseudoTag, isByModel: true };
 export const offeredLanguages = [english, ...languages];
 const known = [...offeredLanguages, pseudo];
 const chosenTag = languages.length > 0 ? takeLanguage(known.map(({ tag }) => tag)) : "en";
-export const chosenLanguage = known.find(({ tag }) => tag === chosenTag) ?? english;
+export let chosenLanguage = known.find(({ tag }) => tag === chosenTag) ?? english;
 let spoken = chosenLanguage;
 let isLaboratory = ids.length === 0;
+
+/** Gives the chosen language its messages, on a page whose catalogue has none. If `load` fails, the page is English. */
+export async function loadMessages(load: (tag: string) => Promise<Language["messages"]>): Promise<void> {
+  if (!languages.includes(chosenLanguage)) return;
+  try {
+    chosenLanguage.messages = await load(chosenLanguage.tag);
+  } catch {
+    spoken = chosenLanguage = english;
+  }
+}
 
 /** The laboratory is English, and so is what it shares with the translated pages. */
 export function keepEnglish(isEnglish: boolean): void {

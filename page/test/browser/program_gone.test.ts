@@ -55,3 +55,15 @@ visit("going back to a run that cannot be loaded keeps its address, and no actio
   assert.doesNotMatch(page.url(), /do=pay/);
   visitor.forget("net::ERR_");
 });
+
+visit("a page whose translation does not come is English throughout, and the language can be chosen again", async (visitor) => {
+  const { page } = visitor;
+  await page.route("**/languages/*", (route) => route.fulfill({ status: 404, json: { what: "gone" } }));
+  await page.goto(`${visitor.address}#step=start&lang=de`);
+  assert.equal(await page.getByLabel("Language").inputValue(), "en");
+  assert.equal(await page.locator("html").getAttribute("lang"), "en");
+  await page.unrouteAll();
+  await page.getByLabel("Language").selectOption("de");
+  await page.getByLabel("Sprache").waitFor();
+  visitor.forget("status of 404");
+});
