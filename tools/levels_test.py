@@ -124,7 +124,7 @@ class Selection(unittest.TestCase):
         r"wallet\..*": ["bezant", "module/wallet.wasm", *(f"page/src/wallet/{name}" for name in (
             "main.tsx", "worker/worker.ts", "offline.ts", "wallet.webmanifest", "icon.svg"))],
         r"class\..*": ["module/phone.wasm", *(f"page/src/class/{name}/main.tsx" for name in ("phone", "wall", "rooms"))],
-        r"browser\.(actions|attack|lessons)|truth\..*": ["bezant", "page/src/served.ts"],
+        r"browser\.(actions|attack|lessons)|truth\..*": ["bezant", "page/src/served.ts", "page/src/main.tsx"],
         r"main\.python|python\.(page|sweep|world)": ["python"],
         r"main\.site": ["module/bezant.wasm", "page/src/worker/worker.ts"],
         r"main\.run": ["bezant_simulate"],
