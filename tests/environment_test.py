@@ -326,13 +326,19 @@ class FirstRun(System):
         return [call.split()[-1] for call in self.calls("ninja")]
 
     def test_a_command_builds_only_the_page_that_it_may_serve(self):
-        for words in ("node --index --serve-wallets 0.0.0.0:1", "node --serve-wallets=a:1", "node --config a"):
+        for words in ("node --index --serve-wallets 0.0.0.0:1", "node --serve-wallets=a:1", "node --config a", "node --join a"):
             self.assertEqual(self.targets_for(words), ["wallet_site", "bezant"], words)
         self.assertEqual(self.targets_for("class"), ["class_site", "bezant"])
         self.assertEqual(self.targets_for("site out"), ["lessons_site", "bezant_simulate"])
         self.assertEqual(self.targets_for("lab site lab.html"), ["lab_site", "bezant"])
         for words in ("lab init site", "lab site --help", "node --mine 1", "node --serve-wallets a:1 --help", "class -h",
                       "wallet balance"):
+            self.assertEqual(self.targets_for(words), ["bezant"], words)
+
+    def test_a_club_in_a_new_clone_does_not_lack_the_page_for_phones(self):
+        for words in ("club chess", "club chess --join a"):
+            self.assertEqual(self.targets_for(words), ["wallet_site", "bezant"], words)
+        for words in ("club", "club --help"):
             self.assertEqual(self.targets_for(words), ["bezant"], words)
 
     def test_a_node_starts_where_its_page_cannot_be_built(self):
