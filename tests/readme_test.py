@@ -98,8 +98,10 @@ class Doors(NewUser):
         self.paste(README["Run a network"])
         self.found_a_club()
         self.assertFalse((self.project / "build/release").exists(), "a club needs only the quick build")
-        wallets = [path.name for path in self.project.glob("ada.*")]
-        self.assertEqual(subprocess.check_output(["git", "check-ignore", *wallets], cwd=ROOT, text=True).split(), wallets)
+        secrets = [f"chess/{name}" for name in ("wallet.bzw", "wallet.bzw.db", "signer.key", "identity.key", ".cookie")]
+        self.assertEqual([name for name in secrets if (self.project / name).exists()], secrets)
+        ignored = subprocess.run(["git", "check-ignore", *secrets], cwd=ROOT, text=True, stdout=subprocess.PIPE).stdout
+        self.assertEqual(ignored.split(), secrets, "a founder who works in the clone cannot commit the club's keys")
 
     def test_no_other_section_has_commands(self) -> None:
         self.assertEqual([heading for heading, commands in README.items() if commands],
