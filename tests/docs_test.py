@@ -25,6 +25,10 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 # The name of a command and of its subcommand; then its arguments, up to the end of the quotation or a shell's operator.
 COMMAND = re.compile(r"\bbezant ([a-z]+(?: [a-z][a-z-]+(?![\w./]))?)((?:\$\([^)]*\)|[^`|;&)\n])*)")
 
+# Where a command names a password, a sheet of vouchers, a wallet or its backup, a seed phrase, or the folder of a class.
+SECRET_FILES = (r"--password-file (\w+)", r"wallet vouchers .*--sheet (\S+)", r"wallet (?:create|restore|backup \S+) ([\w$]\S*)",
+                r"wallet create .* > ([^\s;]+)", r"bezant class (\w+)")
+
 
 def prepare(folder, program):
     for entry in ROOT.iterdir():
@@ -100,6 +104,17 @@ class Documents(unittest.TestCase):
                 source = (ROOT / "docs" / path).read_text()
             for text in [name, *excerpt.splitlines()]:
                 self.assertTrue(text == "…" or text in source, text)
+
+    def test_git_does_not_offer_to_commit_the_secrets_that_a_guide_leaves_in_a_clone(self):
+        blocks = "\n".join(block[0] for path in documents() for block in FENCE.finditer(path.read_text()))
+        names = sorted({name for pattern in SECRET_FILES for name in re.findall(pattern, blocks)})
+        self.assertLessEqual({"vouchers.html", "may.backup", "$who.words", "password", "monday"}, set(names))
+        files = [f"{name}/class.json" if f"bezant class {name}" in blocks else name for name in names]
+        with tempfile.TemporaryDirectory() as clone:
+            subprocess.run(["git", "init", "--quiet", clone], check=True)
+            (Path(clone) / ".gitignore").write_bytes((ROOT / ".gitignore").read_bytes())
+            ignored = subprocess.run(["git", "check-ignore", *files], cwd=clone, text=True, stdout=subprocess.PIPE).stdout
+        self.assertEqual(ignored.split(), files)
 
     def test_the_glossary_has_the_words_that_people_search_for(self):
         glossary = (ROOT / "docs/glossary.md").read_text()
