@@ -41,6 +41,17 @@ std::string advice_on_lost_consent(const std::optional<EpochId>& epoch) {
         epoch_name(*epoch));
 }
 
+/// A key that has left the present epoch cannot tell whether the club has signed blocks elsewhere.
+std::string advice_on_lost_blocks(const SignedChain& chain) {
+    return fmt::format(
+        "{}. Only if none is left, {}",
+        chain.lost_epoch()
+            ? "this key has accepted a forced handover, so this node may lack "
+              "signed blocks: start and connect a node that has the club's chain"
+            : "this node lacks signed blocks: start and connect a node that has them",
+        way_to_force(chain));
+}
+
 std::string advice_without_peers(const SignedChain& chain) {
     return fmt::format(
         "no peer is connected, so payments wait for {}: the log says why connections fail; "
@@ -80,10 +91,7 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
                 "resume'",
                 warning_of_other_signers);
         case Hindrance::lost_blocks:
-            return fmt::format(
-                "this node lacks signed blocks: start and connect a node that has them. Only if "
-                "none is left, {}",
-                way_to_force(chain));
+            return advice_on_lost_blocks(chain);
         case Hindrance::no_peer:
             return advice_without_peers(chain);
         case Hindrance::no_known_peer:

@@ -84,6 +84,20 @@ class LoneSigner(ClubTest):
         self.at(ada, "signers", "accept", re.search(r"accept (\w{32})", advice)[1], "--yes")
         self.pay(ada, 1, height=3)
 
+    def test_a_signer_without_peers_was_told_that_she_lacks_blocks_which_she_had(self):
+        self.ben.stop()
+        self.ada.stop()
+        shutil.copytree(self.folder / "ada/data", self.folder / "ada/before")
+        ada = self.start("ada")
+        self.force(ada, "ada")
+        ada.stop()
+        shutil.rmtree(self.folder / "ada/data")
+        (self.folder / "ada/before").rename(self.folder / "ada/data")
+        ada = self.start("ada")
+        self.wait_for(ada, blocks=1, stop="missing_blocks", way_out="connect")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "forced handover, so this node may lack.*signers force")
+        self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
+
     def test_a_handover_to_a_key_that_never_ran_stopped_the_club(self):
         self.at(self.ada, "signers", "change", "next.bzh", "--signer", "ada/own.key", "--signer", "cy/own.key")
         refusal = bezant("signers", "submit", "next.bzh", "--data", "ada/data", folder=self.folder)

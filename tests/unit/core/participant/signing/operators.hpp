@@ -142,6 +142,17 @@ private:
         return left < quorum_of(list.size());
     }
 
+    /// Whether a lone signer has all her blocks of an epoch that she has left, and no other node is
+    /// left to show that the club is still in that epoch (invariant 8).
+    [[nodiscard]] bool lacks_witness(std::size_t i) {
+        const SignedChain& chain = club_[i].signing();
+        const EpochId& epoch = chain.epochs().current().id;
+        const VoteRecord& record = chain.record().value();
+        return std::ranges::count(club_.members, false, &Club::Member::is_gone) == 1 &&
+               chain.signs_alone() && record.is_closed(epoch) &&
+               record.votes.at(epoch).height.value <= club_[i].height();
+    }
+
     /// The member with the longest chain forces, as the manual says.
     bool force_at_last() {
         std::vector<std::size_t> all = running();
@@ -150,7 +161,8 @@ private:
                    last_resort_of(club_.hindrance(i)) == WayOut::force;
         };
         const auto has_reason = [&](std::size_t i) {
-            return lacks_signers(i) || club_.hindrance(i) == Hindrance::conflict;
+            return lacks_signers(i) || lacks_witness(i) ||
+                   club_.hindrance(i) == Hindrance::conflict;
         };
         if (std::ranges::none_of(all, advises)) return false;
         if (!club_.has_lost_block && std::ranges::none_of(all, has_reason)) {

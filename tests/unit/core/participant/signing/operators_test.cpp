@@ -99,6 +99,44 @@ TEST(Operators, FetchingAnewDoesNotBringBackTheRivalInTheRecord) {
     EXPECT_EQ(ada.forces, 0U);
 }
 
+/// Lets the lone signer force a handover by mistake, withdraw it, and fetch the old epoch's blocks.
+void force_and_withdraw(Club& club) {
+    club.mistakes.insert(club.force(0, {0}));
+    AdvisedOperator{club}.withdraw_mistake(0);
+    club.pass_time();
+}
+
+TEST(Operators, ALoneSignerCannotResumeAnEpochThatTheClubHasLeftByGoingOffline) {
+    Club club{1, {0}, {}};
+    club.world.pay(club[0]);
+    club.pass_time();
+    const std::string agreed = club.force(1, {1});
+    club.pass_time();
+    ASSERT_TRUE(club.accept(0, agreed));
+    club.pass_time();
+    force_and_withdraw(club);
+    ASSERT_EQ(club[0].height(), 1U);
+    for (std::size_t i = 1; i < Club::size; ++i) club.stop(i);
+    club.pass_time();
+    EXPECT_FALSE(club[0].signing().check_resume());
+    EXPECT_EQ(way_out_of(club.hindrance(0)), WayOut::connect);
+}
+
+TEST(Operators, ALoneSignerWhoHasWithdrawnAndLostAllPeersForcesAndKeepsHerBlocks) {
+    Club club{1, {0}, {}};
+    club.world.pay(club[0]);
+    club.pass_time();
+    const BlockHash paid = club[0].tip();
+    force_and_withdraw(club);
+    for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+    AdvisedOperator ada{club};
+    ada.recover();
+    EXPECT_EQ(club.breach, "");
+    EXPECT_EQ(ada.forces, 1U);
+    const BlockIndex first = club[0].participant->chain().block_at(Height{1});
+    EXPECT_EQ(club[0].archive.blocks()[first].hash, paid);
+}
+
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
     Club club{1, {0, 1}, {}};
     club.pass_time();
