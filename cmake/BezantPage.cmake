@@ -3,7 +3,6 @@
 # contains them compressed.
 find_program(ESBUILD esbuild REQUIRED)
 find_program(NODE NAMES node nodejs REQUIRED)
-find_program(GZIP gzip REQUIRED)
 set(BEZANT_NODE_PATH /usr/share/nodejs CACHE PATH "The folder that holds react, react-dom and gettext-parser")
 if(DEFINED ENV{BEZANT_NODE_PATH})
   set_property(CACHE BEZANT_NODE_PATH PROPERTY VALUE $ENV{BEZANT_NODE_PATH})
@@ -32,18 +31,13 @@ add_custom_command(
 
 set(page_names index.html main.js main.css)
 list(TRANSFORM page_names REPLACE ".+" "${page_folder}/\\0.gz" OUTPUT_VARIABLE page_files)
-# Only compile.ts knows the tags that name the translations, so the compression takes what it finds in their folder.
-string(CONCAT compress "process.argv.slice(1)"
-              ".concat(fs.readdirSync('languages').filter(name => name.endsWith('.json')).map(name => 'languages/' + name))"
-              ".forEach(name => (fs.writeFileSync(name + '.br', zlib.brotliCompressSync(fs.readFileSync(name))),"
-              " fs.writeFileSync(name + '.gz', zlib.gzipSync(fs.readFileSync(name), {level: 9}))))")
 add_custom_command(
   OUTPUT ${page_files}
-  DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html
+  DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html ${CMAKE_CURRENT_LIST_DIR}/compress_page.mjs
   COMMAND ${page_bundler} main=${PROJECT_SOURCE_DIR}/page/src/served.ts --outdir=${page_folder}
           --inject:${page_folder}/served_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/index.html ${page_folder}/index.html
-  COMMAND ${NODE} -e ${compress} ${page_names}
+  COMMAND ${NODE} ${CMAKE_CURRENT_LIST_DIR}/compress_page.mjs ${page_names}
   WORKING_DIRECTORY ${page_folder}
   COMMENT "Bundling the page"
   VERBATIM)

@@ -3,6 +3,7 @@
 # `bezant node --serve-wallets` (wallet_site) serve. They are pages and WebAssembly modules, which a second build of this project
 # makes in the folder `module`. Only who asks for one of these targets needs npm, and the group `site` of tools/packages.txt.
 # Once a page is built, it is installed with the program.
+find_program(GZIP gzip REQUIRED)
 set(site_folder ${PROJECT_BINARY_DIR}/site_files)
 set(class_sources ${PROJECT_SOURCE_DIR}/page/src/class)
 set(wallet_sources ${PROJECT_SOURCE_DIR}/page/src/wallet)
