@@ -45,7 +45,7 @@ std::string advice_on_lost_consent(const std::optional<EpochId>& epoch) {
 std::string advice_on_lost_blocks(const SignedChain& chain) {
     return fmt::format(
         "{}. Only if none is left, {}",
-        chain.lost_epoch()
+        chain.lost_epoch() && !chain.has_proof_of_later_blocks()
             ? "this key has accepted a forced handover, so this node may lack "
               "signed blocks: start and connect a node that has the club's chain"
             : "this node lacks signed blocks: start and connect a node that has them",

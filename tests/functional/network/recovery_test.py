@@ -98,6 +98,17 @@ class LoneSigner(ClubTest):
         self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "forced handover, so this node may lack.*signers force")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
+    def test_a_signer_whose_store_was_gone_was_told_only_that_she_may_lack_blocks(self):
+        self.pay(self.ada, 1, height=2)  # the key's own files hold its last block
+        self.ben.stop()
+        self.force(self.ada, "ada")
+        self.ada.stop()
+        shutil.rmtree(self.folder / "ada/data/store")
+        (self.folder / "ada/data/consent").unlink()
+        ada = self.start("ada")
+        self.wait_for(ada, blocks=0, stop="missing_blocks", way_out="connect")
+        self.assertIn("this node lacks signed blocks", self.ask(ada, "getsigninginfo")["advice"])
+
     def test_a_handover_to_a_key_that_never_ran_stopped_the_club(self):
         self.at(self.ada, "signers", "change", "next.bzh", "--signer", "ada/own.key", "--signer", "cy/own.key")
         refusal = bezant("signers", "submit", "next.bzh", "--data", "ada/data", folder=self.folder)

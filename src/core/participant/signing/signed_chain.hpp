@@ -77,6 +77,8 @@ public:
     /// Returns an epoch that the record has accepted, if the node has no consent for it any more.
     /// The name is the operator's own, so it may be shown as one to accept.
     [[nodiscard]] std::optional<EpochId> lost_epoch() const;
+    /// Whether the record or a peer's proof shows blocks of these signers that the node lacks.
+    [[nodiscard]] bool has_proof_of_later_blocks() const { return ahead_ || is_behind_record(); }
     /// Whether payments have waited too long.
     [[nodiscard]] bool is_late(Time now) const {
         return waits_since_ && now - *waits_since_ >= signing_patience;

@@ -149,7 +149,7 @@ private:
         const EpochId& epoch = chain.epochs().current().id;
         const VoteRecord& record = chain.record().value();
         return std::ranges::count(club_.members, false, &Club::Member::is_gone) == 1 &&
-               chain.signs_alone() && record.is_closed(epoch) &&
+               chain.signs_alone() && chain.lost_epoch() &&
                record.votes.at(epoch).height.value <= club_[i].height();
     }
 
