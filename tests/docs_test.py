@@ -110,6 +110,7 @@ class Documents(unittest.TestCase):
         names = sorted({name for pattern in SECRET_FILES for name in re.findall(pattern, blocks)})
         self.assertLessEqual({"vouchers.html", "may.backup", "$who.words", "password", "monday"}, set(names))
         files = [f"{name}/class.json" if f"bezant class {name}" in blocks else name for name in names]
+        files += ["beer.html", "chess/may.html"]  # a sheet of vouchers may have any name
         with tempfile.TemporaryDirectory() as clone:
             subprocess.run(["git", "init", "--quiet", clone], check=True)
             (Path(clone) / ".gitignore").write_bytes((ROOT / ".gitignore").read_bytes())
