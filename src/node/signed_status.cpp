@@ -32,13 +32,17 @@ std::string advice_on_conflict(const SignedChain& chain, bool is_settled) {
                           way_to_force(chain)));
 }
 
-std::string advice_on_lost_consent(const std::optional<EpochId>& epoch) {
+std::string advice_on_lost_consent(const SignedChain& chain) {
+    const auto epoch = chain.lost_epoch();
     if (!epoch) return "this key has once left these signers: run 'bezant signers resume'";
     return fmt::format(
         "this key has accepted a forced handover that the node has lost: connect a node that "
         "follows it, and run 'bezant signers accept {}'. If you have withdrawn it, run 'bezant "
-        "signers resume'",
-        epoch_name(*epoch));
+        "signers resume'{}",
+        epoch_name(*epoch),
+        chain.has_sealed_in_lost_epoch()
+            ? ", which gives up the blocks that this key has signed since the handover"
+            : "");
 }
 
 /// A key that has left the present epoch cannot tell whether the club has signed blocks elsewhere.
@@ -84,7 +88,7 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
         case Hindrance::fetching:
             return "this node is fetching signed blocks: wait";
         case Hindrance::lost_consent:
-            return advice_on_lost_consent(chain.lost_epoch());
+            return advice_on_lost_consent(chain);
         case Hindrance::other_signers:
             return fmt::format(
                 "this key does not sign, because {}. If the club has not, run 'bezant signers "

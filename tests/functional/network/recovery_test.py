@@ -84,19 +84,55 @@ class LoneSigner(ClubTest):
         self.at(ada, "signers", "accept", re.search(r"accept (\w{32})", advice)[1], "--yes")
         self.pay(ada, 1, height=3)
 
-    def test_a_signer_without_peers_was_told_that_she_lacks_blocks_which_she_had(self):
-        self.ben.stop()
+    def back_up_data(self):
+        """Returns Ada's node, which runs again. Her key's files are not in the backup."""
         self.ada.stop()
         shutil.copytree(self.folder / "ada/data", self.folder / "ada/before")
-        ada = self.start("ada")
-        self.force(ada, "ada")
+        return self.start("ada", listen=self.ada.address)
+
+    def restore_data(self, ada):
         ada.stop()
         shutil.rmtree(self.folder / "ada/data")
         (self.folder / "ada/before").rename(self.folder / "ada/data")
-        ada = self.start("ada")
+        return self.start("ada")
+
+    def prompt_of_force(self, node):
+        return self.at(node, "signers", "force", "--yes", *self.naming("ada"))
+
+    def test_a_force_undid_a_payment_that_the_files_of_the_key_held(self):
+        ada = self.back_up_data()
+        self.pay(ada, 5, height=2)
+        paid = self.at(ada, "rpc", "getblockhash", 2)
+        self.ben.stop()
+        self.force(ada, "ada")
+        ada = self.restore_data(ada)
+        self.wait_for(ada, blocks=1, stop="missing_blocks")
+        self.force(ada, "ada")
+        self.wait_for(ada, blocks=3)
+        self.assertEqual(self.at(ada, "rpc", "getblockhash", 2), paid)
+
+    def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):
+        self.ben.stop()
+        ada = self.back_up_data()
+        self.force(ada, "ada")
+        self.pay(ada, 5, height=3)
+        ada = self.restore_data(ada)
+        self.wait_for(ada, blocks=1, stop="missing_blocks", way_out="connect")
+        self.assertIn("this node lacks signed blocks", self.ask(ada, "getsigninginfo")["advice"])
+        self.start("cy", ada)
+        self.wait_for(ada, way_out="accept")
+        self.assertIn("gives up the blocks", self.ask(ada, "getsigninginfo")["advice"])
+        self.assertIn("known to exist", self.prompt_of_force(ada))
+
+    def test_a_signer_without_peers_was_told_that_she_lacks_blocks_which_she_had(self):
+        self.ben.stop()
+        ada = self.back_up_data()
+        self.force(ada, "ada")
+        ada = self.restore_data(ada)
         self.wait_for(ada, blocks=1, stop="missing_blocks", way_out="connect")
         self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "forced handover, so this node may lack.*signers force")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
+        self.assertNotIn("known to exist", self.prompt_of_force(ada))
 
     def test_a_signer_whose_store_was_gone_was_told_only_that_she_may_lack_blocks(self):
         self.pay(self.ada, 1, height=2)  # the key's own files hold its last block

@@ -100,9 +100,10 @@ Result<void> force_signers(const SignersFlags& flags) {
     auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     print_signers(named->list, Proposers::unknown);
-    print_fact("keeps",
-               fmt::format("the chain of this node, up to height {}", count_in(*info, "blocks")));
-    print_fact("undoes", text_in(*info, "stop") == "missing_blocks"
+    print_fact("keeps", fmt::format("the chain of this node, up to height {}, and any next block "
+                                    "in its key's files",
+                                    count_in(*info, "blocks")));
+    print_fact("undoes", member_of(*info, "later_blocks_proven") == json::value(true)
                              ? "later blocks, which are known to exist"
                              : "any other block that a node or wallet has");
     if (count_in(*info, "peer_blocks") > count_in(*info, "blocks"))

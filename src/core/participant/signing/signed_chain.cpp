@@ -136,9 +136,9 @@ void SignedChain::review(Turn& turn) {
 }
 
 /// Takes a block of the record or the notes that follows the tip. On the way to an accepted epoch
-/// only forced ones count, because the others may be of the branch that was left. A lone signer's
-/// block is final at once, and may be the rival that a backup has made. So what peers have goes
-/// first.
+/// only forced ones count, and those that its handovers name, because the others may be of the
+/// branch that was left. A lone signer's block is final at once, and may be the rival that a backup
+/// has made. So what peers have goes first.
 void SignedChain::take_own_blocks(Turn& turn) {
     const auto take_own = [&](const SignedBlock& block) {
         const Decision& decision = block.certificate.decision;
@@ -146,13 +146,22 @@ void SignedChain::take_own_blocks(Turn& turn) {
         const bool may_be_rival =
             wait_.awaited_peer && is_final &&
             (wait_.stage != Start::over || (ahead_ && ahead_->decision != decision));
-        if (!decision.is_forced() && (rejoining_ || may_be_rival)) return;
+        const bool is_accepted = decision.is_forced() || (is_final && is_required(decision.block));
+        if (!is_accepted && (rejoining_ || may_be_rival)) return;
         auto* const choice = std::get_if<RoundsChoice>(&choice_);
         (void)(choice != nullptr && !is_final ? take_proposed(turn, choice->rounds, block)
                                               : take_block(turn, block));
     };
     if (record_ && record_->proposal) take_own(*record_->proposal);
     for (const SignedBlock& block : notes_.blocks) take_own(block);
+}
+
+/// Whether the handovers of an accepted epoch that the chain has not reached name this block. Older
+/// versions only fetch such a block, and their records depend on that.
+bool SignedChain::is_required(const BlockName& block) const {
+    if (!rejoining_ || self_.options.version < window_protocol_version) return false;
+    const auto required = rejoining_->required.find(block.height);
+    return required != rejoining_->required.end() && required->second == block.hash;
 }
 
 /// Whether the record or the notes have a block of this height that follows the tip.

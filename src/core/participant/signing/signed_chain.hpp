@@ -77,8 +77,12 @@ public:
     /// Returns an epoch that the record has accepted, if the node has no consent for it any more.
     /// The name is the operator's own, so it may be shown as one to accept.
     [[nodiscard]] std::optional<EpochId> lost_epoch() const;
-    /// Whether the record or a peer's proof shows blocks of these signers that the node lacks.
-    [[nodiscard]] bool has_proof_of_later_blocks() const { return ahead_ || is_behind_record(); }
+    /// Whether there is a `lost_epoch`, and the key has sealed blocks there or on the way there.
+    [[nodiscard]] bool has_sealed_in_lost_epoch() const;
+    /// Whether the key's files or a verified certificate show signed blocks that the node lacks.
+    [[nodiscard]] bool has_proof_of_later_blocks() const {
+        return is_behind() || has_sealed_in_lost_epoch();
+    }
     /// Whether payments have waited too long.
     [[nodiscard]] bool is_late(Time now) const {
         return waits_since_ && now - *waits_since_ >= signing_patience;
@@ -205,6 +209,7 @@ private:
     void advance(Turn& turn);
     void review(Turn& turn);
     void take_own_blocks(Turn& turn);
+    [[nodiscard]] bool is_required(const BlockName& block) const;
     [[nodiscard]] bool has_own_child(Height height) const;
     [[nodiscard]] Verdict take_block(Turn& turn, const SignedBlock& given);
     [[nodiscard]] bool may_take(const Certificate& certificate) const;
@@ -318,12 +323,14 @@ private:
     void obey(Turn& turn, const SigningInput& input);
     void accept(Turn& turn, const Consent& consent);
     void force(Turn& turn, const Signers& signers);
+    void take_final_children(Turn& turn);
     void resume(Turn& turn);
     void note_block(Turn& turn, const SignedBlock& block);
     [[nodiscard]] Result<void> check_room() const;
 
     // Advice (signed_chain_advice.cpp).
     [[nodiscard]] bool is_conflict_settled_elsewhere() const;
+    [[nodiscard]] bool is_behind() const { return ahead_ || rejoining_ || is_behind_record(); }
     [[nodiscard]] bool is_behind_record() const;
     [[nodiscard]] bool has_closed_epoch() const;
     [[nodiscard]] bool is_named(PeerId peer) const;

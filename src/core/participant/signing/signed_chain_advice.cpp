@@ -76,6 +76,15 @@ std::optional<EpochId> SignedChain::lost_epoch() const {
     return found;
 }
 
+bool SignedChain::has_sealed_in_lost_epoch() const {
+    return lost_epoch() && std::ranges::any_of(record_.value().votes, [this](const auto& each) {
+               // A closed epoch may have been withdrawn long ago, so only its later blocks count.
+               const auto& [epoch, last] = each;
+               return epochs_.find(epoch) == nullptr &&
+                      last.height > (last.is_closed ? tip().height : Height{});
+           });
+}
+
 /// Whether a peer has reached, by ordinary handovers alone, a list that the conflict does not stop.
 bool SignedChain::is_conflict_settled_elsewhere() const {
     return std::ranges::any_of(peers_, [this](const auto& each) {

@@ -114,9 +114,29 @@ void SignedChain::accept(Turn& turn, const Consent& consent) {
     cut_at(turn, has_left ? height_kept_by(*target) : tip().height);
 }
 
-/// Makes a forced handover on the tip, and accepts it. The new list has rounds, unless one of its
-/// keys may run on an older node.
+/// Connects the final blocks of the notes and the record that extend the tip, so that a forced
+/// handover does not undo them. After a start they wait for peers, which `force` overrules. It
+/// leaves out a block whose rival is known, and a handover that would take the last place. The
+/// store gets the blocks only after the consent; after a crash, `take_own_blocks` takes them again,
+/// because the forced handover names them. Older versions undo them, as their records show.
+void SignedChain::take_final_children(Turn& turn) {
+    if (rejoining_ || self_.options.version < window_protocol_version) return;
+    const auto take = [&](const SignedBlock& block) {
+        const Decision& decision = block.certificate.decision;
+        const bool has_rival = ahead_ && contradict(ahead_->decision, decision);
+        const bool fits = !decision.is_handover() || epochs_.handovers().size() + 1 < handovers_max;
+        return fits && !has_rival && epochs_.has_quorum(block.certificate) &&
+               take_block(turn, block) == Verdict::taken;
+    };
+    const auto& last = record_.value().proposal;
+    while ((last && take(*last)) || std::ranges::any_of(notes_.blocks, take)) {
+    }
+}
+
+/// Makes a forced handover on the last final block that the node holds, and accepts it. The new
+/// list has rounds, unless one of its keys may run on an older node.
 void SignedChain::force(Turn& turn, const Signers& signers) {
+    take_final_children(turn);
     const Signer& key = self_.wallet.key();
     const Mempool empty{self_.archive, {}};
     SignedBlock forced{make_block_template(self_.archive, empty, self_.chain.tip(), key,
@@ -196,7 +216,7 @@ Result<void> SignedChain::check_resume() const {
     if (!record_)
         return unexpected{input_error("this node has no key to sign with", "start it with --sign")};
     const bool needs_peer = !signs_alone() || has_closed_epoch() || !self_.peers.greeted().empty();
-    if (ahead_ || rejoining_ || is_behind_record() || (needs_peer && !has_heard_peer()))
+    if (is_behind() || (needs_peer && !has_heard_peer()))
         return unexpected{
             input_error("this node may lack signed blocks",
                         "connect it to the other nodes; 'bezant signers show' says more")};

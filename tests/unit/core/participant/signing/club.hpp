@@ -127,6 +127,14 @@ public:
         world.machines[i].identity = ++identities_;
     }
 
+    /// Puts back a store from just before its last block. All other files stay.
+    void lose_last_block(std::size_t i) {
+        Twins::Disk rest = world.machines[i].disk;
+        if (!rest.chain.empty()) rest.chain.pop_back();
+        replace_disk(i, rest);
+        start(i);
+    }
+
     void lose_key(std::size_t i) {
         replace_disk(i, {});
         members[i].is_gone = true;
@@ -147,11 +155,14 @@ public:
     std::string force(std::size_t i, const std::vector<std::size_t>& list,
                       std::optional<std::size_t> steps_to_crash = {}) {
         const std::string before = consent_of(i);
+        const std::optional<BlockName> held = final_child_in_files(i);
         order(i, {Kind::force, encoded(keys_of_members(list))}, steps_to_crash);
         std::string name = consent_of(i);
         if (name == before) return {};
         if (world.machines[i].signing().epochs().named(name) == nullptr)
             breach = "a crash has left a force half done";
+        else if (held && !has_block(world.machines[i], *held))
+            breach = "a force has undone a final block that the key's files held";
         return name;
     }
 
@@ -190,6 +201,41 @@ private:
             member.in_reach.at(i) = 0;
             member.has_force_in_reach = false;
         }
+    }
+
+    [[nodiscard]] static bool has_block(const Machine& machine, const BlockName& block) {
+        return block.height.value <= machine.height() &&
+               machine.archive.blocks()[machine.participant->chain().block_at(block.height)].hash ==
+                   block.hash;
+    }
+
+    /// Returns a final child of the tip that the key's files hold, unless the node is halted,
+    /// knows of a rival, or is on its way to an accepted epoch.
+    [[nodiscard]] std::optional<BlockName> final_child_in_files(std::size_t i) const {
+        const Machine& machine = world.machines[i];
+        const Epochs& epochs = machine.signing().epochs();
+        const std::string accepted = consent_of(i);
+        if ((!accepted.empty() && epochs.named(accepted) == nullptr) ||
+            machine.signing().stop(world.now) == SigningStop::conflict)
+            return std::nullopt;
+        const auto& files = machine.disk.files;
+        std::vector<SignedBlock> blocks;
+        if (const auto last = content_in<VoteRecord>(files.at(Kind::record))->proposal)
+            blocks.push_back(*last);
+        if (files.contains(Kind::notes))
+            std::ranges::copy(content_in<SignerNotes>(files.at(Kind::notes))->blocks,
+                              std::back_inserter(blocks));
+        for (const SignedBlock& each : blocks) {
+            const Decision& decision = each.certificate.decision;
+            const auto is_rival = [&](const Certificate& other) {
+                return contradict(other.decision, decision);
+            };
+            if (each.block.header.previous == machine.tip() && !decision.is_forced() &&
+                epochs.has_quorum(each.certificate) &&
+                std::ranges::none_of(machine.signing().evidence(), is_rival))
+                return decision.block;
+        }
+        return std::nullopt;
     }
 
     /// Returns the blocks of a disk's store, without those of mistaken epochs.

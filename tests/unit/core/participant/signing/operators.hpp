@@ -244,6 +244,7 @@ private:
             {"back up", &History::back_up, false},
             {"restore", &History::restore, false},
             {"lose the data folder", &History::lose_data_folder, false},
+            {"lose the last block", &History::lose_last_block, false},
             {"lose the key", &History::lose_key, false},
             {"change the signers", &History::change, true},
             {"approve at the nodes", &History::approve, true},
@@ -298,6 +299,12 @@ private:
     void lose_data_folder(std::size_t i) {
         club_.lose_data_folder(i);
         club_.start(i);
+    }
+
+    /// Sometimes she is impatient, and forces before any peer has connected.
+    void lose_last_block(std::size_t i) {
+        club_.lose_last_block(i);
+        if (random_.chance(1, 3)) force(i);
     }
 
     void lose_key(std::size_t i) {

@@ -35,7 +35,7 @@ TEST(Operators, TheGeneratorFindsABackupThatSignsAtOnce) {
 
 TEST(Operators, TheGeneratorFindsAWithdrawalThatHasLostItsProposal) {
     EXPECT_TRUE(is_found({.forgets_left_proposals = true},
-                         "only force is left, although nothing was lost", 420));
+                         "only force is left, although nothing was lost", 7444));
 }
 
 std::string refusal_of_change(Club& club, const std::vector<std::size_t>& list) {
@@ -135,6 +135,33 @@ TEST(Operators, ALoneSignerWhoHasWithdrawnAndLostAllPeersForcesAndKeepsHerBlocks
     EXPECT_EQ(ada.forces, 1U);
     const BlockIndex first = club[0].participant->chain().block_at(Height{1});
     EXPECT_EQ(club[0].archive.blocks()[first].hash, paid);
+}
+
+/// Leaves the lone signer without peers, and her only block in no store but in her key's files.
+BlockHash lose_last_block_and_peers(Club& club) {
+    club.pass_time();
+    club.world.pay(club[0]);
+    club.pass_time();
+    const BlockHash paid = club[0].tip();
+    for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+    club.lose_data_folder(0);
+    club.start(0);
+    club.pass_time();
+    return paid;
+}
+
+TEST(Operators, AForceUndidAFinalBlockThatTheKeysFilesHeld) {
+    for (std::size_t steps_to_crash = 0; steps_to_crash < 10; ++steps_to_crash) {
+        SCOPED_TRACE(steps_to_crash);
+        Club club{1, {0}, {}};
+        const BlockHash paid = lose_last_block_and_peers(club);
+        ASSERT_EQ(club[0].height(), 0U);
+        if (club.force(0, {0}, steps_to_crash).empty()) club.force(0, {0});
+        EXPECT_EQ(club.breach, "");
+        ASSERT_EQ(club[0].height(), 2U);
+        const BlockIndex first = club[0].participant->chain().block_at(Height{1});
+        EXPECT_EQ(club[0].archive.blocks()[first].hash, paid);
+    }
 }
 
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
