@@ -107,7 +107,7 @@ class LoneSigner(ClubTest):
         self.force(ada, "ada")
         ada = self.restore_data(ada)
         self.wait_for(ada, blocks=1, stop="missing_blocks")
-        self.force(ada, "ada")
+        self.assertIn("up to height 2", self.prompt_of_force(ada))
         self.wait_for(ada, blocks=3)
         self.assertEqual(self.at(ada, "rpc", "getblockhash", 2), paid)
 

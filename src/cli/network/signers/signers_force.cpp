@@ -100,13 +100,13 @@ Result<void> force_signers(const SignersFlags& flags) {
     auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     print_signers(named->list, Proposers::unknown);
-    print_fact("keeps", fmt::format("the chain of this node, up to height {}, and any next block "
-                                    "in its key's files",
-                                    count_in(*info, "blocks")));
+    // An older node does not say what it keeps.
+    const auto kept = std::max(count_in(*info, "blocks"), count_in(*info, "blocks_kept_by_force"));
+    print_fact("keeps", fmt::format("the chain of this node, up to height {}", kept));
     print_fact("undoes", member_of(*info, "later_blocks_proven") == json::value(true)
                              ? "later blocks, which are known to exist"
                              : "any other block that a node or wallet has");
-    if (count_in(*info, "peer_blocks") > count_in(*info, "blocks"))
+    if (count_in(*info, "peer_blocks") > kept)
         print_fact("warning",
                    fmt::format("a peer claims height {}; to keep its payments, force there",
                                count_in(*info, "peer_blocks")));

@@ -79,10 +79,9 @@ public:
     [[nodiscard]] std::optional<EpochId> lost_epoch() const;
     /// Whether there is a `lost_epoch`, and the key has sealed blocks there or on the way there.
     [[nodiscard]] bool has_sealed_in_lost_epoch() const;
-    /// Whether the key's files or a verified certificate show signed blocks that the node lacks.
-    [[nodiscard]] bool has_proof_of_later_blocks() const {
-        return is_behind() || has_sealed_in_lost_epoch();
-    }
+    /// Whether the key's files or a verified certificate show signed blocks that the node lacks,
+    /// and that a forced handover would therefore undo.
+    [[nodiscard]] bool has_proof_of_later_blocks() const;
     /// Whether payments have waited too long.
     [[nodiscard]] bool is_late(Time now) const {
         return waits_since_ && now - *waits_since_ >= signing_patience;
@@ -117,6 +116,8 @@ public:
     [[nodiscard]] std::optional<Epochs> epochs_up_to(std::string_view name) const;
     /// Returns the height up to which its chain is known to lead to the last of these epochs.
     [[nodiscard]] Height height_kept_by(const Epochs& target) const;
+    /// Returns the height of the last block that a handover keeps if it is forced here and now.
+    [[nodiscard]] Height height_kept_by_force() const;
 
     // These say why a SigningInput of that kind must not be given.
     /// It also refuses what `check_safe` does.
@@ -323,9 +324,9 @@ private:
     void obey(Turn& turn, const SigningInput& input);
     void accept(Turn& turn, const Consent& consent);
     void force(Turn& turn, const Signers& signers);
-    void take_final_children(Turn& turn);
     void resume(Turn& turn);
     void note_block(Turn& turn, const SignedBlock& block);
+    [[nodiscard]] std::vector<SignedBlock> final_blocks_in_files() const;
     [[nodiscard]] Result<void> check_room() const;
 
     // Advice (signed_chain_advice.cpp).

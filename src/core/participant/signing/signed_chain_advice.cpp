@@ -85,6 +85,15 @@ bool SignedChain::has_sealed_in_lost_epoch() const {
            });
 }
 
+bool SignedChain::has_proof_of_later_blocks() const {
+    if (has_sealed_in_lost_epoch()) return true;
+    const Height kept = height_kept_by_force();
+    if (kept == tip().height) return is_behind();
+    const Decision last_kept{.epoch = epochs_.current().id, .block = {kept, {}}};
+    return (ahead_ && ahead_->decision.block.height > kept) ||
+           record_.value().has_passed(last_kept);
+}
+
 /// Whether a peer has reached, by ordinary handovers alone, a list that the conflict does not stop.
 bool SignedChain::is_conflict_settled_elsewhere() const {
     return std::ranges::any_of(peers_, [this](const auto& each) {

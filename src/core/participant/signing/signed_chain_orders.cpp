@@ -114,29 +114,52 @@ void SignedChain::accept(Turn& turn, const Consent& consent) {
     cut_at(turn, has_left ? height_kept_by(*target) : tip().height);
 }
 
-/// Connects the final blocks of the notes and the record that extend the tip, so that a forced
-/// handover does not undo them. After a start they wait for peers, which `force` overrules. It
-/// leaves out a block whose rival is known, and a handover that would take the last place. The
-/// store gets the blocks only after the consent; after a crash, `take_own_blocks` takes them again,
-/// because the forced handover names them. Older versions undo them, as their records show.
-void SignedChain::take_final_children(Turn& turn) {
-    if (rejoining_ || self_.options.version < window_protocol_version) return;
-    const auto take = [&](const SignedBlock& block) {
-        const Decision& decision = block.certificate.decision;
-        const bool has_rival = ahead_ && contradict(ahead_->decision, decision);
-        const bool fits = !decision.is_handover() || epochs_.handovers().size() + 1 < handovers_max;
-        return fits && !has_rival && epochs_.has_quorum(block.certificate) &&
-               take_block(turn, block) == Verdict::taken;
+/// Returns the final blocks of the record and the notes that extend the tip, in their order, up to
+/// an ordinary handover. After a start they wait for peers, so the chain may lack them. It has no
+/// block whose rival is known, no handover that would take the last place, and only as many as a
+/// forced handover names one by one. It is empty unless the chain follows, and for older versions,
+/// whose records depend on that.
+std::vector<SignedBlock> SignedChain::final_blocks_in_files() const {
+    constexpr std::size_t blocks_max = 10;
+    std::vector<SignedBlock> found;
+    if (!record_ || course() != Course::follows || self_.options.version < window_protocol_version)
+        return found;
+    BlockHash parent = tip().hash;
+    const auto is_next = [&](const SignedBlock& each) {
+        const Decision& decision = each.certificate.decision;
+        return each.block.header.previous == parent && !decision.is_forced() &&
+               epochs_.may_decide(decision) && epochs_.has_quorum(each.certificate) &&
+               !(ahead_ && contradict(ahead_->decision, decision)) &&
+               (!decision.is_handover() || epochs_.handovers().size() + 1 < handovers_max);
     };
-    const auto& last = record_.value().proposal;
-    while ((last && take(*last)) || std::ranges::any_of(notes_.blocks, take)) {
+    while (found.size() < blocks_max) {
+        if (record_->proposal && is_next(*record_->proposal))
+            found.push_back(*record_->proposal);
+        else if (const auto noted = std::ranges::find_if(notes_.blocks, is_next);
+                 noted != notes_.blocks.end())
+            found.push_back(*noted);
+        else
+            break;
+        if (found.back().certificate.decision.is_handover()) break;
+        parent = found.back().certificate.decision.block.hash;
     }
+    return found;
+}
+
+Height SignedChain::height_kept_by_force() const {
+    return Height{tip().height.value + static_cast<std::uint32_t>(final_blocks_in_files().size())};
 }
 
 /// Makes a forced handover on the last final block that the node holds, and accepts it. The new
 /// list has rounds, unless one of its keys may run on an older node.
 void SignedChain::force(Turn& turn, const Signers& signers) {
-    take_final_children(turn);
+    // The store gets these blocks only after the consent. After a crash, `take_own_blocks` takes
+    // them again, so they become the newest notes, which the forced block does not displace.
+    for (const SignedBlock& block : final_blocks_in_files()) {
+        std::erase(notes_.blocks, block);
+        note_block(turn, block);
+        (void)take_block(turn, block);
+    }
     const Signer& key = self_.wallet.key();
     const Mempool empty{self_.archive, {}};
     SignedBlock forced{make_block_template(self_.archive, empty, self_.chain.tip(), key,

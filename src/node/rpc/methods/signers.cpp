@@ -42,6 +42,7 @@ Answer get_signing_info(const Call& call) {
         {"epoch_id", to_hex(epoch.id.view())},
         {"blocks", call.node.participant().chain().height().value},
         {"peer_blocks", chain.height_of_peers().value},
+        {"blocks_kept_by_force", chain.height_kept_by_force().value},
         {"later_blocks_proven", chain.has_proof_of_later_blocks()},
         {"disputed", chain.has_peer_with_other_signers()},
         {"signers", keys_in_json(epoch.signers)},
@@ -182,7 +183,8 @@ std::vector<Method> signer_methods() {
          "Says who signs the blocks of a signed network, and why they do not",
          {},
          "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
-         "claims), `later_blocks_proven` (votes prove blocks that this node lacks), "
+         "claims), `blocks_kept_by_force` (`blocks`, and final ones in the key's files), "
+         "`later_blocks_proven` (votes prove blocks beyond those), "
          "`disputed` (a peer follows a forced handover that was not accepted here), "
          "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
          "proposes every block), [`reachable`](node-reference.md#signers) (those of them that "

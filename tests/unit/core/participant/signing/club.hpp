@@ -156,6 +156,7 @@ public:
                       std::optional<std::size_t> steps_to_crash = {}) {
         const std::string before = consent_of(i);
         const std::optional<BlockName> held = final_child_in_files(i);
+        const Height announced_height = world.machines[i].signing().height_kept_by_force();
         order(i, {Kind::force, encoded(keys_of_members(list))}, steps_to_crash);
         std::string name = consent_of(i);
         if (name == before) return {};
@@ -163,6 +164,9 @@ public:
             breach = "a crash has left a force half done";
         else if (held && !has_block(world.machines[i], *held))
             breach = "a force has undone a final block that the key's files held";
+        else if (world.machines[i].signing().epochs().named(name)->first !=
+                 next(next(announced_height)))
+            breach = "a force has kept other blocks than it announced";
         return name;
     }
 

@@ -138,12 +138,14 @@ TEST(Operators, ALoneSignerWhoHasWithdrawnAndLostAllPeersForcesAndKeepsHerBlocks
 }
 
 /// Leaves the lone signer without peers, and her only block in no store but in her key's files.
-BlockHash lose_last_block_and_peers(Club& club) {
+/// She also loses as many forced handovers as `forces` says.
+BlockHash lose_last_block_and_peers(Club& club, std::size_t forces) {
     club.pass_time();
     club.world.pay(club[0]);
     club.pass_time();
     const BlockHash paid = club[0].tip();
     for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+    for (std::size_t i = 0; i < forces; ++i) club.force(0, {0});
     club.lose_data_folder(0);
     club.start(0);
     club.pass_time();
@@ -151,16 +153,42 @@ BlockHash lose_last_block_and_peers(Club& club) {
 }
 
 TEST(Operators, AForceUndidAFinalBlockThatTheKeysFilesHeld) {
-    for (std::size_t steps_to_crash = 0; steps_to_crash < 10; ++steps_to_crash) {
-        SCOPED_TRACE(steps_to_crash);
+    // So many handovers fill the notes, in which the block is then the oldest.
+    for (const std::size_t forces : {std::size_t{0}, SignerNotes::blocks_max - 1}) {
+        for (std::size_t steps_to_crash = 0; steps_to_crash < 10; ++steps_to_crash) {
+            SCOPED_TRACE(fmt::format("{} forces, crash at {}", forces, steps_to_crash));
+            Club club{1, {0}, {}};
+            const BlockHash paid = lose_last_block_and_peers(club, forces);
+            ASSERT_EQ(club[0].height(), 0U);
+            if (club.force(0, {0}, steps_to_crash).empty()) club.force(0, {0});
+            EXPECT_EQ(club.breach, "");
+            ASSERT_EQ(club[0].height(), 2U);
+            const BlockIndex first = club[0].participant->chain().block_at(Height{1});
+            EXPECT_EQ(club[0].archive.blocks()[first].hash, paid);
+        }
+    }
+}
+
+TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
+    for (const std::uint32_t shown_height : {1U, 2U}) {
         Club club{1, {0}, {}};
-        const BlockHash paid = lose_last_block_and_peers(club);
+        club.pass_time();
+        club.world.pay(club[0]);
+        club.pass_time();
+        club.back_up(0);
+        club.world.pay(club[0]);
+        club.pass_time();
+        const BlockIndex block = club[0].participant->chain().block_at(Height{shown_height});
+        SigningInput shown{Kind::evidence};
+        Encoder out{shown.bytes};
+        write_list(out, std::vector{club[0].archive.certificate(block).value()});
+        for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+        club.restore(0, false);
+        club.lose_last_block(0);
+        club.world.give(club[0], shown);
         ASSERT_EQ(club[0].height(), 0U);
-        if (club.force(0, {0}, steps_to_crash).empty()) club.force(0, {0});
-        EXPECT_EQ(club.breach, "");
-        ASSERT_EQ(club[0].height(), 2U);
-        const BlockIndex first = club[0].participant->chain().block_at(Height{1});
-        EXPECT_EQ(club[0].archive.blocks()[first].hash, paid);
+        EXPECT_EQ(club[0].signing().height_kept_by_force(), Height{1});
+        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), shown_height == 2);
     }
 }
 
