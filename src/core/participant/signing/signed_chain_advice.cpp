@@ -116,7 +116,10 @@ Hindrance SignedChain::hindrance(Time now) const {
     if (lacks_blocks() && is_asking) return fetching;
     if (!rejoining_ && has_closed_epoch() && (has_peer_with_other_signers() || check_resume()))
         return lost_consent;
-    if (start() != Start::over && !wait_.other_epochs.empty()) return other_signers;
+    // A node that is behind cannot resume, and without a peer of that epoch it cannot accept.
+    if (start() != Start::over && !wait_.other_epochs.empty() &&
+        (has_peer_with_other_signers() || !is_behind()))
+        return other_signers;
     if (lacks_blocks()) return lost_blocks;
     if (!signs_alone() && !has_heard_peer()) return no_peer;
     if (start() != Start::over) return wait_.stage == Start::listens ? listening : no_known_peer;

@@ -32,6 +32,7 @@ public:
             if (pays()) return;
             bool has_acted = false;
             for (const std::size_t i : running()) has_acted = follow_advice(i) || has_acted;
+            has_acted = has_acted || connect_to_accept();
             if (!has_acted && !give_up_lost_epoch() && !resume_at_last() && !force_at_last()) break;
         }
         if (club_.breach.empty()) club_.breach = "the advice does not lead to a payment";
@@ -107,12 +108,19 @@ private:
                });
     }
 
+    /// A member who is told of a forced handover connects her node, as the manual says. A node that
+    /// has never had a peer cannot advise that.
+    bool connect_to_accept() {
+        return !club_.announced.empty() && !std::ranges::all_of(running(), [&](std::size_t i) {
+            return club_.has_announced(i);
+        }) && connect_all();
+    }
+
     /// If no node has the handover that the club has announced last, the one before it counts.
     bool give_up_lost_epoch() {
         if (club_.announced.empty() ||
             std::ranges::any_of(running(), [&](std::size_t i) { return club_.has_announced(i); }))
             return false;
-        if (connect_all()) return true;
         club_.mistakes.insert(std::exchange(club_.announced, earlier_.back()));
         earlier_.pop_back();
         return true;

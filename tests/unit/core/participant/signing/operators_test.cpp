@@ -192,6 +192,27 @@ TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
     }
 }
 
+TEST(Operators, ASignerWhoLackedBlocksWasAdvisedToResumeAndThenRefused) {
+    Club club{1, {0}, {}};
+    for (std::size_t i = 2; i < Club::size; ++i) club.lose_key(i);
+    for (int left = 2; left > 0; --left) {
+        club.pass_time();
+        club.world.pay(club[0]);
+    }
+    club.pass_time();
+    club.lose_data_folder(0);
+    club.lose_data_folder(1);
+    club.start(1);
+    club.mistakes.insert(club.force(1, {1}));
+    club.start(0);
+    club.pass_time();
+    ASSERT_EQ(club.hindrance(0), Hindrance::other_signers);
+    AdvisedOperator{club}.withdraw_mistake(1);
+    club.pass_time();
+    ASSERT_FALSE(club[0].signing().check_resume());
+    EXPECT_EQ(last_resort_of(club.hindrance(0)), WayOut::force);
+}
+
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
     Club club{1, {0, 1}, {}};
     club.pass_time();
