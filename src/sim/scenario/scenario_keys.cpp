@@ -389,7 +389,8 @@ std::vector<KeyEntry> attack_keys() {
         entry("attack.attacker", whole_number(0, participant_count_max), FIELD(attack.attacker),
               "The number of the attacker."),
         entry("attack.victim", whole_number(0, participant_count_max), FIELD(attack.victim),
-              "The number of the victim; left out: the participant farthest from the attacker."),
+              "The number of the victim; left out: the participant farthest from the attacker, or "
+              "for \"censor\" the honest one with the highest number."),
         entry("attack.hash_share", share(), FIELD(attack.hash_share),
               "The attacker's share of the hash rate; left out: a value that suits the attack."),
         entry("attack.gamma", share(), FIELD(attack.gamma),
