@@ -5,6 +5,7 @@
 Environment: BEZANT, the program; BEZANT_RELEASES, a folder with COMMIT/build/bezant of each release.
 """
 import os
+import shutil
 import sys
 import unittest
 from pathlib import Path
@@ -143,6 +144,21 @@ class ReleasedSignerTest(ClubTest):
         with released("50e74a1"):
             self.run_good("wallet", "send", self.mia, 1, "--wallet", "mia.bzw", "--server", url_of(nodes["cy"]), *PASSWORD)
         self.wait_for(nodes["cy"], blocks=11)
+
+    def test_force_did_not_say_that_an_old_node_lacks_blocks(self):
+        with released("50e74a1"):
+            self.found("ada")
+            ada = self.start("ada")
+            self.join(ada)
+            for height in (1, 2):
+                self.pay(ada, 1, height=height)
+            ada.stop()
+            shutil.rmtree(self.folder / "ada/data")
+            ada = self.start("ada")
+        self.wait_for(ada, blocks=0, stop="missing_blocks")
+        self.assertIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
+        self.wait_for(ada, blocks=1, stop="none")
+        self.assertNotIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
 
     def test_an_old_wallet_joins_a_new_network_whose_signers_take_turns(self):
         self.found("ada", "ben")

@@ -90,10 +90,11 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
         case Hindrance::lost_consent:
             return advice_on_lost_consent(chain);
         case Hindrance::other_signers:
-            return fmt::format(
-                "this key does not sign, because {}. If the club has not, run 'bezant signers "
-                "resume'",
-                warning_of_other_signers);
+            return fmt::format("this key does not sign, because {}. If the club has not, {}",
+                               warning_of_other_signers,
+                               chain.check_resume() ? "run 'bezant signers resume'"
+                                                    : "connect a node that has the club's chain, "
+                                                      "and let that peer withdraw its handover");
         case Hindrance::lost_blocks:
             return advice_on_lost_blocks(chain);
         case Hindrance::no_peer:

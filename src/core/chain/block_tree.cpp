@@ -95,11 +95,10 @@ BlockIndex BlockTree::fork_point(BlockIndex left, BlockIndex right) const {
 }
 
 std::vector<BlockIndex> BlockTree::locator(BlockIndex tip) const {
-    constexpr std::size_t single_steps = 10;
     std::vector<BlockIndex> blocks{tip};
     std::uint32_t step = 1;
     while (blocks.back() != genesis_index) {
-        if (blocks.size() > single_steps) step *= 2;
+        if (blocks.size() > locator_single_steps) step *= 2;
         const std::uint32_t height = nodes_[blocks.back().value].height.value;
         blocks.push_back(ancestor(blocks.back(), Height{height - std::min(height, step)}));
     }

@@ -34,6 +34,9 @@ struct BlockNode {
 /// All known headers as a tree whose root is the genesis block. References to nodes stay valid.
 class BlockTree {
 public:
+    /// So many ancestors of its tip does a locator name without a gap.
+    static constexpr std::size_t locator_single_steps = 10;
+
     explicit BlockTree(const BlockHeader& genesis);
 
     /// Adds the header if it is new, and returns its index; nothing if its parent is unknown. O(1).

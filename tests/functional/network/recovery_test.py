@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Two accidents in a row, and only the commands that the nodes advise. operators_test.cpp searches for further ones."""
+import os
 import re
 import shutil
 import signal
@@ -12,6 +13,9 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.light_wallets import PASSWORD, url_of  # noqa: E402
 from support.program import INPUT, bezant  # noqa: E402
 from support.signed_club import ClubTest  # noqa: E402
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from terminal import Terminal  # noqa: E402
 
 
 class LoneSigner(ClubTest):
@@ -110,6 +114,34 @@ class LoneSigner(ClubTest):
         self.assertIn("up to height 2", self.prompt_of_force(ada))
         self.wait_for(ada, blocks=3)
         self.assertEqual(self.at(ada, "rpc", "getblockhash", 2), paid)
+
+    def test_a_force_kept_less_than_its_question_had_announced(self):
+        epoch = self.force(self.ben, "ben")
+        self.wait_for(self.ada, disputed=True)
+        for height in (2, 3):
+            self.pay(self.ada, 1, height=height)
+        terminal = Terminal(f'"$BEZANT" signers force --signer {self.keys["ada"]} --data ada/data', self.folder, os.environ)
+        self.addCleanup(terminal.close)
+        terminal.wait_for(r"(?s)up to height 3.*\[y/N\]")
+        self.at(self.ada, "signers", "accept", epoch, "--yes")
+        self.wait_for(self.ada, epoch=epoch)
+        terminal.answer(r"\[y/N\]", "y")
+        terminal.wait_for(r"no\s+longer\s+keep")
+        self.assertEqual(terminal.process.wait(), INPUT)
+        self.assertEqual(self.ask(self.ada, "getsigninginfo")["epoch"], epoch)
+
+    def test_a_signer_who_lacked_blocks_beside_a_forced_peer_was_advised_to_resume(self):
+        self.ben.stop()
+        for height in (2, 3):
+            self.pay(self.ada, 1, height=height)
+        self.ada.stop()
+        shutil.rmtree(self.folder / "ada/data")
+        ben = self.start("ben")
+        self.force(ben, "ben")
+        ada = self.start("ada", ben)
+        self.wait_for(ada, stop="other_signers", way_out="accept")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, connect a node.*withdraw")
+        self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
     def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):
         self.ben.stop()

@@ -100,12 +100,15 @@ Result<void> force_signers(const SignersFlags& flags) {
     auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     print_signers(named->list, Proposers::unknown);
-    // An older node does not say what it keeps.
-    const auto kept = std::max(count_in(*info, "blocks"), count_in(*info, "blocks_kept_by_force"));
+    // An older node keeps only its chain, tells of later blocks by its stop, and names no block.
+    const bool is_older = member_of(*info, "blocks_kept_by_force").is_null();
+    const auto kept = count_in(*info, is_older ? "blocks" : "blocks_kept_by_force");
+    const bool has_later_blocks =
+        is_older ? text_in(*info, "stop") == "missing_blocks"
+                 : member_of(*info, "later_blocks_proven") == json::value(true);
     print_fact("keeps", fmt::format("the chain of this node, up to height {}", kept));
-    print_fact("undoes", member_of(*info, "later_blocks_proven") == json::value(true)
-                             ? "later blocks, which are known to exist"
-                             : "any other block that a node or wallet has");
+    print_fact("undoes", has_later_blocks ? "later blocks, which are known to exist"
+                                          : "any other block that a node or wallet has");
     if (count_in(*info, "peer_blocks") > kept)
         print_fact("warning",
                    fmt::format("a peer claims height {}; to keep its payments, force there",
@@ -115,7 +118,10 @@ Result<void> force_signers(const SignersFlags& flags) {
             ask_consent(flags, "Each member will have to accept this. Force the handover?");
         !agreed)
         return agreed;
-    info = ask_node(flags, "forcehandover", {json_text(rpc::keys_in_json(named->list))});
+    // While the operator reads, the node may learn of a rival of a block that it would have kept.
+    std::vector arguments{json_text(rpc::keys_in_json(named->list))};
+    if (!is_older) arguments.push_back(text_in(*info, "last_kept_by_force"));
+    info = ask_node(flags, "forcehandover", arguments);
     if (!info) return unexpected{info.error()};
     say(fmt::format(
         "\nTell each member who has a node to run:\n  bezant signers accept {}\nLight wallets and "

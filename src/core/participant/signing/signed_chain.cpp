@@ -159,9 +159,8 @@ void SignedChain::take_own_blocks(Turn& turn) {
 /// Whether the handovers of an accepted epoch that the chain has not reached name this block. Older
 /// versions only fetch such a block, and their records depend on that.
 bool SignedChain::is_required(const BlockName& block) const {
-    if (!rejoining_ || self_.options.version < window_protocol_version) return false;
-    const auto required = rejoining_->required.find(block.height);
-    return required != rejoining_->required.end() && required->second == block.hash;
+    return rejoining_ && self_.options.version >= window_protocol_version &&
+           rejoining_->required_at(block.height) == block.hash;
 }
 
 /// Whether the record or the notes have a block of this height that follows the tip.
@@ -184,9 +183,8 @@ bool SignedChain::may_take(const Certificate& certificate) const {
         return course() == Course::follows && !decision.is_forced() &&
                (is_final || (!has_rounds() && open_proposal() == nullptr));
     }
-    const auto required = rejoining_->required.find(decision.block.height);
-    return is_final &&
-           (required == rejoining_->required.end() || required->second == decision.block.hash) &&
+    const auto required = rejoining_->required_at(decision.block.height);
+    return is_final && (!required || *required == decision.block.hash) &&
            (!decision.is_handover() || rejoining_->epochs.find(epoch_after(decision)) != nullptr);
 }
 

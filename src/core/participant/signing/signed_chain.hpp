@@ -79,8 +79,8 @@ public:
     [[nodiscard]] std::optional<EpochId> lost_epoch() const;
     /// Whether there is a `lost_epoch`, and the key has sealed blocks there or on the way there.
     [[nodiscard]] bool has_sealed_in_lost_epoch() const;
-    /// Whether the key's files or a verified certificate show signed blocks that the node lacks,
-    /// and that a forced handover would therefore undo.
+    /// Whether the key's files or a verified certificate show signed blocks that a handover would
+    /// undo if it were forced here and now. The blocks up to `last_kept_by_force` do not count.
     [[nodiscard]] bool has_proof_of_later_blocks() const;
     /// Whether payments have waited too long.
     [[nodiscard]] bool is_late(Time now) const {
@@ -116,8 +116,10 @@ public:
     [[nodiscard]] std::optional<Epochs> epochs_up_to(std::string_view name) const;
     /// Returns the height up to which its chain is known to lead to the last of these epochs.
     [[nodiscard]] Height height_kept_by(const Epochs& target) const;
-    /// Returns the height of the last block that a handover keeps if it is forced here and now.
-    [[nodiscard]] Height height_kept_by_force() const;
+    /// Returns the last block that a handover keeps if it is forced here and now.
+    [[nodiscard]] BlockName last_kept_by_force() const;
+    /// Whether such a handover keeps this block.
+    [[nodiscard]] bool is_kept_by_force(const BlockHash& block) const;
 
     // These say why a SigningInput of that kind must not be given.
     /// It also refuses what `check_safe` does.
@@ -140,6 +142,12 @@ private:
 
     /// The way to an accepted epoch that the chain has not reached.
     struct Rejoining {
+        /// Returns the block that the handovers name for a height, if they name one.
+        [[nodiscard]] std::optional<BlockHash> required_at(Height height) const {
+            const auto found = required.find(height);
+            return found == required.end() ? std::nullopt : std::optional{found->second};
+        }
+
         Epochs epochs;
         std::map<Height, BlockHash> required;  ///< the blocks that their handovers name
     };
@@ -331,6 +339,8 @@ private:
 
     // Advice (signed_chain_advice.cpp).
     [[nodiscard]] bool is_conflict_settled_elsewhere() const;
+    /// Whether a certificate, an accepted handover or the key's record shows that the chain lacks
+    /// a block. The key must not resume then, because it could sign that block's rival.
     [[nodiscard]] bool is_behind() const { return ahead_ || rejoining_ || is_behind_record(); }
     [[nodiscard]] bool is_behind_record() const;
     [[nodiscard]] bool has_closed_epoch() const;

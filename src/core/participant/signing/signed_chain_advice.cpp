@@ -87,11 +87,13 @@ bool SignedChain::has_sealed_in_lost_epoch() const {
 
 bool SignedChain::has_proof_of_later_blocks() const {
     if (has_sealed_in_lost_epoch()) return true;
-    const Height kept = height_kept_by_force();
-    if (kept == tip().height) return is_behind();
-    const Decision last_kept{.epoch = epochs_.current().id, .block = {kept, {}}};
-    return (ahead_ && ahead_->decision.block.height > kept) ||
-           record_.value().has_passed(last_kept);
+    const std::vector<SignedBlock> kept = final_blocks_in_files();
+    // A lone signer's own block is final, also where `force` must drop it.
+    if (kept.empty()) return is_behind() || (signs_alone() && has_own_child(next(tip().height)));
+    Decision last = kept.back().certificate.decision;
+    if (last.is_handover()) last.epoch = epoch_after(last);
+    return (ahead_ && ahead_->decision.block.height > last.block.height) ||
+           record_.value().has_passed(last);
 }
 
 /// Whether a peer has reached, by ordinary handovers alone, a list that the conflict does not stop.
@@ -116,9 +118,9 @@ Hindrance SignedChain::hindrance(Time now) const {
     if (lacks_blocks() && is_asking) return fetching;
     if (!rejoining_ && has_closed_epoch() && (has_peer_with_other_signers() || check_resume()))
         return lost_consent;
-    // A node that is behind cannot resume, and without a peer of that epoch it cannot accept.
+    // Without a peer of that epoch the operator cannot accept it, so she must be able to resume.
     if (start() != Start::over && !wait_.other_epochs.empty() &&
-        (has_peer_with_other_signers() || !is_behind()))
+        (has_peer_with_other_signers() || check_resume()))
         return other_signers;
     if (lacks_blocks()) return lost_blocks;
     if (!signs_alone() && !has_heard_peer()) return no_peer;

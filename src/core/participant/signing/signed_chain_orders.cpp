@@ -115,12 +115,12 @@ void SignedChain::accept(Turn& turn, const Consent& consent) {
 }
 
 /// Returns the final blocks of the record and the notes that extend the tip, in their order, up to
-/// an ordinary handover. After a start they wait for peers, so the chain may lack them. It has no
-/// block whose rival is known, no handover that would take the last place, and only as many as a
-/// forced handover names one by one. It is empty unless the chain follows, and for older versions,
-/// whose records depend on that.
+/// an ordinary handover. After a start these blocks wait for peers, so the chain may lack them. The
+/// result has no block whose rival is known, and no handover that would leave no room for a forced
+/// one. It has only as many blocks as a forced handover names without a gap, because a start after
+/// a crash takes only named blocks. The result is empty unless the chain follows. It is also empty
+/// for older versions, whose records depend on that.
 std::vector<SignedBlock> SignedChain::final_blocks_in_files() const {
-    constexpr std::size_t blocks_max = 10;
     std::vector<SignedBlock> found;
     if (!record_ || course() != Course::follows || self_.options.version < window_protocol_version)
         return found;
@@ -132,7 +132,7 @@ std::vector<SignedBlock> SignedChain::final_blocks_in_files() const {
                !(ahead_ && contradict(ahead_->decision, decision)) &&
                (!decision.is_handover() || epochs_.handovers().size() + 1 < handovers_max);
     };
-    while (found.size() < blocks_max) {
+    while (found.size() < BlockTree::locator_single_steps) {
         if (record_->proposal && is_next(*record_->proposal))
             found.push_back(*record_->proposal);
         else if (const auto noted = std::ranges::find_if(notes_.blocks, is_next);
@@ -146,8 +146,18 @@ std::vector<SignedBlock> SignedChain::final_blocks_in_files() const {
     return found;
 }
 
-Height SignedChain::height_kept_by_force() const {
-    return Height{tip().height.value + static_cast<std::uint32_t>(final_blocks_in_files().size())};
+BlockName SignedChain::last_kept_by_force() const {
+    const std::vector<SignedBlock> kept = final_blocks_in_files();
+    return kept.empty() ? tip() : kept.back().certificate.decision.block;
+}
+
+bool SignedChain::is_kept_by_force(const BlockHash& block) const {
+    const BlockTree& blocks = self_.archive.blocks();
+    const auto known = blocks.find(block);
+    return (known && blocks.is_ancestor(*known, self_.chain.tip())) ||
+           std::ranges::any_of(final_blocks_in_files(), [&](const SignedBlock& each) {
+               return each.certificate.decision.block.hash == block;
+           });
 }
 
 /// Makes a forced handover on the last final block that the node holds, and accepts it. The new

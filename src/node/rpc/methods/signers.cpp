@@ -37,12 +37,14 @@ Answer get_signing_info(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const Epoch& epoch = chain.epochs().current();
     const node::NodeStatus status = call.node.status();
+    const BlockName kept = chain.last_kept_by_force();
     json::object info{
         {"epoch", epoch_name(epoch.id)},
         {"epoch_id", to_hex(epoch.id.view())},
         {"blocks", call.node.participant().chain().height().value},
         {"peer_blocks", chain.height_of_peers().value},
-        {"blocks_kept_by_force", chain.height_kept_by_force().value},
+        {"blocks_kept_by_force", kept.height.value},
+        {"last_kept_by_force", to_hex_reversed(kept.hash.view())},
         {"later_blocks_proven", chain.has_proof_of_later_blocks()},
         {"disputed", chain.has_peer_with_other_signers()},
         {"signers", keys_in_json(epoch.signers)},
@@ -104,7 +106,12 @@ Answer approve_signers(const Call& call) {
 Answer force_handover(const Call& call) {
     const auto signers = signers_given(call);
     if (!signers) return unexpected{signers.error()};
-    return give_order(call, signed_chain_of(call).check_force(*signers),
+    const SignedChain& chain = signed_chain_of(call);
+    if (call.arguments.has(1) && !chain.is_kept_by_force(call.arguments.hash<BlockHash>(1)))
+        return fail(ErrorCode::miscellaneous,
+                    "a handover would no longer keep that block, so nothing was changed; look "
+                    "again at what would be undone");
+    return give_order(call, chain.check_force(*signers),
                       {SigningInput::Kind::force, encoded(*signers)});
 }
 
@@ -184,6 +191,7 @@ std::vector<Method> signer_methods() {
          {},
          "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
          "claims), `blocks_kept_by_force` (`blocks`, and final ones in the key's files), "
+         "`last_kept_by_force` (the hash of the last of them), "
          "`later_blocks_proven` (votes prove blocks beyond those), "
          "`disputed` (a peer follows a forced handover that was not accepted here), "
          "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
@@ -240,7 +248,8 @@ std::vector<Method> handover_methods() {
         {"forcehandover",
          signers_group,
          "Begins an epoch on this node's tip without the old signers",
-         {{"signers", texts, "the new public keys, this node's first"}},
+         {{"signers", texts, "the new public keys, this node's first"},
+          {"kept", hash, "refuses if the handover would not keep this block", "null"}},
          "That of getsigninginfo. Each other node and wallet must accept its `epoch`.",
          {cannot_sign, {ErrorCode::invalid_address_or_key, "a key is malformed"}},
          R"('["00000000000000000000000000000000000000000000000000000000000000ff"]')",

@@ -156,7 +156,7 @@ public:
                       std::optional<std::size_t> steps_to_crash = {}) {
         const std::string before = consent_of(i);
         const std::optional<BlockName> held = final_child_in_files(i);
-        const Height announced_height = world.machines[i].signing().height_kept_by_force();
+        const Height announced_height = world.machines[i].signing().last_kept_by_force().height;
         order(i, {Kind::force, encoded(keys_of_members(list))}, steps_to_crash);
         std::string name = consent_of(i);
         if (name == before) return {};

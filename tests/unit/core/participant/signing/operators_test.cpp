@@ -3,6 +3,7 @@
 // docs/design/signed.md.
 #include "tests/unit/core/participant/signing/operators.hpp"
 
+#include "core/mempool/block_template.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant::test {
@@ -169,6 +170,132 @@ TEST(Operators, AForceUndidAFinalBlockThatTheKeysFilesHeld) {
     }
 }
 
+/// Has the lone signer pay, and returns the block that her record then holds.
+SignedBlock sign_next_block(Club& club) {
+    club.pass_time();
+    club.world.pay(club[0]);
+    club.pass_time();
+    return club[0].signing().record().value().proposal.value();
+}
+
+void put_into_notes(Club& club, const std::vector<SignedBlock>& blocks) {
+    club[0].disk.files[Kind::notes] = file_with(SignerNotes{.blocks = blocks});
+}
+
+SigningInput evidence_of(const Certificate& certificate) {
+    SigningInput shown{Kind::evidence};
+    Encoder out{shown.bytes};
+    write_list(out, std::vector{certificate});
+    return shown;
+}
+
+TEST(Operators, ForceKeepsNoMoreBlocksThanAStartAfterACrashTakesAgain) {
+    for (std::size_t steps_to_crash = 0; steps_to_crash < 32; ++steps_to_crash) {
+        SCOPED_TRACE(steps_to_crash);
+        Club club{1, {0}, {}};
+        std::vector<SignedBlock> blocks;
+        // They fill the notes, so the forced block displaces one.
+        while (blocks.size() < SignerNotes::blocks_max) blocks.push_back(sign_next_block(club));
+        for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+        club.lose_data_folder(0);
+        put_into_notes(club, blocks);
+        club.start(0);
+        ASSERT_EQ(club[0].height(), 0U);
+        EXPECT_TRUE(club[0].signing().has_proof_of_later_blocks());
+        if (club.force(0, {0}, steps_to_crash).empty()) club.force(0, {0});
+        EXPECT_EQ(club.breach, "");
+        EXPECT_EQ(club[0].height(), 11U);
+    }
+}
+
+TEST(Operators, ForceKeepsNoBlockOfTheKeysFilesWhoseRivalIsKnown) {
+    Club club{1, {0}, {}};
+    for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+    const SignedBlock rival = sign_next_block(club);
+    club.restore(0, false);
+    ASSERT_NE(sign_next_block(club), rival);
+    club.lose_last_block(0);
+    ASSERT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
+    const BlockHash announced = club[0].signing().last_kept_by_force().hash;
+    ASSERT_TRUE(club[0].signing().is_kept_by_force(announced));
+    club.world.give(club[0], evidence_of(rival.certificate));
+    EXPECT_FALSE(club[0].signing().is_kept_by_force(announced));
+    EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{0});
+    EXPECT_NE(club.force(0, {0}), "");
+    EXPECT_EQ(club.breach, "");
+}
+
+// Only an older release has signed an ordinary handover so late.
+TEST(Operators, ForceKeepsNoHandoverOfTheKeysFilesThatLeavesItNoRoom) {
+    for (const std::size_t places_left : {std::size_t{1}, std::size_t{2}}) {
+        Club club{1, {0}, {}};
+        for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+        for (std::size_t i = places_left; i < handovers_max; ++i) club.force(0, {0});
+        Club::Machine& ada = club[0];
+        const Person& signer = club_member(0);
+        const Height before{ada.height()};
+        SignedBlock handover{make_block_template(ada.archive, Mempool{ada.archive, {}},
+                                                 ada.participant->chain().tip(), signer.key,
+                                                 signer.owner, club.world.now),
+                             {{.epoch = ada.signing().epochs().current().id,
+                               .block = {next(before), {}},
+                               .next = keys_of_members({0})}}};
+        Decision& decision = handover.certificate.decision;
+        bind_block(handover.block, decision, false);
+        handover.certificate.votes[0] = signer.key.sign(vote_message(decision).view());
+        club.stop(0);
+        put_into_notes(club, {handover});
+        club.start(0);
+        EXPECT_EQ(ada.signing().last_kept_by_force().height,
+                  places_left == 1 ? before : next(before));
+        EXPECT_EQ(ada.signing().has_proof_of_later_blocks(), places_left == 1);
+        club.order(0, {Kind::force, encoded(keys_of_members({0}))}, {});
+        EXPECT_EQ(ada.signing().epochs().handovers().size(), handovers_max);
+        EXPECT_TRUE(ada.signing().epochs().handovers().back().decision.is_forced());
+    }
+}
+
+TEST(Operators, ForceDidNotWarnOfABlockAfterAHandoverOfTheKeysFiles) {
+    for (const bool has_paid : {false, true}) {
+        Club club{1, {0}, {}};
+        for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+        club.pass_time();
+        club.world.change(club[0], {0}, {0});
+        club.pass_time();
+        const SignedBlock handover = club[0].signing().record().value().proposal.value();
+        if (has_paid) sign_next_block(club);
+        club.lose_data_folder(0);
+        put_into_notes(club, {handover});
+        club.start(0);
+        ASSERT_EQ(club[0].height(), 0U);
+        EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
+        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), has_paid);
+    }
+}
+
+TEST(Operators, TheReplayOfAnOlderReleaseForcesOnItsTipAsThatReleaseDid) {
+    Club club{1, {0}, {}};
+    lose_last_block_and_peers(club, 0);
+    club.stop(0);
+    club[0].version = window_protocol_version - 1;
+    club.start(0);
+    club.order(0, {Kind::force, encoded(keys_of_members({0}))}, {});
+    EXPECT_EQ(club[0].signing().epochs().handovers().at(0).decision.block.height, Height{1});
+}
+
+TEST(Operators, BlocksBetweenTwoLostHandoversAreKnownToExist) {
+    for (const bool has_paid : {false, true}) {
+        Club club{1, {0}, {}};
+        for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
+        club.force(0, {0});
+        if (has_paid) sign_next_block(club);
+        club.force(0, {0});
+        club.lose_data_folder(0);
+        club.start(0);
+        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), has_paid);
+    }
+}
+
 TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
     for (const std::uint32_t shown_height : {1U, 2U}) {
         Club club{1, {0}, {}};
@@ -179,15 +306,13 @@ TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
         club.world.pay(club[0]);
         club.pass_time();
         const BlockIndex block = club[0].participant->chain().block_at(Height{shown_height});
-        SigningInput shown{Kind::evidence};
-        Encoder out{shown.bytes};
-        write_list(out, std::vector{club[0].archive.certificate(block).value()});
+        const SigningInput shown = evidence_of(club[0].archive.certificate(block).value());
         for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
         club.restore(0, false);
         club.lose_last_block(0);
         club.world.give(club[0], shown);
         ASSERT_EQ(club[0].height(), 0U);
-        EXPECT_EQ(club[0].signing().height_kept_by_force(), Height{1});
+        EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
         EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), shown_height == 2);
     }
 }
@@ -211,6 +336,20 @@ TEST(Operators, ASignerWhoLackedBlocksWasAdvisedToResumeAndThenRefused) {
     club.pass_time();
     ASSERT_FALSE(club[0].signing().check_resume());
     EXPECT_EQ(last_resort_of(club.hindrance(0)), WayOut::force);
+}
+
+TEST(Operators, ASignerWhoseOnlyPeerHadLeftWasAdvisedToResumeAndThenRefused) {
+    Club club{1, {0, 1}, {}};
+    for (std::size_t i = 0; i < Club::size; ++i) club.stop(i);
+    club.start(2);
+    club.mistakes.insert(club.force(2, {2}));
+    club.start(0);
+    club.pass_time();
+    ASSERT_EQ(club.hindrance(0), Hindrance::other_signers);
+    club.stop(2);
+    club.pass_time();
+    ASSERT_FALSE(club[0].signing().check_resume());
+    EXPECT_EQ(club.hindrance(0), Hindrance::no_peer);
 }
 
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {

@@ -59,6 +59,7 @@ public:
         std::multimap<Time, Timer> slow_timers;
         bool cheats = false;   ///< it signs on although it has seen the votes of its twin
         bool censors = false;  ///< it hears of no payment of others
+        std::uint32_t version = protocol_version;  ///< an older one is what a replay runs
         std::size_t side = 0;
         std::uint64_t identity = 0;
         bool is_asleep = false;  ///< its connections stay, but nothing happens to it
@@ -108,8 +109,9 @@ public:
 
     void start(Machine& machine, bool awaits_peers = false) {
         if (machine.participant) return;
-        const ParticipantOptions options{
+        ParticipantOptions options{
             .announce_interval = announce_interval, .ping_interval = {}, .mines = true};
+        options.version = machine.version;
         machine.participant =
             std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
                                           Random{random.next()}, machine.disk.chain);
