@@ -93,8 +93,7 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
             return fmt::format("this key does not sign, because {}. If the club has not, {}",
                                warning_of_other_signers,
                                chain.check_resume() ? "run 'bezant signers resume'"
-                                                    : "connect a node that has the club's chain, "
-                                                      "and let that peer withdraw its handover");
+                                                    : "note that " + advice_on_lost_blocks(chain));
         case Hindrance::lost_blocks:
             return advice_on_lost_blocks(chain);
         case Hindrance::no_peer:

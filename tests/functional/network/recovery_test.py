@@ -140,7 +140,7 @@ class LoneSigner(ClubTest):
         self.force(ben, "ben")
         ada = self.start("ada", ben)
         self.wait_for(ada, stop="other_signers", way_out="accept")
-        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, connect a node.*withdraw")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, .*lacks signed blocks.*signers force")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
     def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):

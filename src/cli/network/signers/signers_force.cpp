@@ -101,7 +101,7 @@ Result<void> force_signers(const SignersFlags& flags) {
     if (!info) return unexpected{info.error()};
     print_signers(named->list, Proposers::unknown);
     // An older node keeps only its chain, tells of later blocks by its stop, and names no block.
-    const bool is_older = member_of(*info, "blocks_kept_by_force").is_null();
+    const bool is_older = member_of(*info, "last_kept_by_force").is_null();
     const auto kept = count_in(*info, is_older ? "blocks" : "blocks_kept_by_force");
     const bool has_later_blocks =
         is_older ? text_in(*info, "stop") == "missing_blocks"
