@@ -15,6 +15,21 @@ constexpr Duration claim_time_max = seconds(30);
 /// A server's time ahead shrinks so many times more slowly than it grows.
 constexpr std::int64_t claim_forgetting_factor = 20;
 
+/// Returns the chain, cut below the first handover that only one of the two histories has. A server
+/// then has to show the block of each of its further handovers. Otherwise it could let new signers
+/// sign on top of blocks that their handover has undone, and the owner would not be told of those.
+HeaderChain without_other_handovers(HeaderChain chain, const Epochs& own, const Epochs& theirs) {
+    const auto [mine, other] = std::ranges::mismatch(
+        own.handovers(), theirs.handovers(), {}, &Certificate::decision, &Certificate::decision);
+    const auto cut_below = [&](const Certificate& handover) {
+        const Height height = handover.decision.block.height;
+        if (height <= chain.tip().height()) chain = chain.cut_at(Height{height.value - 1});
+    };
+    if (mine != own.handovers().end()) cut_below(*mine);
+    if (other != theirs.handovers().end()) cut_below(*other);
+    return chain;
+}
+
 }  // namespace
 
 // The wallet goes on asking it, because it may be an honest server on a slow link. The times of its
@@ -99,6 +114,10 @@ std::optional<Question> Synchronizer::headers_question(Session& session) const {
                                                        stored_.finality.value().epochs.current().id;
     if ((session.lacks_our_tip || has_other_epoch) && !session.branch) {
         session.branch = session.lacks_our_tip ? chain().cut_at(session.shared.height) : chain();
+        if (has_other_epoch) {
+            session.branch = without_other_handovers(
+                *std::move(session.branch), stored_.finality.value().epochs, *session.epochs);
+        }
         session.fork = session.branch->tip().height();
     }
     const Checkpoint& tip = (session.branch ? *session.branch : chain()).tip();

@@ -72,10 +72,13 @@ public:
     }
 
     Epochs epochs_of(const std::string& url) {
+        if (url == eve && eves_claim) return *eves_claim;
         Epochs epochs{node().parameters};
         for (const auto& each : node(url).chain) epochs.add(certificates_[each->checkpoint.hash]);
         return epochs;
     }
+
+    std::optional<Epochs> eves_claim;  ///< what she names, instead of the epochs of her chain
 
 private:
     void complete(const std::string& url, const Question& question, Reply& reply) {
@@ -145,6 +148,33 @@ TEST(SignedLightWallets, FollowAHandoverAndAreNotStoppedByItsRetiredKeys) {
     world.run_for(seconds(20));
     world.expect_recount();
     EXPECT_EQ(world.problems(), (Names{"old_conflict", "other_chain " + eve}));
+}
+
+// Eve's handover replaces a block of the wallet, but her new list signs on top of the wallet's tip.
+TEST(SignedLightWallets, AServerHidThatItsHandoverUndoesAPayment) {
+    for (const bool is_forced : {true, false}) {
+        for (std::uint32_t replaced = 1; replaced <= 3; ++replaced) {
+            SCOPED_TRACE(testing::Message{} << is_forced << ' ' << replaced);
+            SignedWorld world;
+            for (std::uint32_t height = 1; height <= 3; ++height) {
+                if (height == replaced) world.node(eve) = world.node();
+                world.node().pay(mine_at(height), bezants(1));
+                world.sign(ada, {0, 1, 2});
+            }
+            world.join(KeyAge::used);
+            world.settle();
+            world.sign(eve, is_forced ? Voters{4} : Voters{0, 1, 2}, {4}, is_forced);
+            world.eves_claim = world.epochs_of(eve);
+            world.node(eve) = world.node();
+            world.sign(eve, {4});
+            world.use(eve);
+            Synchronizer& source = world.wallet->source();
+            source.consider(epoch_name(world.epochs_of(eve).current().id));
+            world.run_for(seconds(20));
+            EXPECT_FALSE(source.handover());
+            EXPECT_EQ(source.progress().checked, Height{3});
+        }
+    }
 }
 
 /// A wallet with 1 BZT, whose owner has chosen Ada. It has added Eve's server for the second
