@@ -39,7 +39,7 @@ void test("a phone sees a payment as final, stops at a second history, and leave
   assert.match(await founder.run(["verify", await (await download).path()]), /two different blocks 1/);
 
   await mia.open(await founder.force("--signer", "old.key", "--data", "old"));
-  await mia.sees(/New signers\?.*It undoes 1 payment.*\+25\.00/s, "consent");
+  await mia.sees(/New signers\?.*It undoes 1 payment.*\+25\.00.*paid anew/s, "consent");
   // A change of language reloads the page, whose address no longer has the invitation.
   for (const tag of ["de", "en"]) await mia.chooseLanguage(tag);
   await mia.press("Accept the new signers");

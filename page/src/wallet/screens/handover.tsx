@@ -44,6 +44,7 @@ export function Handover({ terms: { signers, undone }, view }: { terms: NonNulla
       {undone.map((entry) => (
         <EntryCard key={entry.id} entry={entry} view={view} />
       ))}
+      {undone.length > 0 && <p>{t("A payment that stays undone must be paid anew.")}</p>}
       <Form action={t("Accept the new signers")} look="danger" submit={() => ask("accept", { undone: undone.length }).then(() => remember("sessionStorage", storageKey, ""))} />
       <Form action={t("Not now")} look="secondary" submit={() => consider("")} />
       <LanguageMenu />
