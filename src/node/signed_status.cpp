@@ -32,19 +32,6 @@ std::string advice_on_conflict(const SignedChain& chain, bool is_settled) {
                           way_to_force(chain)));
 }
 
-std::string advice_on_lost_consent(const SignedChain& chain) {
-    const auto epoch = chain.lost_epoch();
-    if (!epoch) return "this key has once left these signers: run 'bezant signers resume'";
-    return fmt::format(
-        "this key has accepted a forced handover that the node has lost: connect a node that "
-        "follows it, and run 'bezant signers accept {}'. If you have withdrawn it, run 'bezant "
-        "signers resume'{}",
-        epoch_name(*epoch),
-        chain.has_sealed_in_lost_epoch()
-            ? ", which gives up the blocks that this key has signed since the handover"
-            : "");
-}
-
 /// A key that has left the present epoch cannot tell whether the club has signed blocks elsewhere.
 std::string advice_on_lost_blocks(const SignedChain& chain) {
     return fmt::format(
@@ -54,6 +41,26 @@ std::string advice_on_lost_blocks(const SignedChain& chain) {
               "signed blocks: start and connect a node that has the club's chain"
             : "this node lacks signed blocks: start and connect a node that has them",
         way_to_force(chain));
+}
+
+/// Returns how the key can sign with the present signers again, as the end of a sentence.
+std::string way_to_resume(const SignedChain& chain) {
+    if (chain.check_resume()) return "run 'bezant signers resume'";
+    if (chain.is_behind()) return "note that " + advice_on_lost_blocks(chain);
+    return "let each peer with other signers withdraw, or ban it with 'bezant rpc setban'. Then "
+           "run 'bezant signers resume'";
+}
+
+std::string advice_on_lost_consent(const SignedChain& chain) {
+    const auto epoch = chain.lost_epoch();
+    if (!epoch) return "this key has once left these signers: " + way_to_resume(chain);
+    return fmt::format(
+        "this key has accepted a forced handover that the node has lost: connect a node that "
+        "follows it, and run 'bezant signers accept {}'. If you have withdrawn it, {}{}",
+        epoch_name(*epoch), way_to_resume(chain),
+        chain.has_sealed_in_lost_epoch()
+            ? ", which gives up the blocks that this key has signed since the handover"
+            : "");
 }
 
 std::string advice_without_peers(const SignedChain& chain) {
@@ -91,9 +98,7 @@ std::string advice_on(Hindrance hindrance, const SignedChain& chain) {
             return advice_on_lost_consent(chain);
         case Hindrance::other_signers:
             return fmt::format("this key does not sign, because {}. If the club has not, {}",
-                               warning_of_other_signers,
-                               chain.check_resume() ? "run 'bezant signers resume'"
-                                                    : "note that " + advice_on_lost_blocks(chain));
+                               warning_of_other_signers, way_to_resume(chain));
         case Hindrance::lost_blocks:
             return advice_on_lost_blocks(chain);
         case Hindrance::no_peer:

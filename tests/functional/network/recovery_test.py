@@ -143,6 +143,17 @@ class LoneSigner(ClubTest):
         self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, .*lacks signed blocks.*signers force")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
+    def test_a_withdrawn_force_was_advised_to_resume_beside_a_forced_peer(self):
+        self.force(self.ada, "ada")
+        self.force(self.ben, "ben")
+        self.ada.stop()
+        shutil.rmtree(self.folder / "ada/data/store")
+        (self.folder / "ada/data/consent").unlink()
+        ada = self.start("ada", self.ben)
+        self.wait_for(ada, disputed=True, way_out="accept", blocks=1)
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If you have withdrawn it, let each peer .* withdraw")
+        self.assert_refused(INPUT, "let that peer withdraw", "signers", "resume", "--yes", "--data", "ada/data")
+
     def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):
         self.ben.stop()
         ada = self.back_up_data()

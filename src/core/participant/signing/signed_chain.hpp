@@ -79,6 +79,9 @@ public:
     [[nodiscard]] std::optional<EpochId> lost_epoch() const;
     /// Whether there is a `lost_epoch`, and the key has sealed blocks there or on the way there.
     [[nodiscard]] bool has_sealed_in_lost_epoch() const;
+    /// Whether a certificate, an accepted handover or the key's record shows that the chain lacks
+    /// a block. The key must not resume then, because it could sign that block's rival.
+    [[nodiscard]] bool is_behind() const { return ahead_ || rejoining_ || is_behind_record(); }
     /// Whether the key's files or a verified certificate show signed blocks that a handover would
     /// undo if it were forced here and now. The blocks up to `last_kept_by_force` do not count.
     [[nodiscard]] bool has_proof_of_later_blocks() const;
@@ -339,9 +342,6 @@ private:
 
     // Advice (signed_chain_advice.cpp).
     [[nodiscard]] bool is_conflict_settled_elsewhere() const;
-    /// Whether a certificate, an accepted handover or the key's record shows that the chain lacks
-    /// a block. The key must not resume then, because it could sign that block's rival.
-    [[nodiscard]] bool is_behind() const { return ahead_ || rejoining_ || is_behind_record(); }
     [[nodiscard]] bool is_behind_record() const;
     [[nodiscard]] bool has_closed_epoch() const;
     [[nodiscard]] bool is_named(PeerId peer) const;

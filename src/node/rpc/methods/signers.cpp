@@ -247,7 +247,7 @@ std::vector<Method> handover_methods() {
          change_signers},
         {"forcehandover",
          signers_group,
-         "Begins an epoch on this node's tip without the old signers",
+         "Begins an epoch on this node's last final block without the old signers",
          {{"signers", texts, "the new public keys, this node's first"},
           {"kept", hash, "refuses if the handover would not keep this block", "null"}},
          "That of getsigninginfo. Each other node and wallet must accept its `epoch`.",
