@@ -157,7 +157,7 @@ class ReleasedSignerTest(ClubTest):
             ada = self.start("ada")
         self.wait_for(ada, blocks=0, stop="missing_blocks")
         self.assertIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
-        self.wait_for(ada, blocks=1, stop="none")
+        self.wait_for(ada, stop="none")  # further blocks may follow the handover at once
         self.assertNotIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
 
     def test_an_old_wallet_joins_a_new_network_whose_signers_take_turns(self):
