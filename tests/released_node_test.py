@@ -152,12 +152,14 @@ class ReleasedSignerTest(ClubTest):
             self.join(ada)
             for height in (1, 2):
                 self.pay(ada, 1, height=height)
+            lost = self.at(ada, "rpc", "getblockhash", 1)
             ada.stop()
             shutil.rmtree(self.folder / "ada/data")
             ada = self.start("ada")
         self.wait_for(ada, blocks=0, stop="missing_blocks")
         self.assertIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
         self.wait_for(ada, stop="none")  # further blocks may follow the handover at once
+        self.assertNotEqual(self.at(ada, "rpc", "getblockhash", 1), lost)
         self.assertNotIn("known to exist", self.at(ada, "signers", "force", "--yes", *self.naming("ada")))
 
     def test_an_old_wallet_joins_a_new_network_whose_signers_take_turns(self):
