@@ -143,7 +143,7 @@ class LoneSigner(ClubTest):
         self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, .*lacks signed blocks.*signers force")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
-    def test_a_withdrawn_force_was_advised_to_resume_beside_a_forced_peer(self):
+    def withdraw_beside_a_forced_peer(self):
         self.force(self.ada, "ada")
         self.force(self.ben, "ben")
         self.ada.stop()
@@ -151,8 +151,28 @@ class LoneSigner(ClubTest):
         (self.folder / "ada/data/consent").unlink()
         ada = self.start("ada", self.ben)
         self.wait_for(ada, disputed=True, way_out="accept", blocks=1)
+        return ada
+
+    def test_a_withdrawn_force_was_advised_to_resume_beside_a_forced_peer(self):
+        ada = self.withdraw_beside_a_forced_peer()
         self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If you have withdrawn it, let each peer .* withdraw")
         self.assert_refused(INPUT, "let that peer withdraw", "signers", "resume", "--yes", "--data", "ada/data")
+
+    def test_a_signer_who_has_banned_a_forced_peer_resumes_only_with_another_peer(self):
+        cy = self.start("cy", self.ada)
+        self.wait_for(cy, blocks=1)
+        cy.stop()
+        ada = self.withdraw_beside_a_forced_peer()
+        [peer] = self.ask(ada, "getpeerinfo")
+        self.at(ada, "rpc", "setban", peer["addr"].rpartition(":")[0], "add")
+        self.wait_for(ada, way_out="connect")
+        self.assert_refused(INPUT, "connect it to the other nodes", "signers", "resume", "--yes", "--data", "ada/data")
+        cy = self.start("cy", listen="127.0.0.2:0")  # the ban covers every node at 127.0.0.1
+        self.at(ada, "rpc", "addnode", cy.address, "add")
+        self.wait_for(ada, way_out="accept")
+        self.at(ada, "signers", "resume", "--yes")
+        self.pay(ada, 5)
+        self.wait_for(cy, blocks=2)
 
     def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):
         self.ben.stop()
