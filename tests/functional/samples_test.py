@@ -280,13 +280,14 @@ class ClubOf28a4b0d(ProgramTest):
 
 
 class SignedClub(ProgramTest):
-    """A copy of the club of 50e74a1, whose story is in tests/samples/README.md. Ada's node has the folder `node`."""
+    """A copy of the club of `commit`, whose story is in tests/samples/README.md. Ada's node has the folder `node`."""
 
+    commit = "50e74a1"
     assert_contains = Samples.assert_contains
 
     def setUp(self):
         super().setUp()
-        shutil.copytree(SAMPLES / "50e74a1", self.folder, dirs_exist_ok=True)
+        shutil.copytree(SAMPLES / self.commit, self.folder, dirs_exist_ok=True)
         for secret in self.folder.rglob("*.key"):
             secret.chmod(0o600)
         self.answers, self.links = (json.loads((self.folder / f"{name}.json").read_text()) for name in ("answers", "links"))

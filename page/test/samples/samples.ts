@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The samples that make.ts and make_signed.ts have written with the programs of 28a4b0d and 50e74a1 (tests/samples/README.md).
+// The samples that the scripts make*.ts have written with the programs of 28a4b0d, 50e74a1 and 5295e556 (tests/samples/README.md).
 import { chmodSync, cpSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
@@ -8,6 +8,7 @@ import type { ChromiumPhone } from "../wallet/phone";
 
 export const samples = resolve("../tests/samples/28a4b0d");
 export const signedSamples = resolve("../tests/samples/50e74a1");
+export const roundsSamples = resolve("../tests/samples/5295e556");
 export const sampleOf = <Value>(name: string, folder = samples): Value => JSON.parse(readFileSync(join(folder, name), "utf8")) as Value;
 
 /** A record of IndexedDB, with `file` and `memory` in Base64. */
@@ -35,10 +36,17 @@ export interface SignedLinks {
   requests: Record<"paidByPhone" | "paidByMia" | "openOfPhone" | "openOfMia" | "openOfAda" | "standingOfAda", string>;
 }
 
+export interface RoundsLinks {
+  invitation: string;
+  vouchers: Record<"usedByMia" | "usedByPhone" | "open", string>;
+  requests: Record<"paidByPhone" | "anyAmountOfMia" | "openOfPhone" | "standingOfPhone" | "bar" | "duesOfMia" | "duesOfZoe" | "duesOfJoerg", string>;
+}
+
 /** Gives the founder the sample's network and chain. Git does not keep the modes of keys. */
 export function copyClub({ folder }: Founder, source = samples): void {
   cpSync(source, folder, { recursive: true });
-  for (const place of [folder, join(folder, "node")]) {
+  const folders = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isDirectory());
+  for (const place of [folder, ...folders.map(({ name }) => join(folder, name))]) {
     for (const key of readdirSync(place).filter((name) => name.endsWith(".key"))) chmodSync(join(place, key), 0o600);
   }
 }

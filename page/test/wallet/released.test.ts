@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Browser } from "playwright-core";
 import { eventually, openBrowser } from "../browser/visit";
-import { copyClub, sampleOf, signedSamples, statementOf, storedRecord } from "../samples/samples";
-import type { Links, PhoneRecord, PhoneSample, SignedLinks, SignedPhoneSample } from "../samples/samples";
+import { copyClub, roundsSamples, sampleOf, signedSamples, statementOf, storedRecord } from "../samples/samples";
+import type { Links, PhoneRecord, PhoneSample, RoundsLinks, SignedLinks, SignedPhoneSample } from "../samples/samples";
 import { Founder } from "./founder";
 import { ChromiumPhone, less, phoneSize } from "./phone";
 
@@ -26,6 +26,16 @@ async function phoneWith(record: PhoneRecord, browser: Browser, origin: string):
 function columnsOf(statement: string, names: string[]): string[][] {
   const [head, ...rows] = statement.trim().split(/\r?\n/).map((line) => line.split(","));
   return rows.map((row) => names.map((name) => row[head.indexOf(name)]));
+}
+
+async function assertStatementAndWords(phone: ChromiumPhone, sample: SignedPhoneSample): Promise<void> {
+  const names = sample.statement.split(/\r?\n/)[0].split(",");
+  assert.deepEqual(columnsOf(await statementOf(phone), names), columnsOf(sample.statement, names));
+  await phone.press("Settings");
+  await phone.press("Show my seed phrase");
+  await phone.type("Password", sample.password);
+  await phone.page.keyboard.press("Enter");
+  await eventually(async () => assert.equal((await phone.page.locator("ol li").allTextContents()).join(" "), sample.words));
 }
 
 void test("a phone's record and links of 28a4b0d keep their money, notes, orders and keys", async (context) => {
@@ -74,13 +84,7 @@ void test("a phone's record, vouchers and requests of 50e74a1", async (context) 
 
   await context.test("the phone has its epoch, money, history, notes and words", async () => {
     await seesBalance();
-    const names = sample.statement.split(/\r?\n/)[0].split(",");
-    assert.deepEqual(columnsOf(await statementOf(zoe), names), columnsOf(sample.statement, names));
-    await zoe.press("Settings");
-    await zoe.press("Show my seed phrase");
-    await zoe.type("Password", sample.password);
-    await zoe.page.keyboard.press("Enter");
-    await eventually(async () => assert.equal((await zoe.page.locator("ol li").allTextContents()).join(" "), sample.words));
+    await assertStatementAndWords(zoe, sample);
   });
 
   await context.test("it repeats neither an order nor a request for one payment", async () => {
@@ -131,5 +135,70 @@ void test("a phone's record, vouchers and requests of 50e74a1", async (context) 
     await lea.join(vouchers.openOfLastEpoch);
     await lea.seesBalance("12.00");
     assert.deepEqual(lea.tab.errors, []);
+  });
+});
+
+void test("a phone's record, vouchers and requests of 5295e556", async (context) => {
+  const { invitation, vouchers, requests } = sampleOf<RoundsLinks>("links.json", roundsSamples);
+  const sample = sampleOf<SignedPhoneSample>("phone.json", roundsSamples);
+  const [ada, cy, dee] = [new Founder(), new Founder(), new Founder()];
+  for (const [name, machine] of Object.entries({ node: ada, cy, dee })) {
+    copyClub(machine, roundsSamples);
+    context.after(() => machine.end());
+    await machine.runClub(["club", name, ...(machine === ada ? [] : ["--join", ada.invitation])]);
+  }
+  const { origin } = new URL(invitation);
+  const browser = await browserFor(context, ada, origin);
+  const zoe = Object.assign(await phoneWith(sample.record, browser, origin), { unit: "Pawn" });
+  let { balance } = sample;
+  const seesBalance = async (...spent: string[]): Promise<void> => {
+    await zoe.open(invitation);
+    await zoe.seesBalance((balance = less(balance, ...spent)));
+  };
+
+  await context.test("the phone has its money, history, notes and words", async () => {
+    await seesBalance();
+    await assertStatementAndWords(zoe, sample);
+  });
+
+  await context.test("it repeats neither an order nor a request for one payment", async () => {
+    await zoe.page.evaluate((order) => history.replaceState(order, ""), sample.paidOrder);
+    await zoe.page.reload();
+    await zoe.sees(/^Already paid/);
+    await zoe.open(requests.paidByPhone);
+    await zoe.sees(/^Pay again/);
+    await seesBalance();
+  });
+
+  await context.test("it pays its dues and the bar", async () => {
+    for (const [link, text, amount] of [[requests.duesOfZoe, /Treasurer.*Dues, May: Zoë/s, "5.00"], [requests.bar, /The bar.*Beer/s, "1.50"]] as const) {
+      await zoe.open(link);
+      await zoe.sees(text);
+      await zoe.type("Password", sample.password);
+      await zoe.press(`Pay ${amount} Pawn`);
+      await zoe.press("Done");
+      await seesBalance(amount);
+    }
+  });
+
+  await context.test("it has its name, and its request and its standing code are paid", async () => {
+    for (const link of [requests.openOfPhone, requests.standingOfPhone]) await ada.pay(link);
+    await seesBalance("-4", "-2");
+    await zoe.press("Receive");
+    assert.equal(await zoe.page.locator("[name=own]").inputValue(), "Zoë");
+    await zoe.press("Your requests");
+    await zoe.sees(/Zoë's ticket\s+✓ 4\.00/);
+    await zoe.sees(/Cake\s+2\.00\s.*standing · 4\.00 received/);
+  });
+
+  await context.test("used vouchers are known as used, and a new phone joins by the open one", async () => {
+    await zoe.open(vouchers.usedByPhone);
+    await zoe.sees(/has used this voucher already/);
+    await zoe.open(vouchers.usedByMia);
+    await zoe.sees(/was used or taken back/);
+    const joerg = Object.assign(await ChromiumPhone.inTab(await browser.newContext(phoneSize), "released-voucher"), { unit: "Pawn" });
+    await joerg.join(vouchers.open);
+    await joerg.seesBalance("15.00");
+    assert.deepEqual([...zoe.tab.errors, ...joerg.tab.errors], []);
   });
 });
