@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # examples/NAME.cpp is the program example_NAME, and a test: it says what it found, and ends with 0 if
 # that is what the documents say.
+add_custom_target(examples)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 foreach(source ${sources})
   cmake_path(GET source STEM name)
@@ -9,6 +10,7 @@ foreach(source ${sources})
   add_executable(example_${name} ${units})
   target_link_libraries(example_${name} PRIVATE bezant_sim fmt::fmt)
   bezant_take_functions_of_layers(example_${name})
+  add_dependencies(examples example_${name})
   add_test(NAME example.${name} COMMAND example_${name})
 endforeach()
 

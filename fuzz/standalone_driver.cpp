@@ -38,8 +38,9 @@ void show_input(int signal) {
     std::raise(signal);
 }
 
-void run(Bytes input) {
-    current_input = std::move(input);
+void run(const Bytes& input) {
+    // A new vector has no spare capacity, so the address sanitizer sees a read past its end.
+    current_input = Bytes(input.begin(), input.end());
     LLVMFuzzerTestOneInput(current_input.data(), current_input.size());
 }
 
@@ -109,7 +110,7 @@ int main(int argument_count, char** arguments) {
     for (std::uint64_t i = 0; i < runs; ++i) {
         Bytes input = random.pick(corpus);
         for (std::uint64_t left = random.below(8) + 1; left > 0; --left) mutate(random, input);
-        run(std::move(input));
+        run(input);
     }
     std::cout << corpus.size() - 1 << " seed inputs and " << runs << " mutations passed\n";
 }

@@ -43,9 +43,9 @@ function(bezant_unit_tests folder)
   bezant_take_functions_of_layers(test_${layer})
   add_dependencies(unit_tests test_${layer})
   list(JOIN statistics_of_${layer} : statistics)
-  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_brief=1 --gtest_filter=-${statistics})
+  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_filter=-${statistics})
   if(statistics)
-    add_test(NAME statistics.${layer} COMMAND test_${layer} --gtest_brief=1 --gtest_filter=${statistics})
+    add_test(NAME statistics.${layer} COMMAND test_${layer} --gtest_filter=${statistics})
   endif()
 endfunction()
 
@@ -100,13 +100,12 @@ if(NOT BEZANT_SANITIZE)
   target_link_libraries(test_memory PRIVATE bezant_simulate_command bezant_view GTest::gtest GTest::gtest_main)
   bezant_take_functions_of_layers(test_memory)
   add_dependencies(unit_tests test_memory)
-  add_test(NAME unit.memory COMMAND test_memory --gtest_brief=1)
+  add_test(NAME unit.memory COMMAND test_memory)
 endif()
 
 # It replaces functions of glibc, as sanitizers do.
 if(NOT BEZANT_SANITIZE)
   add_subdirectory(torture)
-  set_target_properties(torture PROPERTIES EXCLUDE_FROM_ALL ${BEZANT_QUICK})  # only an optimised build runs it
 endif()
 
 # These go into the program under test, which may be built with sanitizers: they have none of their own.

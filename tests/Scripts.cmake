@@ -1,8 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # The tests that are scripts. tools/checking/steps.toml says which step of ./check runs which of them.
 
-# bezant_script_test(NAME command...): a test that finds the program and the project in its environment.
+# bezant_script_test(NAME command... [option of add_test...]): a test that finds the program and the project in its environment.
 function(bezant_script_test name)
+  cmake_parse_arguments(TEST "" "CONFIGURATIONS;WORKING_DIRECTORY" "" ${ARGN})
+  list(LENGTH TEST_UNPARSED_ARGUMENTS length)
+  if(ARGN MATCHES "_test\\.py|;unittest;")
+    list(INSERT ARGN ${length} -v)  # unittest then names the cases that it skips, for the gate
+  endif()
   add_test(NAME ${name} COMMAND ${ARGN})
   set(environment BEZANT=$<TARGET_FILE:bezant> BEZANT_MPI=$<IF:$<TARGET_EXISTS:bezant_mpi>,ON,OFF>
                   BEZANT_POWER_CUT=$<TARGET_FILE:bezant_power_cut> BEZANT_FAILING_DISK=$<TARGET_FILE:bezant_failing_disk>
@@ -53,7 +58,7 @@ set(in_steps CONFIGURATIONS steps)
 bezant_script_test(tools.levels ${python} ${tools}/levels_test.py ${in_steps})
 bezant_script_test(tools.precompiled ${python} ${here}/precompiled_test.py ${in_steps})
 bezant_script_test(model.signing ${python} ${here}/models/signing_test.py ${in_steps})
-bezant_script_test(tools.tidy_test ${python} ${tools}/tidy_test.py ${in_steps})
+bezant_script_test(tools.cpp_checks ${python} ${tools}/cpp_checks_test.py ${in_steps})
 bezant_script_test(doors ${python} ${here}/readme_test.py Doors ${in_steps})
 bezant_script_test(readme ${python} ${here}/readme_test.py Installation ${in_steps})
 foreach(name manual release released_node wheel)

@@ -13,17 +13,22 @@ import unittest
 from pathlib import Path
 
 from checking import results
+from checking.run import Timing
 
 TOOLS = Path(__file__).resolve().parent
 STEPS = """
-budgets = {}
+budgets = {gate = 120}
 groups = {common = ["tools/checking/steps.sh", "tools/a"], pictures = ["*.svg"]}
 [steps]
 first = {about = "", level = "check", job = "one", always = true}
-lint = {about = "", level = "gate", job = "one", always = true, paths = ["*.ts"]}
+lint = {about = "", level = "gate", job = "one", always = true, paths = ["*.ts"], budget = 75}
 huge = {about = "", level = "all", job = "two", paths = ["huge", "@pictures"]}
 page = {about = "", level = "gate", job = "two", paths = ["page/*", "@pictures"], tests = ["a"]}
 named = {about = ""}
+"""
+SKIPS = """
+always = {"Listed.*" = "it needs a moon"}
+without_root = {"Rights.test_owner" = "it needs root"}
 """
 # The variable DO_step holds more commands for a step.
 COMMANDS = 'cd ..; log=$2 junit=$3; echo "$1" >>build/ran; more=DO_$1; eval "${!more}"'
@@ -34,7 +39,7 @@ class Project(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(TOOLS / "checking", self.root / "tools/checking")
         for name, text in {"tools/checking/steps.toml": STEPS, "tools/checking/steps.sh": COMMANDS, ".gitignore": "build",
-                           "page/src/main.ts": ""}.items():
+                           "tools/checking/skips.toml": SKIPS, "page/src/main.ts": ""}.items():
             self.write(name, text)
         self.git("init")
         self.commit(hour=0)
@@ -169,9 +174,60 @@ class Gate(Project):
         self.check("huge", "gate")
         self.assertNotIn("left to", self.said)
 
-    def test_the_summary_has_only_what_each_step_took(self):
+    def test_the_summary_has_each_time_beside_its_budget(self):
         self.check("gate", status=1, DO_lint="false")
-        self.assertRegex(self.said, r"minutes\n +first +good +\d+:\d\d\n +lint +FAILED +\S+\n +in all +FAILED +\S+\n1 passed")
+        self.assertRegex(self.said, r"first +good +\d+:\d\d\n +lint +FAILED +\S+  of +1:15.*\n +in all +FAILED +\S+  of +2:00")
+        self.assertEqual(["over" in str(Timing("lint", True, seconds, 75)) for seconds in (75, 76)], [False, True])
+
+    def test_help_installs_nothing(self):
+        shutil.copy(TOOLS.parent / "check", self.root)
+        self.write("tools/environment.sh", f'root={self.root}; require_packages() {{ echo installing "$@"; }}')
+        for word, installs in ("--help", False), ("-h", False), ("named", True):
+            said = subprocess.check_output([self.root / "check", word], text=True,
+                                           env=os.environ | {"XDG_CACHE_HOME": f"{self.root}/build"})
+            self.assertEqual(("installing" in said, "./check gate" in said), (installs, not installs), said)
+
+
+class Skips(Project):
+    CTEST = "ctest --test-dir build --output-junit $junit >$log 2>&1"
+
+    def skip(self, suite):
+        """Lets CTest run a program of unittest, in which one case of the suite passes and another is skipped."""
+        self.write("build/a_test.py", f"import unittest\nclass {suite}(unittest.TestCase):\n def test_good(self): pass\n"
+                                      " @unittest.skip('why')\n def test_owner(self): 'A docstring.'\nunittest.main()")
+        self.write("build/CTestTestfile.cmake", f"add_test(a {sys.executable} a_test.py -v)")
+
+    def test_a_skipped_case_fails_the_gate_unless_it_is_listed(self):
+        self.skip("Other")
+        for words in ["gate"], ["page"], ["all"]:
+            self.check(*words, status=1, DO_page=self.CTEST)
+            self.assertRegex(self.said, r"(?s)a skipped Other.test_owner, which is not in skips.toml.* 1 failed, 0 skipped\n$")
+        self.skip("Listed")
+        self.check("gate", DO_page=self.CTEST)
+        self.assertRegex(self.said, r"(?s)a skipped Listed.test_owner: it needs a moon.* 0 failed, 1 skipped\n$")
+
+    def test_root_may_not_skip_what_needs_root(self):
+        self.skip("Rights")
+        self.check("gate", status=int(os.geteuid() == 0), DO_page=self.CTEST)
+
+    def test_a_plain_check_allows_a_skip_but_gives_the_gate_no_pass(self):
+        self.skip("Other")
+        self.write("tools/checking/steps.toml", STEPS.replace('job = "one", always = true}', 'job = "one"}'))
+        self.check(DO_first=self.CTEST)
+        self.assertEqual(self.check("gate", status=1, DO_first=self.CTEST), "first")
+
+    def test_a_step_beyond_the_gate_may_skip(self):
+        self.skip("Other")
+        self.check("huge", DO_huge=self.CTEST)
+
+    def test_names_of_each_kind_of_program(self):
+        for output, names in {
+            "[  SKIPPED ] A.B (0 ms)\n[==========] 2 tests from 1 test suite ran.\n[  PASSED  ] 1 test.\n"
+            "[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] A.B\n": ["A.B"],
+            "ok 1 - a # SKIP test name does not match pattern\nok 2 - b c # SKIP why\n# pass 0\n# skipped 2\n": ["b c"],
+            "s.\nRan 2 tests in 0.1s\n\nOK (skipped=1)\n": ["a case that the output does not name"],
+        }.items():
+            self.assertEqual(results.skipped_in(output), names)
 
 
 class Counts(Project):

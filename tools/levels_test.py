@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Every test belongs to a level of ./check and runs once on each program, every file that a step reads is among its inputs, and
-the budgets add up. BEZANT is the program in a complete build."""
+"""Every test belongs to a level of ./check and runs once on each program, and every file that a step reads is among its inputs.
+BEZANT is the program in a build with the target `site`."""
 import fnmatch
 import json
 import os
@@ -9,17 +9,21 @@ import re
 import subprocess
 import unittest
 from collections import Counter
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-import tidy
-from checking.plan import BUDGETS, LEVELS, ROOT, STEPS, TABLES, source_files
+import cpp_units
+from checking.plan import LEVELS, ROOT, STEPS, TABLES, source_files
 
 BUILD = Path(os.environ["BEZANT"]).parent
 TESTS = json.loads(subprocess.check_output(["ctest", "-C", "steps", "--show-only=json-v1"], cwd=BUILD))["tests"]
 NAMES = {test["name"] for test in TESTS}
 FILES = set(source_files())
 WITH_LEVEL = [step for step in STEPS.values() if step.level]
+GATE = [step for step in WITH_LEVEL if step.is_in("gate")]
+PAGE = set(replace(STEPS["main"], paths=["@page"]).inputs_among(name for name in FILES if name.startswith("page/")))
+SELECTED_BY_A_PAGE = [step for step in WITH_LEVEL if step.inputs_among(PAGE)]
 # Where includes, imports and file names are looked for, besides the folder of the file that has them.
 FOLDERS = [ROOT / name for name in ("", "src", "compat", "page", "tests", "tests/functional", "tools")]
 
@@ -29,7 +33,7 @@ def matching(patterns):
 
 
 def names_of(step):
-    return matching(step.tests) - matching(step.left_out())
+    return matching(step.tests) - matching(step.without)
 
 
 def names_in(level):
@@ -96,13 +100,28 @@ class Inputs(unittest.TestCase):
             words = {word for test in TESTS if test["name"] in names_of(step) for word in test.get("command", [])}
             read = with_named({Path(word) for word in words if word.startswith(f"{ROOT}/") and word.isprintable()})
             read = read.union(*map(read_to_build, step.build.split()[1:]))
+            # The program carries its page, but a step for C++ does not test it.
+            if step not in SELECTED_BY_A_PAGE:
+                read -= PAGE
             with self.subTest(step.name):
                 self.assertEqual(sorted(read.difference(step.inputs_among(read))), [], "add them to the step's paths")
 
     def test_a_page_of_the_manual_selects_only_the_steps_that_read_it(self):
-        for page, readers in (("docs/glossary.md", []), ("docs/python.md", ["build", "tests", "python"])):
+        for page, readers in (("docs/glossary.md", []), ("docs/python.md", ["main", "python"])):
             self.assertCountEqual([step.name for step in WITH_LEVEL if step.inputs_among([page])],
-                                  ["links", "docs", "package", *readers])
+                                  ["links", "docs", "optimised", "package", *readers])
+
+    def test_a_translation_or_a_page_selects_no_step_for_cpp(self):
+        self.assertLessEqual({"page/languages/es.po", "page/src/main.tsx", "page/wallet.html"}, PAGE)
+        self.assertCountEqual([step.name for step in GATE if step.always or step.inputs_among(PAGE)],
+                              ["main", "links", "tools", "scripts", "phone", "class", "views"])
+
+    def test_a_page_selects_every_test_that_looks_at_a_page(self):
+        looking = {test["name"] for test in TESTS if f"{ROOT}/page/test/run" in test.get("command", [])}
+        looking |= {"functional.explorer", "main.serving", "python.page"}
+        for level in LEVELS:
+            selected = {name for step in SELECTED_BY_A_PAGE if step.is_in(level) for name in names_of(step)}
+            self.assertEqual(looking & names_in(level) - selected, set(), level)
 
     def test_every_path_names_a_file(self):
         for path in {path for paths in (*TABLES["groups"].values(), *(step.paths for step in WITH_LEVEL)) for path in paths}:
@@ -124,20 +143,19 @@ class Selection(unittest.TestCase):
         r"wallet\..*": ["bezant", "module/wallet.wasm", *(f"page/src/wallet/{name}" for name in (
             "main.tsx", "worker/worker.ts", "offline.ts", "wallet.webmanifest", "icon.svg"))],
         r"class\..*": ["module/phone.wasm", *(f"page/src/class/{name}/main.tsx" for name in ("phone", "wall", "rooms"))],
-        r"browser\.(actions|attack|lessons)|truth\..*": ["bezant", "page/src/served.ts", "page/src/main.tsx"],
+        r"browser\.(actions|attack|languages)|truth\..*": ["bezant", "page/src/served.ts", "page/src/main.tsx"],
         r"main\.python|python\.(page|sweep|world)": ["python"],
         r"main\.site": ["module/bezant.wasm", "page/src/worker/worker.ts"],
         r"main\.run": ["bezant_simulate"],
     }
 
     def assert_gate_runs(self, tests, files):
-        """A change of any one of the files must make the gate run each of the tests."""
-        chosen = {name for name in NAMES if re.fullmatch(tests, name)}
+        """A change of any one of the files must make the gate run each of the tests that it has."""
+        chosen = matching([tests]) & names_in("gate")
         self.assertTrue(chosen and files, tests)
-        selecting = {"|".join(step.tests): files if step.always else step.inputs_among(files)
-                     for step in STEPS.values() if step.is_in("gate")}
+        selecting = [(names_of(step), files if step.always else step.inputs_among(files)) for step in GATE]
         for name in chosen:
-            left = set(files).difference(*(each for pattern, each in selecting.items() if re.fullmatch(pattern, name)))
+            left = set(files).difference(*(each for names, each in selecting if name in names))
             self.assertEqual(left, set(), f"they select no step of the gate with the test {name}")
 
     def test_every_source_selects_the_steps_of_the_gate_that_run_it(self):
@@ -171,9 +189,13 @@ class Levels(unittest.TestCase):
         runs = Counter((step.build.partition(" ")[0], name) for step in WITH_LEVEL if step.name != "lab" for name in names_of(step))
         self.assertEqual([run for run, count in runs.items() if count > 1], [], "leave them to one step")
 
-    def test_a_step_leaves_tests_only_to_one_on_the_same_program(self):
-        for step in (step for step in STEPS.values() if step.besides):
-            self.assertEqual(step.build.split()[0], STEPS[step.besides].build.split()[0])
+    def test_every_unit_test_runs_under_sanitizers(self):
+        self.assertEqual(matching([r"unit\..*"]) - names_of(STEPS["address"]) - names_of(STEPS["sanitized"]), set())
+
+    def test_the_gate_runs_the_participant_and_the_fuzz_corpus_under_sanitizers(self):
+        sanitized = {name for step in GATE if step.build.startswith("asan ") for name in names_of(step)}
+        corpus = {f"fuzz.{folder.name}" for folder in (ROOT / "fuzz/corpus").iterdir()}
+        self.assertEqual(corpus.union(["unit.participant"]) - sanitized, set())
 
     def test_the_first_level_has_all_unit_tests(self):
         self.assertLessEqual({name for name in NAMES if name.startswith("unit.")}, names_in("check"))
@@ -189,7 +211,7 @@ class Levels(unittest.TestCase):
         self.assertEqual(files_like(r"(_test\.py|/test_\w+\.py|\.test\.tsx?)$") - used, set(), "add them to tests/Scripts.cmake")
 
     def test_every_source_of_tests_is_compiled(self):
-        compiled = {str(source) for unit in tidy.units_of(BUILD) for source in tidy.sources_of(unit.path)}
+        compiled = {str(source) for unit in cpp_units.units_of(BUILD) for source in cpp_units.sources_of(unit.path)}
         self.assertEqual(files_like(r"_(test|fuzz)\.cpp$") - compiled, set(), "add them to tests/CMakeLists.txt")
 
     def test_steps_name_only_what_exists(self):
@@ -202,25 +224,13 @@ class Levels(unittest.TestCase):
                 self.assertTrue(step.name in functions or step.build, "it has nothing to do")
                 self.assertEqual(bool(step.job), bool(step.level), "the workflow runs every step that has a level")
                 self.assertLessEqual(set(step.packages.split()), groups)
-                self.assertEqual([each for each in step.tests if not any(re.fullmatch(each, name) for name in NAMES)], [])
+                self.assertEqual([each for each in (*step.tests, *step.without)
+                                  if not any(re.fullmatch(each, name) for name in NAMES)], [])
 
     def test_released_names_of_steps_stay(self):
         released = """format layers scripts release torture python page site package readme address thread digest fuzz tidy quick
                       clang coverage campaign releases systems"""
         self.assertLessEqual(set(released.split()), set(STEPS))
-
-
-class Budgets(unittest.TestCase):
-    def sum_of(self, level):
-        return sum(step.budget for step in STEPS.values() if step.is_in(level))
-
-    def test_every_step_of_the_gate_has_one(self):
-        self.assertEqual([step.name for step in STEPS.values() if step.is_in("gate") and step.budget <= 0], [])
-
-    def test_steps_fit_into_their_level(self):
-        self.assertEqual(BUDGETS, {"check": 20 * 60, "gate": 70 * 60})
-        for level, budget in BUDGETS.items():
-            self.assertLessEqual(self.sum_of(level), budget, "take the time from another step")
 
 
 if __name__ == "__main__":

@@ -45,7 +45,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0  # tools/tidy.py and the step `releases` read earlier commits
+          fetch-depth: 0  # the steps `gcc`, `tidy` and `releases` read earlier commits
           persist-credentials: false
       - name: Compare the tag with the version
         if: startsWith(github.ref, 'refs/tags/v')

@@ -3,13 +3,13 @@
 
   ./check quick      before each commit: only what has changed
   ./check            builds once, and runs the quick unit tests and the main path of everything else
-  ./check gate       what .ci/run does: also `tools`, linters, and each step of the gate whose inputs have changed since it passed
+  ./check gate       what .ci/run does: the main paths, and each other step of the gate whose inputs have changed since it passed
   ./check all        each step with a level whose inputs have changed since it passed; ends with a list of what has passed
   ./check --list     only that list
   ./check STEP...    only these steps, even if they have passed
 
 ./check and the gate stop at the first step that fails; the others go on. With --job=NAME, `all` and --list have only the steps of
-that job.
+that job. A step of the gate fails for a skipped test that tools/checking/skips.toml does not name; a plain ./check only reports it.
 Objects, verdicts and the fuzzers' inputs are kept in the user's cache folder for all checkouts. --no-cache does without.
 """
 import difflib
@@ -18,7 +18,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from checking.plan import JOBS, LEVELS, ROOT, STEPS, Step
+from checking.plan import BUDGETS, JOBS, LEVELS, ROOT, STEPS, Step
 from checking.run import LOGS, Check
 
 ENVIRONMENT_ERROR, INTERRUPTED = 4, 130
@@ -36,7 +36,7 @@ def run(check: Check, word: str, chosen: list[Step]) -> bool:
     if word == "all":
         return all([check.run_unless_passed(step) for step in chosen])
     steps = (step for step in STEPS.values() if step.is_in(word))
-    has_passed = all(check.run(step) if step.always else check.run_unless_passed(step) for step in steps)
+    has_passed = all(check.run(step) if step.always or word == "check" else check.run_unless_passed(step) for step in steps)
     if has_passed and word == "gate":
         if left := [step.name for step in STEPS.values() if step.level == "all" and not check.has_passed(step)]:
             print("== left to ./check all, and not yet passed with these inputs:", *left)
@@ -75,7 +75,7 @@ def main(arguments: list[str]) -> int:
     if (named_jobs or is_listing) and words != ["all"] and (words or not is_listing):
         return refuse("--job and --list take no step or other level. Write ./check all --job=NAME, or ./check --list.")
     chosen = [step for step in STEPS.values() if step.level and (step.job in named_jobs or not named_jobs)]
-    check = Check(cache_folder("--no-cache" not in arguments))
+    check = Check(cache_folder("--no-cache" not in arguments), allows_skips=words in ([], ["check"]))
     if is_listing:
         return 0 if check.print_passes(chosen) else 1
     try:
@@ -83,7 +83,7 @@ def main(arguments: list[str]) -> int:
     except KeyboardInterrupt:
         print("\nStopped." + " `./check all` goes on with the steps that have not passed." * ("all" in words))
         status = INTERRUPTED
-    check.print_timings()
+    check.print_timings(BUDGETS.get(" ".join(words) or "check", 0))
     if "all" in words:
         check.print_passes(chosen)
     check.print_counts()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads steps.toml, and lists and hashes the sources."""
+"""Reads steps.toml and skips.toml, and lists and hashes the sources."""
 import fnmatch
 import hashlib
 import os
@@ -26,16 +26,12 @@ class Step:
     packages: str = ""
     build: str = ""
     tests: Sequence[str] = ()
-    besides: str | None = None
+    without: Sequence[str] = ()
     paths: Sequence[str] = ("*",)
     always: bool = False
 
     def is_in(self, level: str) -> bool:
         return self.level in LEVELS[:LEVELS.index(level) + 1]
-
-    def left_out(self) -> Sequence[str]:
-        """Regular expressions for the tests that the step leaves to another."""
-        return STEPS[self.besides].tests if self.besides else ()
 
     def inputs_among(self, names: Iterable[str]) -> list[str]:
         """The files whose change ends the step's pass."""
@@ -52,6 +48,13 @@ TABLES = tomllib.loads(Path(__file__).with_name("steps.toml").read_text())
 BUDGETS: dict[str, int] = TABLES["budgets"]
 STEPS = {name: Step(name, **table) for name, table in TABLES["steps"].items()}
 JOBS = sorted({step.job for step in STEPS.values() if step.job})
+
+
+def reason_to_skip(case: str) -> str | None:
+    """Why the gate may skip this test case, or None if it may not."""
+    tables = tomllib.loads(Path(__file__).with_name("skips.toml").read_text())
+    allowed: dict[str, str] = tables["always"] | (tables["without_root"] if os.geteuid() != 0 else {})
+    return next((reason for pattern, reason in allowed.items() if fnmatch.fnmatchcase(case, pattern)), None)
 
 
 def git(*words: str) -> str | None:
@@ -75,7 +78,7 @@ def source_files() -> list[str]:
 
 def digest_of(step: Step) -> str:
     """A hash of what the step builds and tests, and of its inputs as they are now: their names, contents and rights to be run."""
-    digest = hashlib.sha256(repr((step.packages, step.build, step.tests, step.left_out())).encode())
+    digest = hashlib.sha256(repr((step.packages, step.build, step.tests, step.without)).encode())
     for name in step.inputs_among(source_files()):
         digest.update(os.fsencode(name) + bytes([os.access(ROOT / name, os.X_OK)]))
         digest.update(hashlib.sha256((ROOT / name).read_bytes()).digest())

@@ -5,6 +5,11 @@ from collections import Counter
 from pathlib import Path
 from xml.etree import ElementTree
 
+from checking.plan import reason_to_skip
+
+# The lines in which GoogleTest and unittest report that a case has passed.
+PROGRESS = r"(?m)^(\[ RUN +\] .*\n\[ +OK \] .*|\[-+\] .*|.* \.\.\. ok|)\n"
+
 
 def last_number(pattern: str, output: str) -> int:
     return int(["0", *re.findall(pattern, output, re.MULTILINE)][-1])
@@ -24,16 +29,32 @@ def cases_in(output: str) -> Counter[str]:
     return Counter(passed=passed, failed=failed, skipped=skipped - not_chosen)
 
 
+def skipped_in(output: str) -> list[str]:
+    """The names of the cases that a program has skipped. unittest prints them only with -v."""
+    of_gtest = re.findall(r"(?m)^\[  SKIPPED \] (\S+\.\S+)$", output)
+    of_node = re.findall(r"(?m)^ *ok \d+ - (.*) # SKIP(?! test name does not match pattern)", output)
+    # The text from one case's name to the next has its docstring, what it printed, and its result.
+    parts = re.split(r"(?m)^ *\w+ \(\w+\.([\w.]+)\)", output)
+    of_unittest = [name for name, text in zip(parts[1::2], parts[2::2])
+                   for _ in re.findall(r"(?m)(?:^|\.\.\. )skipped ['\"]", text)]
+    names = of_gtest + of_node + of_unittest
+    return names + ["a case that the output does not name"] * (cases_in(output)["skipped"] - len(names))
+
+
 def report_on(junit: Path) -> Counter[str]:
-    """Prints the end of each failed program's output and which programs skipped cases, and returns the counts of all."""
+    """Prints the end of each failed program's output and each skipped case, and returns the counts of all. `unlisted` counts
+    the skipped cases that skips.toml does not allow."""
     counts: Counter[str] = Counter()
     for test in ElementTree.parse(junit).iter("testcase"):
         output = test.findtext("system-out", "")
         cases = cases_in(output)
         if test.get("status") != "run":
             cases["failed"] = max(1, cases["failed"])
-            print(f"-- {test.get('name')} FAILED", *output.splitlines()[-60:], sep="\n")
-        elif cases["skipped"]:
-            print(f"   {test.get('name')}: {cases['skipped']} skipped")
+            print(f"-- {test.get('name')} FAILED", *re.sub(PROGRESS, "", output).splitlines()[-60:], sep="\n")
+        else:
+            for name in skipped_in(output):
+                reason = reason_to_skip(name)
+                cases["unlisted"] += reason is None
+                print(f"   {test.get('name')} skipped {name}" + (f": {reason}" if reason else ", which is not in skips.toml"))
         counts += cases if cases.total() else Counter(passed=1)
     return counts

@@ -16,23 +16,31 @@ LOGS = ROOT / "build/logs"
 NARROWING_VARIABLES = {"BEZANT_KILLS", "BEZANT_SEEDS", "GTEST_FILTER", "RC_PARAMS"}
 
 
+def in_minutes(seconds: float) -> str:
+    return "{:>4}:{:02}".format(*divmod(round(seconds), 60))
+
+
 @dataclass(frozen=True)
 class Timing:
-    """A row of the summary."""
+    """A row of the summary. A budget of 0 means none."""
     name: str
     has_passed: bool
     seconds: float
+    budget: int
 
     def __str__(self) -> str:
-        minutes, seconds = divmod(round(self.seconds), 60)
-        return f"   {self.name:<11}{'good' if self.has_passed else 'FAILED':<7}{minutes:>4}:{seconds:02}"
+        row = f"   {self.name:<11}{'good' if self.has_passed else 'FAILED':<7}{in_minutes(self.seconds)}"
+        if self.budget:
+            row += f"  of{in_minutes(self.budget)}" + "  over its budget" * (round(self.seconds) > self.budget)
+        return row
 
 
 class Check:
-    """One run of ./check."""
+    """One run of ./check. If it `allows_skips`, a step of the gate may skip any test, and then only loses its pass."""
 
-    def __init__(self, cache: Path) -> None:
+    def __init__(self, cache: Path, allows_skips: bool) -> None:
         self.cache = cache
+        self.allows_skips = allows_skips
         self.timings: list[Timing] = []
         self.counts: Counter[str] = Counter()
 
@@ -54,12 +62,17 @@ class Check:
         log.touch()
         began = time.monotonic()
         status = subprocess.run(["bash", Path(__file__).with_name("steps.sh"), step.name, log, junit, self.cache,
-                                 step.packages, step.build, "|".join(step.tests), "|".join(step.left_out())],
+                                 step.packages, step.build, "|".join(step.tests), "|".join(step.without)],
                                 check=False).returncode
-        self.timings.append(Timing(step.name, status == 0, time.monotonic() - began))
         counts = results.report_on(junit) if junit.exists() else Counter()
+        has_unlisted_skips = step.is_in("gate") and counts["unlisted"] > 0
+        if has_unlisted_skips and not self.allows_skips:
+            print("   Install what the skipped tests need, or name them in tools/checking/skips.toml with the reason.")
+            status = 1
+            counts.update(failed=counts["unlisted"], skipped=-counts["unlisted"])
+        self.timings.append(Timing(step.name, status == 0, time.monotonic() - began, step.budget))
         if status == 0:
-            if missing.exists() or NARROWING_VARIABLES & set(os.environ):
+            if missing.exists() or has_unlisted_skips or NARROWING_VARIABLES & set(os.environ):
                 print("   This pass is not kept, because tests may have been left out.")
             elif mark != self.mark_of(step):
                 print("   This pass is not kept, because the step's inputs have changed meanwhile.")
@@ -89,10 +102,10 @@ class Check:
                 print(textwrap.fill(" ".join(names), 80, initial_indent="   ", subsequent_indent="   "))
         return not left
 
-    def print_timings(self) -> None:
-        total = Timing("in all", all(each.has_passed for each in self.timings), sum(each.seconds for each in self.timings))
+    def print_timings(self, budget: int) -> None:
+        total = Timing("in all", all(each.has_passed for each in self.timings), sum(each.seconds for each in self.timings), budget)
         if self.timings:
-            print("== what each step took, in minutes", *self.timings, total, sep="\n")
+            print("== what each step took, and its budget on a Zen 3, in minutes", *self.timings, total, sep="\n")
 
     def print_counts(self) -> None:
         print(", ".join(f"{self.counts[word]} {word}" for word in ("passed", "failed", "skipped")))

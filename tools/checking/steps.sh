@@ -10,6 +10,8 @@ cd_root
 # The step writes its output to $log, and CTest's results to $junit.
 step=$1 log=$2 junit=$3 cache=$4 groups=$5 preset=${6%% *} targets=${6#* } tests=$7 left_out=$8
 jobs=$(nproc)
+# The last release has passed `./check all`. So the gate gives clang-tidy and GCC only the files that differ from this commit.
+readonly last_release=5295e556
 readonly with_python=(-DBEZANT_PYTHON=ON -DPython_EXECUTABLE=/usr/bin/python3)  # Debian's packages are for this one
 
 logged() { "$@" >>"$log" 2>&1; }
@@ -51,7 +53,7 @@ run_tests() {
         folder=/dev/shm
     fi
     TMPDIR=$folder ctest --preset "$preset" ${tests:+-C steps -R "^($tests)\$"} ${left_out:+-E "^($left_out)\$"} -j "$((2 * jobs))" \
-        --output-junit "$junit" --timeout 2400 --test-output-truncation head --test-output-size-passed 8192 "$@" 2>&1 </dev/null |
+        --output-junit "$junit" --timeout 2400 --test-output-truncation head --test-output-size-passed 1000000 "$@" 2>&1 </dev/null |
         log_with_progress "$log" testing
 }
 
@@ -63,11 +65,12 @@ build_and_test() { build && run_tests "$@"; }
 
 step_build() { build; }
 step_tests() { with_seeds 20 build_and_test; }
+step_main() { step_tests; }
 step_format() {
     find . -path ./build -prune -o -name '*.[ch]pp' -print0 | logged xargs -0 -n 32 -P "$jobs" clang-format-19 --dry-run -Werror
 }
 step_layers() { logged python3 tools/check_layers.py; }
-step_scripts() {
+lint_bash_and_python() {
     grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
         logged flake8 tools tools/manual tools/mutate tests python bench lab page/lab/src &&
         logged mypy --strict page/lab/src/worker/copies.py &&
@@ -75,16 +78,32 @@ step_scripts() {
         MYPYPATH=lab/python logged mypy --strict --python-version 3.9 lab/solutions &&
         MYPYPATH=python logged mypy --strict --package bezant &&
         MYPYPATH=python:tests logged mypy --strict bench/*.py &&
-        (cd tools && logged mypy --strict --scripts-are-modules tidy.py mutate mutation checking manual ../tests/manual_test.py) &&
-        (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py terminal.py version_test.py) &&
-        install_npm_packages page && (cd page && logged npm run check)
+        (cd tools && logged mypy --strict --scripts-are-modules tidy.py gcc_warnings.py mutate mutation checking manual \
+            ../tests/manual_test.py) &&
+        (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py terminal.py version_test.py)
+}
+# Each of the two halves uses one processor.
+step_scripts() {
+    local status=0
+    install_npm_packages page || return
+    (cd page && npm run check >"$log.page" 2>&1) &
+    lint_bash_and_python || status=1
+    wait $! || status=1
+    cat "$log.page" >>"$log" && rm "$log.page" && ((status == 0))
+}
+
+# check_cpp PRESET SCRIPT [OPTION...]: runs a script of tools/ on the compile commands of the preset.
+check_cpp() {
+    logged cmake --preset "$1" "${with_python[@]}" &&
+        logged python3 -B "tools/$2" "build/$1" --cache "$cache/$1" "${@:3}" && tail -n 1 "$log"
 }
 tidy() {
     has_command clang-tidy-22 || fail "clang-tidy-22 is missing. Debian 12 has it in bookworm-security: add that to apt's sources."
-    logged cmake --preset tidy "${with_python[@]}" &&
-        logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" "$@" && tail -n 1 "$log"
+    check_cpp tidy tidy.py "$@"
 }
-step_tidy() { tidy && preset=tidy run_tests; }
+step_gcc() { check_cpp gcc gcc_warnings.py --since "$last_release" && preset=gcc run_tests; }
+step_tidy() { tidy --since "$last_release" && preset=tidy run_tests; }
+step_tidyall() { tidy; }
 
 # run_sanitized_tests: fails for any report, also from a child process, or from a program that its test expects to fail.
 # Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
@@ -100,9 +119,11 @@ step_address() {
 }
 step_sanitized() { build && run_sanitized_tests; }
 
-step_functional() { install_clients && build_and_test && same_digest release check; }
+# Some tests serve the pages. `main` and `views` test what these show, so a page is no input of this step.
+step_functional() { install_clients && build check site && build_and_test; }
 step_release() { install_clients && build_and_test; }
-step_torture() { build && logged build/release/tests/torture/torture --seconds 60 && tail -n 3 "$log" && run_tests; }
+step_torture() { build && logged "build/$preset/tests/torture/torture" --seconds 60 && tail -n 3 "$log" && run_tests; }
+step_optimised() { install_clients && step_torture && same_digest release check; }
 # Each of the two tests keeps two processors busy.
 step_lab() {
     BEZANT_LAB_LONG=1 build_and_test -j "$(((jobs + 1) / 2))" && grep -o 'The solution in Python on .*' "$junit" | sed 's/^/   /'
@@ -157,8 +178,9 @@ step_fuzz() { fuzz_all 10 20000; }
 
 # Runs only the test programs that differ from those that passed last.
 step_quick() {
-    local passed=build/check/passed program
-    step_format && step_layers && tidy --changed && install_npm_packages page && build || return
+    local passed=build/check/passed program since=HEAD~
+    if [[ $(git status --porcelain -- '*.[ch]pp') ]]; then since=HEAD; fi
+    step_format && step_layers && tidy --since "$since" && install_npm_packages page && build || return
     if [[ $(git status --porcelain page) ]]; then (cd page && logged npm run check) || return; fi
     for program in build/check/tests/test_*; do
         if ! grep -qsxF "$(sha256sum "$program")" "$passed"; then tests+="|unit.${program##*/test_}"; fi
