@@ -175,7 +175,8 @@ class Checker:
                     self.report(path, line, f"{included} is also {beside}, which a compiler takes first")
             if (quote == '"') != (target is not None):
                 self.report(path, line, f"{included}: files of the project are included by full path in "
-                                        "quotation marks, all others in angle brackets")
+                                        "quotation marks, all others in angle brackets"
+                            + ("" if target else "; the project has no such file"))
 
     def find(self, included):
         """The file of the project that this full path names, or None."""

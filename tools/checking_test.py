@@ -91,6 +91,7 @@ class Levels(Project):
     def test_all_goes_on_after_a_kill_or_an_interrupt(self):
         self.assertEqual(self.check("all", status=-9, DO_huge="kill -KILL $PPID"), "first lint huge")
         self.assertEqual(self.check("all", status=130, DO_page="kill -INT $PPID; exec sleep 60"), "huge page")
+        self.assertRegex(self.said, r"page +stopped.*\n +in all +stopped")
         self.assertEqual(self.listed(), ("first lint huge", "page"))
         self.assertEqual(self.check("all"), "page")
 
@@ -177,7 +178,7 @@ class Gate(Project):
     def test_the_summary_has_each_time_beside_its_budget(self):
         self.check("gate", status=1, DO_lint="false")
         self.assertRegex(self.said, r"first +good +\d+:\d\d\n +lint +FAILED +\S+  of +1:15.*\n +in all +FAILED +\S+  of +2:00")
-        self.assertEqual(["over" in str(Timing("lint", True, seconds, 75)) for seconds in (75, 76)], [False, True])
+        self.assertEqual(["over" in str(Timing("lint", "good", seconds, 75)) for seconds in (75, 76)], [False, True])
 
     def test_help_installs_nothing(self):
         shutil.copy(TOOLS.parent / "check", self.root)
@@ -226,6 +227,8 @@ class Skips(Project):
             "[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] A.B\n": ["A.B"],
             "ok 1 - a # SKIP test name does not match pattern\nok 2 - b c # SKIP why\n# pass 0\n# skipped 2\n": ["b c"],
             "s.\nRan 2 tests in 0.1s\n\nOK (skipped=1)\n": ["a case that the output does not name"],
+            **dict.fromkeys(["  YOU HAVE 1 DISABLED TEST", "# todo 1", "OK (expected failures=1)", "Ran 0 tests in 0.0s"],
+                            ["a case that the output does not name"]),
         }.items():
             self.assertEqual(results.skipped_in(output), names)
 

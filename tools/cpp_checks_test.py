@@ -99,6 +99,7 @@ class FilesRead(unittest.TestCase):
 
     def test_a_change_counts_until_the_next_release_whether_it_is_committed_or_not(self):
         self.write({f"src/{name}": name for name in "same.cpp earlier.cpp edited.hpp edited.cpp moved.cpp gone.cpp".split()})
+        self.write({name: '#include "edited.hpp"' for name in ("src/edited.cpp", "src/same.cpp")})
         self.commit()
         self.write({"src/earlier.cpp": ""})
         (self.root / "src/moved.cpp").rename(self.root / "src/größe.cpp")
@@ -115,6 +116,13 @@ class FilesRead(unittest.TestCase):
 
 
 class Project(unittest.TestCase):
+    def test_each_header_alone_is_read_with_options_that_find_what_it_includes(self):
+        """A header of tests/support once went to a unit that does not know src/."""
+        units = cpp_units.units_of(Path(os.environ["BEZANT"]).parent)
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for unit in cpp_units.units_reading({file for file in cpp_units.files_in("tests") if file.suffix == ".hpp"}, units, folder):
+            self.assertIn(f"-I{tidy.ROOT}/src", unit.options, unit.path.read_text())
+
     def test_every_source_is_in_a_unit_also_those_of_the_module(self):
         read = {source for unit in tidy.units_of(Path(os.environ["BEZANT"]).parent) for source in cpp_units.sources_of(unit.path)}
         sources = {file for file in cpp_units.files_in("src") | tidy.later_files() if file.suffix == ".cpp"}

@@ -9,6 +9,7 @@ import argparse
 import hashlib
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -67,7 +68,7 @@ def sources_of(unit: Path) -> list[Path]:
 
 
 def git_files(verb: str, *words: str) -> set[Path]:
-    done = subprocess.run(["git", verb, "-z", *words], cwd=ROOT, text=True, stdout=subprocess.PIPE, check=False)
+    done = subprocess.run(["git", verb, "-z", *words], cwd=ROOT, text=True, capture_output=True, check=False)
     if done.returncode != 0:
         sys.exit("This check needs the project's history. Run it in a clone; in a shallow one, run `git fetch --unshallow` first.")
     return {ROOT / name for name in done.stdout.split("\0") if name.endswith((".cpp", ".hpp"))}
@@ -77,12 +78,25 @@ def files_in(*folders: str) -> set[Path]:
     return {path for folder in folders for path in (ROOT / folder).rglob("*.[ch]pp") if "node_modules" not in path.parts}
 
 
+@cache
+def included_by(source: Path) -> set[Path]:
+    """The project's headers that a file includes directly."""
+    names = re.findall(r'(?m)^#include "(.+)"', source.read_text())
+    return {folder / name for name in names for folder in (ROOT / "src", ROOT)}
+
+
 def changed_among(files: set[Path], commit: str | None) -> set[Path]:
-    """Those of the files that are new or differ from the commit, and the source beside each such header. All without a commit."""
+    """Those of the files that are new or differ from the commit; all without a commit. Templates are checked only where they
+    are used, so each header comes with the nearest source that includes it, unless a changed source does."""
     if commit is None:
         return files
-    changed = git_files("diff", "--name-only", commit, "--") | git_files("ls-files", "--others", "--exclude-standard")
-    return files & (changed | {file.with_suffix(".cpp") for file in changed})
+    changed = files & (git_files("diff", "--name-only", commit, "--") | git_files("ls-files", "--others", "--exclude-standard"))
+    sources = sorted(file for file in files if file.suffix == ".cpp")
+    for header in sorted(file for file in changed if file.suffix == ".hpp"):
+        users = [source for source in sources if header in included_by(source)]
+        if users and changed.isdisjoint(users):
+            changed.add(max(users, key=lambda source: nearness(header, source)))
+    return changed
 
 
 def nearness(header: Path, source: Path) -> tuple[int, bool]:
@@ -90,18 +104,20 @@ def nearness(header: Path, source: Path) -> tuple[int, bool]:
 
 
 def units_reading(files: set[Path], units: list[Unit], folder: Path) -> list[Unit]:
-    """Units that read these files and no other sources; smaller ones are written to the folder. A header is read with the
-    unit whose sources lie nearest to it."""
+    """Units that read these files and no other sources; smaller ones are written to the folder. A header that none of
+    these sources includes is read with the largest of the units whose sources lie nearest to it."""
     sources = {unit: sources_of(unit.path) for unit in units}
     read = {unit: [source for source in sources[unit] if source in files] for unit in units}
-    for header in sorted(file for file in files if file.suffix == ".hpp"):
-        read[max(units, key=lambda unit: max(nearness(header, each) for each in sources[unit]))].append(header)
+    included = {header for file in files if file.suffix == ".cpp" for header in included_by(file)}
+    for header in sorted(file for file in files - included if file.suffix == ".hpp"):
+        nearest = max(units, key=lambda unit: (max(nearness(header, each) for each in sources[unit]), len(sources[unit])))
+        read[nearest].append(header)
     found = []
     for unit in units:
         if read[unit] == sources[unit]:
             found.append(unit)
         elif read[unit]:
-            path = folder / unit.path.relative_to(ROOT)
+            path = folder / unit.path.relative_to(ROOT).with_suffix(".unit.cpp")
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text("".join(f'#include "{file.relative_to(ROOT)}"\n' for file in read[unit]))
             found.append(Unit(path, unit.compiler, (*unit.options, f"-I{ROOT}")))

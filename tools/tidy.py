@@ -46,7 +46,7 @@ def main() -> int:
     units = cpp_units.units_reading(cpp_units.changed_among(files, arguments.since), units_of(arguments.build),
                                     arguments.build / "read")
     return cpp_units.check("clang-tidy", units, lambda unit: command_for(unit, later),
-                           version + (ROOT / ".clang-tidy").read_text(), arguments.cache)
+                           version + (ROOT / ".clang-tidy").read_text() + Path(__file__).read_text(), arguments.cache)
 
 
 if __name__ == "__main__":

@@ -38,7 +38,8 @@ def skipped_in(output: str) -> list[str]:
     of_unittest = [name for name, text in zip(parts[1::2], parts[2::2])
                    for _ in re.findall(r"(?m)(?:^|\.\.\. )skipped ['\"]", text)]
     names = of_gtest + of_node + of_unittest
-    return names + ["a case that the output does not name"] * (cases_in(output)["skipped"] - len(names))
+    is_switched_off = re.search(r"(?m)YOU HAVE \d+ DISABLED|^# todo [1-9]|expected failures=|^Ran 0 tests", output)
+    return names + ["a case that the output does not name"] * (cases_in(output)["skipped"] - len(names) + bool(is_switched_off))
 
 
 def report_on(junit: Path) -> Counter[str]:

@@ -24,12 +24,12 @@ def in_minutes(seconds: float) -> str:
 class Timing:
     """A row of the summary. A budget of 0 means none."""
     name: str
-    has_passed: bool
+    result: str
     seconds: float
     budget: int
 
     def __str__(self) -> str:
-        row = f"   {self.name:<11}{'good' if self.has_passed else 'FAILED':<7}{in_minutes(self.seconds)}"
+        row = f"   {self.name:<11}{self.result:<7}{in_minutes(self.seconds)}"
         if self.budget:
             row += f"  of{in_minutes(self.budget)}" + "  over its budget" * (round(self.seconds) > self.budget)
         return row
@@ -61,6 +61,7 @@ class Check:
             file.unlink(missing_ok=True)
         log.touch()
         began = time.monotonic()
+        self.timings.append(Timing(step.name, "stopped", 0, step.budget))
         status = subprocess.run(["bash", Path(__file__).with_name("steps.sh"), step.name, log, junit, self.cache,
                                  step.packages, step.build, "|".join(step.tests), "|".join(step.without)],
                                 check=False).returncode
@@ -70,7 +71,7 @@ class Check:
             print("   Install what the skipped tests need, or name them in tools/checking/skips.toml with the reason.")
             status = 1
             counts.update(failed=counts["unlisted"], skipped=-counts["unlisted"])
-        self.timings.append(Timing(step.name, status == 0, time.monotonic() - began, step.budget))
+        self.timings[-1] = Timing(step.name, "FAILED" if status else "good", time.monotonic() - began, step.budget)
         if status == 0:
             if missing.exists() or has_unlisted_skips or NARROWING_VARIABLES & set(os.environ):
                 print("   This pass is not kept, because tests may have been left out.")
@@ -103,7 +104,8 @@ class Check:
         return not left
 
     def print_timings(self, budget: int) -> None:
-        total = Timing("in all", all(each.has_passed for each in self.timings), sum(each.seconds for each in self.timings), budget)
+        result = next((each.result for each in self.timings if each.result != "good"), "good")
+        total = Timing("in all", result, sum(each.seconds for each in self.timings), budget)
         if self.timings:
             print("== what each step took, and its budget on a Zen 3, in minutes", *self.timings, total, sep="\n")
 

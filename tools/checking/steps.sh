@@ -94,7 +94,7 @@ step_scripts() {
 
 # check_cpp PRESET SCRIPT [OPTION...]: runs a script of tools/ on the compile commands of the preset.
 check_cpp() {
-    logged cmake --preset "$1" "${with_python[@]}" &&
+    cmake --preset "$1" "${with_python[@]}" >/dev/null 2>>"$log" &&
         logged python3 -B "tools/$2" "build/$1" --cache "$cache/$1" "${@:3}" && tail -n 1 "$log"
 }
 tidy() {

@@ -72,7 +72,7 @@ def tests_of(build: Path) -> list[Test]:
         if listed["name"].startswith("unit."):
             tests += unit_tests(Path(listed["command"][0]))
         elif listed["name"].startswith("functional."):
-            python, script = listed["command"]
+            python, script, *_ = listed["command"]
             environment = tuple(next(each["value"] for each in listed["properties"] if each["name"] == "ENVIRONMENT"))
             environment += (f"PYTHONPATH={build.parent.parent / 'tests/functional'}", "SEED=1")
             version = digest_of(build / "bezant") + digest_of(Path(script))
