@@ -33,7 +33,7 @@ visit(
 const rareAnswers = {
   bank: ["x", "999999"],
   twice: ["6,"],
-  vote: ["9&twice=3,4"],
+  vote: ["9 4&twice=3,4"],
   nonce: ["8"],
   sides: ["9", "0", "90"],
   heal: ["2", "1&sides=990"],

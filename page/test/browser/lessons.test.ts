@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { stepOfOldLesson } from "../../src/lessons/old_steps";
+import { others } from "../../src/lessons/world";
 import { violationsIn } from "../axe";
 import { look } from "../lessons/screen";
-import { mineAgain, stepNames, takePath } from "../lessons/script";
+import { mineAgain, sequels, stepNames, takePath } from "../lessons/script";
 import type { Hands } from "../lessons/student";
 import { rooms } from "./rooms";
 import { button, mouse, still, studentAt } from "./student_at";
@@ -95,6 +96,26 @@ visit(
     assert.deepEqual(student.faults, []);
   },
   rooms.projector,
+);
+
+visit(
+  "the student's block does not drop the payment that she made win, for any pair of sellers",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#step=vote", { ...mouse(page), press: (key) => page.keyboard.press(key) });
+    for (const sellers of others.flatMap((first) => others.filter((who) => who !== first).map((second) => `${first},${second}`))) {
+      // The vote of the pair before stays, as it does for a student who goes back.
+      await page.evaluate((twice) => {
+        localStorage.setItem("bezant-lessons", `${localStorage.getItem("bezant-lessons")}&twice=${twice}`);
+        dispatchEvent(new Event("storage"));
+        location.hash = "#step=vote";
+      }, sellers);
+      let vote = await student.see(({ step }) => step === "vote");
+      while (!vote.isDone) vote = await student.press("PageDown");
+      (sequels.nonce ?? assert.fail())(vote, await student.press("PageDown"));
+    }
+  },
+  still,
 );
 
 visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {

@@ -162,7 +162,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     const { payments, found } = whole.run.blocks[blockNumber(1)];
     const w = whole.at((found ?? NaN) + 5);
     const lost = paymentNumber(1 - payments[0]);
-    assert.deepEqual([w.confirmed(payments[0]), w.waiting(lost), until(whole, "mined").pools.get(w.who("Judy"))], [10, 0, new Set(payments)]);
+    assert.deepEqual([w.confirmed(payments[0]), w.waiting(lost), whole.run.payments.length], [10, 0, 2]);
     const [paid, unpaid] = [payments[0], lost].map((one) => nameIn(w, w.run.payments[one].outputs[0].owner));
     says(seen, "All 10", `${paid} is paid, and ${unpaid} is not`, `${unpaid} has lost a bicycle`);
     assert.deepEqual(seen.bicycles, ["You", "You"]);
@@ -278,15 +278,34 @@ export async function mineAgain(s: Student, zeros: number): Promise<void> {
   says(seen, `theirs has length ${seen.tips[0]}`);
 }
 
+const payeeIn = (text: string): string => /You → (\w+)/.exec(text)?.[1] ?? assert.fail(text);
+
+/** What the first screen of a step must keep from the last screen of the step before, if the student has done that step. */
+export const sequels: Partial<Record<string, (before: Seen, first: Seen) => void>> = {
+  vote: ({ people }, { ledgers }) => assert.deepEqual(ledgers.map(payeeIn), people.map((one) => one.split(" to ")[1])),
+  nonce({ text, picture }, first) {
+    const letter = /payment (\w) win/.exec(text)?.[1] ?? assert.fail(text);
+    assert.ok(picture.includes(`→ ${payeeIn(first.picture)} 8.00 ${letter}`), `the block “${first.picture}” holds payment ${letter} of “${picture}”`);
+  },
+  settle({ picture }, first) {
+    const letter = /holds payment (\w)/.exec(first.text)?.[1] ?? assert.fail(first.text);
+    assert.ok(first.picture.includes(`${letter}: to ${payeeIn(picture)}`) && marked(first, `to ${payeeIn(picture)}`).includes("You"), first.picture);
+  },
+  reward: ({ text }, { picture }) => assert.ok(text.includes(`${payeeIn(picture)} is paid`), text),
+  heal: (before, first) => assert.deepEqual([first.people, first.picture], [before.people, before.picture]),
+};
+
 export const stepNames = Object.keys(script);
 
 /** Takes the whole path from its opening. Where `skips` holds, the student only reads the hint. */
 export async function takePath(s: Student, skips: (step: string) => boolean = () => false): Promise<void> {
   assert.deepEqual((await s.see()).options, ["Start"]);
   let seen = await s.press("Start");
+  let before: Seen | undefined;
   const skipped: string[] = [];
   for (const [name, act] of Object.entries(script)) {
     assert.deepEqual([seen.step, seen.isDone], [name, false]);
+    if (before?.isDone) sequels[name]?.(before, seen);
     const isSkipped = skips(name);
     if (isSkipped) {
       skipped.push(name);
@@ -294,6 +313,7 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
     } else {
       await act(s, seen);
     }
+    before = s.last;
     seen = await s.press(isSkipped ? "Skip" : "Next");
   }
   assert.equal(seen.title, "Why not a bank?");

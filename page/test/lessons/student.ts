@@ -25,6 +25,8 @@ export class Student {
   readonly faults: string[] = [];
   /** How many steps were multiple choice. */
   predictions = 0;
+  /** The screen that the student saw last. */
+  last?: Seen;
   readonly program: Program;
   private readonly hands: Hands;
   private readonly knows: boolean;
@@ -58,7 +60,7 @@ export class Student {
     ];
     this.faults.push(...faults.map((fault) => `${seen.step}, “${seen.title}”: ${fault}`));
     await this.hands.inspect?.(`${`${(this.screens += 1)}`.padStart(2, "0")}-${seen.step}`);
-    return seen;
+    return (this.last = seen);
   }
 
   /** Presses a button, and gives the screen that follows from it. */

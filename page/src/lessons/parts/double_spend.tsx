@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { t } from "../../language/language";
 import { chainTo, type Moment, type Run } from "../../moment";
-import type { Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
+import type { Action, Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
 import { Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";
@@ -20,11 +20,21 @@ export function sellersOf(answers: Answers): [ParticipantNumber, ParticipantNumb
   return [first, second];
 }
 
-export const doubleSpend = (answers: Answers): Choice =>
-  quietClassroom([
-    ...sellersOf(answers).map((payee) => ({ kind: "hand", at: slot(0), participant: you, payee, amount: bezants(8), owner: you }) as const),
-    { kind: "mine", at: slot(1), participant: you },
-  ]);
+/** The seller whose payment the invented voters support, if any. The answer is "VOTERS SELLER". */
+export const votedSeller = (answers: Answers): ParticipantNumber | undefined => sellersOf(answers).find((who) => `${who}` === answers.vote?.split(" ")[1]);
+
+const price = bezants(8);
+
+const handOver = (answers: Answers): Action[] => sellersOf(answers).map((payee) => ({ kind: "hand", at: slot(0), participant: you, payee, amount: price, owner: you }));
+
+export const doubleSpend = (answers: Answers): Choice => quietClassroom(handOver(answers));
+
+/** The student mines the payment that she voted for. A restart empties her mempool, and her wallet then signs that same payment again. */
+export function minedVote(answers: Answers): Choice {
+  const [payee, at, participant] = [votedSeller(answers), slot(0) + 50, you];
+  const swap: Action[] = payee === undefined ? [] : [{ kind: "crash", at, participant }, { kind: "restart", at: at + 1, participant }, { kind: "pay", at: at + 1, participant, payee, amount: price }];
+  return quietClassroom([...handOver(answers), ...swap, { kind: "mine", at: slot(1), participant }]);
+}
 
 export const sides = [{ sign: "A", look: "first" }, { sign: "B", look: "second" }] as const;
 

@@ -17,7 +17,7 @@ import { usePlayback } from "../playback";
 import type { Part, Step, StepProps } from "../step";
 import { Task } from "../task";
 import { before, everybody, lineOf, nameOf, others, present, slot, spanOf, you } from "../world";
-import { Camps, doubleSpend, sellersOf, sideOf, sides } from "./double_spend";
+import { Camps, minedVote, sellersOf, sideOf, sides } from "./double_spend";
 import { leaveOut } from "./freezing";
 
 const shownTries = 4;
@@ -118,7 +118,7 @@ function Settle({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title={t("Tell the others")}
-      text={t("Your block holds payment {first}, which your computer heard first. Watch what happens to payment {second}.", { first: winner, second: loser })}
+      text={t("Your block holds payment {first}. Watch what happens to payment {second}.", { first: winner, second: loser })}
       hint={t("Can a ledger hold two payments of one coin?")}
       isBusy={!isOver}
       reply={
@@ -169,14 +169,14 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
   );
 }
 
-export const tryNonces: Step = { name: "nonce", choice: doubleSpend, at: slot(1), View: TryNonces, deed: ({ nonce }) => isMined(nonce) && t("Mined a block"), badge: { thing: "pick" } };
+export const tryNonces: Step = { name: "nonce", choice: minedVote, at: slot(1), View: TryNonces, deed: ({ nonce }) => isMined(nonce) && t("Mined a block"), badge: { thing: "pick" } };
 
 export const mining: Part = {
   title: t("Mine"),
   steps: [
     tryNonces,
-    { name: "settle", choice: doubleSpend, at: slot(1), View: Settle },
-    { name: "reward", choice: doubleSpend, at: slot(1), View: Reward },
+    { name: "settle", choice: minedVote, at: slot(1), View: Settle },
+    { name: "reward", choice: minedVote, at: slot(1), View: Reward },
     leaveOut,
   ],
 };
