@@ -7,7 +7,7 @@ import { stepOfOldLesson } from "../../src/lessons/old_steps";
 import { others } from "../../src/lessons/world";
 import { violationsIn } from "../axe";
 import { look } from "../lessons/screen";
-import { mineAgain, sequels, stepNames, takePath } from "../lessons/script";
+import { mineAgain, script, sequels, stepNames, takePath } from "../lessons/script";
 import type { Hands } from "../lessons/student";
 import { rooms } from "./rooms";
 import { button, mouse, still, studentAt } from "./student_at";
@@ -113,6 +113,20 @@ visit(
       let vote = await student.see(({ step }) => step === "vote");
       while (!vote.isDone) vote = await student.press("PageDown");
       (sequels.nonce ?? assert.fail())(vote, await student.press("PageDown"));
+    }
+  },
+  still,
+);
+
+visit(
+  "a fork does not destroy the honest payment of the losing side, wherever the cut is",
+  async (visitor) => {
+    for (const answers of ["0", "1", "2"].flatMap((cut) => [`cut=${cut}&sides=547`, `cut=${cut}&sides=67779`])) {
+      const student = await studentAt(visitor, "#step=heal");
+      await visitor.page.evaluate((saved) => localStorage.setItem("bezant-lessons", saved), answers);
+      await visitor.page.reload();
+      await script.heal(student, await student.see());
+      assert.deepEqual(student.faults, []);
     }
   },
   still,

@@ -46,7 +46,7 @@ async function aroundHeal(s: Student): Promise<[Witness, Witness]> {
 
 const stolen = ({ picture }: Seen): number => Number(/Stolen: (\d+)/.exec(picture)?.[1]);
 
-const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
+export const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
   async bank(s) {
     await s.set("Amount", "lots");
     assert.ok(!(await s.see(({ text }) => text.includes("such as 9.50"))).isDone);
@@ -200,7 +200,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     says(seen, `length ${here}, and the other has length ${there}`);
     assert.equal(marked(seen, `block ${here} of the chain “Your side”`).length, w.reachable(w.who("Judy")).length);
   },
-  async heal(s) {
+  async heal(s, first) {
     const [cut, healed] = await aroundHeal(s);
     const [longest] = cut.branches().sort((one, other) => cut.chain(other).length - cut.chain(one).length);
     assert.equal(healed.followers(longest).length, 10);
@@ -210,6 +210,13 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     assert.equal(marked(seen, isOwn ? "Your side" : "Other side").length, 10);
     const shorter = cut.branches().find((tip) => tip !== longest) ?? assert.fail();
     assert.equal(healed.followers(shorter).length, 0);
+    // The fork destroys no honest payment: that of the shorter chain waits again, and the next block confirms it.
+    const [kept, returned] = [longest, shorter].map((tip) => cut.chain(tip).flatMap((block) => cut.run.blocks[block].payments)[0]);
+    assert.deepEqual([healed.confirmed(kept), healed.confirmed(returned), healed.waiting(returned), healed.at(Infinity).confirmed(returned)], [10, 0, 10, 10]);
+    const [keeper, payer] = [kept, returned].map((one) => nameIn(cut, cut.run.payments[one].inputs[0].owner));
+    const signs = [first, seen].map(({ picture }) => [keeper, payer].map((name) => new RegExp(`${name} →[^✓…]*(.)`).exec(picture)?.[1]));
+    assert.deepEqual(signs, [["✓", "✓"], ["✓", "…"]]);
+    says(seen, `${payer}'s payment is pending again`);
   },
   rewrite: (s) => mineAgain(s, s.pick([1, 2])),
   async attack(s) {

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { plural, t } from "../../language/language";
 import { chainTo, type Moment, Replay, type Run } from "../../moment";
-import { genesis } from "../../numbers";
+import { genesis, paymentNumber } from "../../numbers";
 import type { Choice, Link, ParticipantNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
 import { type Branch, Branches } from "../pictures/branches";
@@ -11,7 +11,7 @@ import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
-import { alice, before, bob, carol, dave, everybody, grace, heidi, present, quietClassroom, slot, spanOf, you } from "../world";
+import { alice, before, bezants, bob, carol, dave, erin, everybody, frank, grace, heidi, lineOf, nameOf, present, quietClassroom, slot, spanOf, you } from "../world";
 
 const cuts: Link[] = [[alice, bob], [bob, carol], [carol, dave]];
 const mostOnASide = 4;
@@ -42,17 +42,23 @@ function chosenMiners(answers: Answers): ParticipantNumber[] {
 
 const finalMiners = (answers: Answers): ParticipantNumber[] => (isDecided(answers, chosenMiners(answers)) ? chosenMiners(answers) : exampleMiners);
 
-/** The link is cut in slot 0, each miner has a slot, and the next one mends the link. */
+/** Every cut leaves these payers and payees on their sides. A side's index is also the number of its payment. */
+const sides = [
+  { name: t("Your side"), look: "second", payer: erin, payee: frank },
+  { name: t("Other side"), look: "first", payer: grace, payee: heidi },
+] as const;
+
+/** In slot 0 the link is cut, and each side makes a payment. Each miner has a slot, and the next one mends the link. A last block confirms what waits again. */
 function choiceOf(answers: Answers, miners: ParticipantNumber[]): Choice {
   const [participant, neighbour] = cutOf(answers);
   return quietClassroom([
     { kind: "disconnect", at: slot(0), participant, neighbour },
+    ...sides.map(({ payer, payee }, index) => ({ kind: "pay", at: slot(0) + 5 + index, participant: payer, payee, amount: bezants(2 + index) }) as const),
     ...miners.map((miner, index) => ({ kind: "mine", at: slot(index + 1), participant: miner }) as const),
     { kind: "reconnect", at: slot(miners.length + 1), participant, neighbour },
+    { kind: "mine", at: slot(miners.length + 2), participant },
   ]);
 }
-
-const sides = [{ name: t("Your side"), look: "second" }, { name: t("Other side"), look: "first" }] as const;
 
 interface SidesProps extends Pick<StepProps, "run" | "answers"> {
   moment: Moment;
@@ -71,7 +77,8 @@ function Sides({ run, answers, moment, ...choosing }: SidesProps): ReactNode {
   const followed = new Set(moment.tips.flatMap((tip) => chainTo(run.blocks, tip)));
   const branches = sides.map((side, index): Branch => {
     const blocks = Array.from(moment.known).filter((block) => block !== genesis && sideOf(answers, minerOf(block)) === index);
-    return { ...side, miners: blocks.map(minerOf), isStale: !blocks.some((block) => followed.has(block)) };
+    const payment = paymentNumber(index);
+    return { ...side, miners: blocks.map(minerOf), isStale: !blocks.some((block) => followed.has(block)), line: lineOf(run, payment), isConfirmed: !moment.pools[side.payer].has(payment) };
   });
   const moodOf = (who: ParticipantNumber): Mood => {
     const mined = branches.find(({ miners }) => miners.includes(who));
@@ -146,6 +153,7 @@ function Heal(props: StepProps): ReactNode {
   const tip = healed.tips[you];
   const followers = healed.tips.filter((one) => one === tip).length;
   const won = sideOf(answers, present(run.blocks[tip].miner, "miner"));
+  const values = { people: followers, name: nameOf(sides[1 - won].payer) };
   return (
     <Prediction
       answer={answer}
@@ -158,8 +166,8 @@ function Heal(props: StepProps): ReactNode {
       isBusy={!isOver}
       truth={{
         text: won === 0
-          ? t("All {people} follow your side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers })
-          : t("All {people} follow the other side's chain, which holds more work. The shorter chain is undone, with its payments and rewards.", { people: followers }),
+          ? t("All {people} follow your side's chain, which holds more work. The shorter chain loses its rewards, and {name}'s payment is pending again.", values)
+          : t("All {people} follow the other side's chain, which holds more work. The shorter chain loses its rewards, and {name}'s payment is pending again.", values),
         bitcoin: t("In Bitcoin, some blocks take more work, and count more."),
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}

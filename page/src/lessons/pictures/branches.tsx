@@ -2,6 +2,8 @@
 import type { ReactNode } from "react";
 import type { ParticipantNumber } from "../../protocol";
 import { BlockCard } from "../drawings/block";
+import type { Line } from "../world";
+import { LedgerLine } from "./ledger";
 
 export interface Branch {
   name: string;
@@ -9,13 +11,16 @@ export interface Branch {
   /** Who found each block, the oldest first. */
   miners: ParticipantNumber[];
   isStale: boolean;
+  /** A payment that was made on this side. */
+  line: Line;
+  isConfirmed: boolean;
 }
 
 /** Competing chains as rows of blocks, so that their lengths can be compared. */
 export function Branches({ branches }: { branches: Branch[] }): ReactNode {
   return (
     <div className="branches">
-      {branches.map(({ name, look, miners, isStale }) => (
+      {branches.map(({ name, look, miners, isStale, line, isConfirmed }) => (
         <div key={look} className={look}>
           <p>{name}</p>
           <ol className="block-row">
@@ -25,6 +30,7 @@ export function Branches({ branches }: { branches: Branch[] }): ReactNode {
               </li>
             ))}
           </ol>
+          <LedgerLine line={line} state={isConfirmed ? "written" : "pending"} />
         </div>
       ))}
     </div>
