@@ -9,13 +9,14 @@ import { Crowd, Face } from "./drawings/face";
 import { Actor, Coin, Shop, Thing, type ThingName } from "./drawings/things";
 import { parts } from "./path";
 import type { Answers } from "./step";
+import { Heading } from "./task";
 import { grace, others, you } from "./world";
 
 export function Cover({ title, text, picture, children }: { title: string; text: string; picture: ReactNode; children: ReactNode }): ReactNode {
   return (
     <div className="task cover">
       <div className="task-text">
-        <h1>{title}</h1>
+        <Heading title={title} />
         <p>{text}</p>
       </div>
       <div className="task-picture">

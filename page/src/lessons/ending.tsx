@@ -18,22 +18,17 @@ const kinds: [ThingName, string][] = [["bank", t("Bank")], ["pick", t("Miners")]
 type Cell = [fact: string, own?: string | false];
 
 function rowsOf(answers: Answers): [string, Cell[]][] {
-  const cheats = bank.steps.filter((step) => doneIn(step, answers)).length;
+  const [altered, paidTwice, froze] = bank.steps.map((step): Cell => [t("The bank alone"), doneIn(step, answers) && t("You did it")]);
   const lastRace = wonPercentOf(doneIn(majority, answers)?.majority);
+  const percent = lastRace ?? wonPercentOf(doneIn(attack, answers)?.attack);
   const tries = triesOf(doneIn(tryNonces, answers)?.nonce);
-  const firstRace = wonPercentOf(doneIn(attack, answers)?.attack);
-  const won = lastRace ?? (firstRace !== undefined && firstRace > 50 ? firstRace : undefined);
+  const [most, two, cheap] = [t("A majority of the hash rate"), t("2 of the 4 signers"), t("Almost nothing")];
   return [
-    [t("Trust"), [[t("one bank")], [t("most mining power")], [t("named people")]]],
-    [
-      t("Fails if"),
-      [
-        [t("it cheats"), cheats > 0 && plural("You: {count} cheat", "You: {count} cheats", cheats)],
-        [t("big miners cheat"), won !== undefined && t("You: {percent} %", { percent: won })],
-        [t("2 of 4 fail"), doneIn(signers.steps[0], answers) && t("You: {count} off", { count: 2 })],
-      ],
-    ],
-    [t("Cost"), [[t("1 entry")], [t("electricity"), tries !== undefined && plural("You: {count} hash", "You: {count} hashes", tries)], [t("3 signatures")]]],
+    [t("Who can alter the past?"), [altered, [most], [t("3 of the 4 signers")]]],
+    [t("Who can pay twice?"), [paidTwice, [t("A majority, or a lucky miner"), percent !== undefined && t("You did it with {percent} %", { percent })], [two]]],
+    [t("Who can freeze money?"), [froze, [most], [two, doneIn(signers.steps[0], answers) && t("You did it")]]],
+    [t("What does it cost?"), [[cheap], [t("A lot of electricity"), tries !== undefined && plural("You tried {count} hash", "You tried {count} hashes", tries)], [cheap]]],
+    [t("Who may join and write the ledger?"), [[t("Only the bank")], [t("Anybody, even strangers")], [t("Only named people")]]],
   ];
 }
 
@@ -54,8 +49,8 @@ export function End({ answers, goOn }: { answers: Answers; goOn: () => void }): 
         {rowsOf(answers).map(([name, cells]) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            {cells.map(([fact, own]) => (
-              <td key={fact}>
+            {cells.map(([fact, own], column) => (
+              <td key={column}>
                 {fact} {own && <mark>{own.replace(" %", "\u00a0%")}</mark>}
               </td>
             ))}
@@ -65,7 +60,7 @@ export function End({ answers, goOn }: { answers: Answers; goOn: () => void }): 
     </table>
   );
   return (
-    <Cover title={t("Why not a bank?")} text={t("Mining is the price of trusting no bank.")} picture={table}>
+    <Cover title={t("Why not a bank?")} text={t("A bank can cheat alone. Signers check each other, but somebody must name them. Only mining lets strangers take part.")} picture={table}>
       <MainButton label={t("What you did")} press={goOn} />
     </Cover>
   );

@@ -17,6 +17,7 @@ import "./lessons.css";
 import "./drawings/drawings.css";
 import "./pictures/pictures.css";
 import "./race/race.css";
+import "./ending.css";
 import { currentStep } from "./old_steps";
 import { partOf, parts, placeAfter, stepNamed, steps } from "./path";
 import { HurryContext } from "./playback";

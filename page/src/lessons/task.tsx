@@ -45,22 +45,29 @@ interface TaskProps {
   children?: ReactNode;
 }
 
+/** A control that has done its work disappears. The keyboard goes on from the heading, where one press too many does no harm. */
+export function Heading({ title }: { title: string }): ReactNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    // A page that embeds the lessons keeps its focus.
+    if (document.hasFocus() && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  });
+  return (
+    <h1 ref={heading} tabIndex={-1}>
+      {title}
+    </h1>
+  );
+}
+
 export function Task({ title, text, hint, reply, isBusy = false, failure, advance, picture, children }: TaskProps): ReactNode {
   const { turn, again, showExample, hurry, retry } = present(useContext(MovesContext), "moves");
   const [wantsHint, setWantsHint] = useState(false);
-  const heading = useRef<HTMLHeadingElement>(null);
-  // A control that has done its work disappears. The keyboard goes on from the heading, where one press too many does no harm.
-  useEffect(() => {
-    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
-  });
   useKeys({ PageDown: () => (reply ? turn(1) : isBusy ? hurry() : (advance ?? showExample)()) });
   return (
     <div className="task" aria-busy={isBusy && !failure}>
       <div className="task-text">
         <div aria-live="polite" className={reply ? (reply.isWrong ? "reply wrong" : "reply") : undefined}>
-          <h1 ref={heading} tabIndex={-1}>
-            {reply ? reply.title : title}
-          </h1>
+          <Heading title={reply ? reply.title : title} />
           <p className={!reply && wantsHint ? "task-hint" : undefined}>{reply ? reply.text : wantsHint ? hint : text}</p>
           {reply && reply.bitcoin && <p className="bitcoin">{reply.bitcoin}</p>}
         </div>

@@ -132,6 +132,28 @@ visit(
   still,
 );
 
+visit(
+  "the ending does not omit why anybody mines, takes the focus, and fits a projector in each language",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#step=signers", keyboard(page));
+    await student.see();
+    const { title, text, summary } = await student.press("Skip");
+    assert.equal(await page.evaluate(() => document.activeElement?.textContent), title);
+    assert.match(text, /Only mining lets strangers/);
+    assert.match(summary.map(([question]) => question).join(), /alter the past.*pay twice.*freeze money.*may join/);
+    assert.deepEqual(summary.at(-1)?.map((cell) => cell.includes("strangers")), [false, false, true, false]);
+    await page.evaluate(() => localStorage.setItem("bezant-lessons", "bank=200&guest=3&freeze=0&nonce=1000+12&attack=70+1+1+20+published&signers=01"));
+    for (const language of ["en", "de", "es", "zh"]) {
+      await page.goto("about:blank");
+      await page.goto(`${visitor.address}#step=end&lang=${language}`);
+      await student.see();
+      assert.deepEqual([await page.locator("mark").count(), await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)], [6, 0], language);
+    }
+  },
+  { ...rooms.projector, ...still },
+);
+
 visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {
   const { page } = visitor;
   const student = await studentAt(visitor, opening);

@@ -20,6 +20,8 @@ export interface Seen {
   /** The heights of the last found blocks of the public chain and of the student's. */
   tips: number[];
   isDone: boolean;
+  /** The cells of the ending's table, row by row. Other screens have none. */
+  summary: string[][];
   /** Beside the participants. */
   controls: number;
   /** All words on the screen. Names, numbers and hashes in the picture do not count. */
@@ -44,9 +46,11 @@ export function look(): Seen {
     if (!isShown || parent?.closest(".people, code, .task-picture [translate=no]")) continue;
     words.push(...(parent?.closest(".task-picture") ? found.filter((word) => /[a-z]/i.test(word)) : found));
   }
+  // Only the ending may scroll.
+  const room = new DOMRect(0, -scrollY, innerWidth, all(".three-ways").length > 0 ? document.documentElement.scrollHeight : innerHeight);
   const isCut = (element: HTMLElement): boolean => {
     const box = element.getBoundingClientRect();
-    const outer = element.parentElement?.closest(".task-picture, .task-text")?.getBoundingClientRect() ?? new DOMRect(0, 0, innerWidth, innerHeight);
+    const outer = element.parentElement?.closest(".task-picture, .task-text")?.getBoundingClientRect() ?? room;
     return box.width > 0 && (box.left < outer.left - 1 || box.right > outer.right + 1 || box.top < outer.top - 1 || box.bottom > outer.bottom + 1);
   };
   return {
@@ -62,6 +66,7 @@ export function look(): Seen {
     bicycles: [...labels(".bicycle[role=img]").map((label) => label.split(": ")[1]), ...all(".bicycles .drawing").map(() => "You")],
     tips: ["first", "second"].map((lane) => Number(texts(`.lane.${lane} :is(.found, .stale) .block-head`).at(-1) ?? 0)),
     isDone: all(".reply").length > 0,
+    summary: all(".three-ways tbody tr").map((row) => Array.from(row.querySelectorAll<HTMLElement>("th, td"), ({ innerText }) => innerText.replace(/\s+/g, " "))),
     controls: all("a, button:not(.person), input, select").length,
     words,
     hidden: all(".lessons *:not(svg *, option)").filter(isCut).map((element) => `${element.tagName}.${element.className}`),

@@ -324,10 +324,9 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
     seen = await s.press(isSkipped ? "Skip" : "Next");
   }
   assert.equal(seen.title, "Why not a bank?");
-  const cheats = ["bank", "guest", "freeze"].filter((name) => !skipped.includes(name)).length;
-  const results = { nonce: /You: \d+ hash/, signers: /You: 2 off/, ...(skipped.includes("attack") || !skipped.includes("majority") ? { majority: /You: (55|60|70)\s%/ } : {}) };
-  assert.equal(/You: (\d) cheat/.exec(seen.picture)?.[1], cheats > 0 ? `${cheats}` : undefined);
-  for (const [name, result] of Object.entries(results)) assert.equal(result.test(seen.picture), !skipped.includes(name), `${name} in ${seen.picture}`);
+  const [past, twice, freeze, cost] = seen.summary;
+  const results = { bank: past[1], guest: twice[1], freeze: freeze[1], nonce: cost[2], signers: freeze[3], ...(skipped.includes("attack") || !skipped.includes("majority") ? { majority: twice[2] } : {}) };
+  for (const [name, cell] of Object.entries(results)) assert.equal(/You (did it$|tried \d+ hash|did it with (55|60|70) %)/.test(cell), !skipped.includes(name), `${name} in ${cell}`);
   const { picture, text } = await s.press("What you did");
   const race: Record<string, RegExp> = skipped.includes("majority") ? { attack: /race|early|Gave up/ } : { majority: /Won with/ };
   const deeds = { bank: /Forged/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, ...race };

@@ -18,6 +18,7 @@ export interface Hands {
 }
 
 const mostControls = 8;
+/** The summary at the end may have more. */
 const mostWords = 50;
 
 export class Student {
@@ -55,7 +56,7 @@ export class Student {
     });
     const faults = [
       ...(seen.controls > mostControls ? [`${seen.controls} controls`] : []),
-      ...(seen.words.length > mostWords ? [`${seen.words.length} words`] : []),
+      ...(seen.words.length > mostWords && seen.summary.length === 0 ? [`${seen.words.length} words`] : []),
       ...seen.hidden.map((what) => `${what} is cut off`),
     ];
     this.faults.push(...faults.map((fault) => `${seen.step}, “${seen.title}”: ${fault}`));

@@ -75,5 +75,5 @@ function StopSigners({ run, answers, give }: StepProps): ReactNode {
 
 export const signers: Part = {
   title: t("Signers"),
-  steps: [{ name: "signers", choice, View: StopSigners, deed: (answers) => offOf(answers).length === 2 && t("You: {count} off", { count: 2 }) }],
+  steps: [{ name: "signers", choice, View: StopSigners, deed: (answers) => offOf(answers).length === 2 && t("The chain waits") }],
 };
