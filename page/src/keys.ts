@@ -4,8 +4,12 @@ import { useEffect, useRef } from "react";
 const fields = "input, select, textarea, [contenteditable]";
 /** Space presses these, as everywhere, if the keyboard has led to them. */
 const pressable = "button, a, summary";
-/** What a presenter's clicker sends. They count in fields too, since a clicker cannot leave one. */
+/** What most clickers send. They count in fields too, since a clicker cannot leave one. */
 const clickerKeys = ["PageDown", "PageUp"];
+
+/** All keys that a presenter's clicker may send for its two buttons. A field keeps the arrow keys. */
+export const forwardKeys = (act: () => void): Record<string, () => void> => ({ PageDown: act, ArrowRight: act, ArrowDown: act });
+export const backKeys = (act: () => void): Record<string, () => void> => ({ PageUp: act, ArrowLeft: act, ArrowUp: act });
 
 /** Does what a key stands for, unless the visitor types into a field or a window is above the page. */
 export function useKeys(actions: Record<string, () => void>): void {

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react
 import { isSameChoice, readAddress, writeAddress } from "../address";
 import { Boundary } from "../boundary";
 import { Logo } from "../header";
-import { useKeys } from "../keys";
+import { backKeys, forwardKeys, useKeys } from "../keys";
 import { t } from "../language/language";
 import { LanguageMenu } from "../language/menu";
 import type { Run } from "../moment";
@@ -89,8 +89,8 @@ export function Lessons({ session, place, go }: { session: Session; place: strin
     setProgress(noProgress);
     go(steps[0].name);
   };
-  // A task handles Page Down itself.
-  useKeys({ PageUp: () => turn(-1), ...(!scene && !isLoading && { PageDown: () => turn(1) }) });
+  // A task handles the forward keys itself.
+  useKeys({ ...backKeys(() => turn(-1)), ...(!scene && !isLoading && forwardKeys(() => turn(1))) });
   const moves = {
     turn,
     again: () => give(undefined),

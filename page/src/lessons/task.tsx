@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What every step looks like: what it asks or replies, its controls, its picture, and the way on.
 import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
-import { useKeys } from "../keys";
+import { forwardKeys, useKeys } from "../keys";
 import { t } from "../language/language";
 import type { Failure } from "../protocol";
 import { failureText } from "./failure";
@@ -62,7 +62,7 @@ export function Heading({ title }: { title: string }): ReactNode {
 export function Task({ title, text, hint, reply, isBusy = false, failure, advance, picture, children }: TaskProps): ReactNode {
   const { turn, again, showExample, hurry, retry } = present(useContext(MovesContext), "moves");
   const [wantsHint, setWantsHint] = useState(false);
-  useKeys({ PageDown: () => (reply ? turn(1) : isBusy ? hurry() : (advance ?? showExample)()) });
+  useKeys(forwardKeys(() => (reply ? turn(1) : isBusy ? hurry() : (advance ?? showExample)())));
   return (
     <div className="task" aria-busy={isBusy && !failure}>
       <div className="task-text">

@@ -154,6 +154,25 @@ visit(
   { ...rooms.projector, ...still },
 );
 
+visit(
+  "a clicker's arrow keys are not ignored, and a field, a slider and the menu keep theirs",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, opening, { ...mouse(page), press: (key) => page.keyboard.press(key) });
+    await student.see();
+    const seen = [];
+    for (const key of ["ArrowRight", "ArrowDown", "ArrowRight", "ArrowLeft", "ArrowUp"]) seen.push(await student.press(key));
+    assert.deepEqual(seen.map(({ step, isDone }) => [step, isDone]), [["bank", false], ["bank", true], ["guest", false], ["bank", true], ["", false]]);
+    for (const [name, label, key, value, after] of [["bank", "Amount", "ArrowLeft", "200", "bank"], ["wait", "Confirmations", "ArrowRight", "2", "wait"], ["hash", "Part of the lessons", "ArrowDown", "sign", "sign"]]) {
+      await studentAt(visitor, `#step=${name}`);
+      await student.see(({ step }) => step === name);
+      await page.getByLabel(label, { exact: true }).press(key);
+      assert.deepEqual([(await student.see()).step, await page.getByLabel(label, { exact: true }).inputValue()], [after, value]);
+    }
+  },
+  still,
+);
+
 visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {
   const { page } = visitor;
   const student = await studentAt(visitor, opening);
