@@ -173,6 +173,42 @@ visit(
   still,
 );
 
+/** The texts whose middle has one brightness in this screenshot, and the buttons of the picture that have no ring. It runs in the page. */
+async function invisibleIn(png: string): Promise<string[]> {
+  const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
+  await image.decode();
+  const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d", { willReadFrequently: true });
+  canvas?.drawImage(image, 0, 0);
+  const isFlat = (text: Node): boolean => {
+    const range = new Range();
+    range.selectNode(text);
+    return Array.from(range.getClientRects()).some(({ x, y, width, height }) => {
+      const greens = width > 4 && canvas?.getImageData(x + 1, y + height / 4, width - 2, height / 2).data.filter((_, index) => index % 4 === 1);
+      return greens && Math.max(...greens) - Math.min(...greens) < 64;
+    });
+  };
+  const texts = Array.from(document.querySelectorAll("main *")).flatMap(({ childNodes }) => Array.from(childNodes).filter((node) => node instanceof Text && /\w/.test(node.data)));
+  const ringless = Array.from(document.querySelectorAll(".people button")).filter((one) => getComputedStyle(one).boxShadow === "none");
+  return [...texts.filter(isFlat), ...ringless].map(({ textContent }) => textContent ?? "");
+}
+
+for (const colorScheme of ["light", "dark"] as const) {
+  visit(
+    `in ${colorScheme} high contrast, no text has the colour of its background, and no choice loses its ring`,
+    async (visitor) => {
+      const { page } = visitor;
+      const inspect = async (name: string): Promise<void> => {
+        const picture = await page.screenshot({ path: process.env.PICTURES && `${process.env.PICTURES}/contrast-${colorScheme}-${name}.png` });
+        assert.deepEqual(await page.evaluate(invisibleIn, picture.toString("base64")), [], name);
+      };
+      const student = await studentAt(visitor, opening, { ...mouse(page), press: (key) => page.keyboard.press(key), inspect });
+      let seen = await student.see();
+      while (seen.title !== "What you did") seen = await student.press("PageDown");
+    },
+    { ...still, colorScheme, forcedColors: "active" },
+  );
+}
+
 visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {
   const { page } = visitor;
   const student = await studentAt(visitor, opening);
