@@ -15,6 +15,7 @@ import { withAnswer } from "./deeds";
 import { End } from "./ending";
 import "./lessons.css";
 import "./drawings/drawings.css";
+import "./pictures/people.css";
 import "./pictures/pictures.css";
 import "./race/race.css";
 import "./ending.css";
