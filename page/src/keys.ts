@@ -11,6 +11,12 @@ const clickerKeys = ["PageDown", "PageUp"];
 export const forwardKeys = (act: () => void): Record<string, () => void> => ({ PageDown: act, ArrowRight: act, ArrowDown: act });
 export const backKeys = (act: () => void): Record<string, () => void> => ({ PageUp: act, ArrowLeft: act, ArrowUp: act });
 
+/** Whether a key is left to the browser: an arrow with which the page can scroll, or a key for scrolling that is held down. */
+function isForBrowser({ key, repeat }: KeyboardEvent): boolean {
+  const { scrollTop, scrollHeight, clientHeight } = document.documentElement;
+  return (key === "ArrowUp" && scrollTop >= 1) || (key === "ArrowDown" && scrollHeight - clientHeight - scrollTop >= 1) || (repeat && /Up|Down/.test(key));
+}
+
 /** Does what a key stands for, unless the visitor types into a field or a window is above the page. */
 export function useKeys(actions: Record<string, () => void>): void {
   const latest = useRef(actions);
@@ -21,7 +27,7 @@ export function useKeys(actions: Record<string, () => void>): void {
       if (event.key === "Tab") isFocusedByPointer = false;
       const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
       const target = event.target instanceof Element ? event.target : null;
-      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isForBrowser(event)) return;
       if (!Object.hasOwn(latest.current, key) || document.querySelector("dialog[open]")) return;
       if (target?.closest(fields) && !clickerKeys.includes(key)) return;
       if (key === " " && !isFocusedByPointer && target?.closest(pressable)) return;

@@ -155,6 +155,31 @@ visit(
 );
 
 visit(
+  "a vote that version 0.3.0 has saved stays won",
+  async (visitor) => {
+    const student = await studentAt(visitor, "#step=vote");
+    await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "vote=9"));
+    await visitor.page.reload();
+    assert.ok((await student.see(({ step }) => step === "vote")).isDone);
+  },
+  still,
+);
+
+visit(
+  "the down arrow scrolls an ending that does not fit, and does not leave it",
+  async (visitor) => {
+    const { page } = visitor;
+    await page.setViewportSize({ width: 390, height: 400 });
+    await studentAt(visitor, "#step=end");
+    await page.getByText("Only mining lets strangers").waitFor();
+    await page.keyboard.press("ArrowDown");
+    await page.waitForFunction(() => scrollY > 0);
+    assert.match(page.url(), /step=end/);
+  },
+  still,
+);
+
+visit(
   "a clicker's arrow keys are not ignored, and a field, a slider and the menu keep theirs",
   async (visitor) => {
     const { page } = visitor;

@@ -39,14 +39,14 @@ function SpendTwice({ run, answers, give }: StepProps): ReactNode {
 /** Three presses beat any majority of nine. */
 const invented = { min: 0, max: 9, step: 3 };
 
-/** The invented voters vote for the payment that is behind; in a tie for the second. Votes for another seller do not count. */
+/** The invented voters vote for the payment that is behind; in a tie for the second. Votes for another seller do not count. An answer of version 0.3.0 names no seller. */
 function Vote({ run, answers, answer, give }: StepProps): ReactNode {
   const sellers = sellersOf(answers);
   const moment = new Replay(run).at(before(1)[1]);
   const held = everybody.map((who) => sideOf(run, moment, sellers, who));
   const honest = [0, 1].map((side) => held.filter((one) => one === side).length);
   const behind = honest[0] < honest[1] ? 0 : 1;
-  const fakes = votedSeller(answers) === sellers[behind] ? within(invented, Number(answer?.split(" ")[0]), 0) : 0;
+  const fakes = !answer?.includes(" ") || votedSeller(answers) === sellers[behind] ? within(invented, Number(answer?.split(" ")[0]), 0) : 0;
   const isWon = honest[behind] + fakes > honest[1 - behind];
   const advance = (): void => give(`${fakes + invented.step} ${sellers[behind]}`);
   const copyOf = (who: number): Copy => ({ line: lineOf(run, paymentTo(run, sellers[held[who]])), state: "written", note: <b>{sides[held[who]].sign}</b>, look: sides[held[who]].look, mood: who === you ? "sly" : isWon ? "shocked" : "calm" });
