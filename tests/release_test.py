@@ -166,7 +166,7 @@ class ReleaseTest(FolderTest):
     def test_the_archive_simulates_with_glibc_2_28(self):
         program = (*portable.WITH_OLD_GLIBC, self.archive / "bin/bezant")
         self.assertIn("version 2.28", run(portable.OLD_LOADER, portable.OLD_LIBRARIES / "libc.so.6"))
-        self.assertIn("balanced", run(*program, "simulate", cwd=self.folder))
+        self.assertIn("It adds up", run(*program, "simulate", cwd=self.folder))
         self.assertEqual(digest_of(*program), digest_of(BUILD / "bezant"))
 
     @needs_archive
@@ -177,7 +177,7 @@ class ReleaseTest(FolderTest):
 
     def test_both_programs_simulate_the_same(self):
         for program in self.programs:
-            self.assertIn("balanced", run(program, "simulate", cwd=self.folder))
+            self.assertIn("It adds up", run(program, "simulate", cwd=self.folder))
             self.assertEqual(digest_of(program), digest_of(BUILD / "bezant"))
 
     @needs_archive

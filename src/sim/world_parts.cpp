@@ -178,7 +178,8 @@ void World::Parts::schedule_fault(const Fault& fault, FaultSource source) {
     fault_sources.push_back(source);
 }
 
-void World::Parts::report_fault(const FaultEvent& what) {
+void World::Parts::report_fault(FaultEvent what) {
+    what.is_by_attack = fault_source == FaultSource::attack;
     census.faults.struck(what, fault_source, engine);
     for (Observer* observer : observers) observer->fault(self, what);
 }

@@ -48,7 +48,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void fail(const std::string& check, const Sentence& detail,
               const std::vector<std::vector<ParticipantId>>& groups = {});
     void schedule_fault(const Fault& fault, FaultSource source);  ///< its `at` counts from now
-    void report_fault(const FaultEvent& what);
+    void report_fault(FaultEvent what);
     /// Returns the groups of honest participants that are cut off from each other, if there are any
     /// and no fault to come can change that.
     [[nodiscard]] std::optional<Separation> separation();

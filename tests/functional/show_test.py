@@ -117,7 +117,7 @@ class ShowTest(ProgramTest):
                 self.assertEqual(self.show(word)["height"], height)
 
     def test_what_fits_nothing_or_several_is_explained(self):
-        self.simulate()
+        self.simulate("--seed", 1)
         address = self.show("Bob")["addresses"][0]
         stale = re.search(r"found another block \d+, (\w+…)", self.report)[1]
         for word, message in ((99, f"write a height from 0 to {len(self.chain) - 1}"), ("01", "too short"),
@@ -159,7 +159,7 @@ class ShowTest(ProgramTest):
     def test_an_address_that_was_never_paid_has_nothing(self):
         self.simulate("--rounds", 1, "--seed", 2)
         address = self.show("Alice")["addresses"][0]
-        self.simulate("--rounds", 1)
+        self.simulate("--rounds", 1, "--seed", 1)
         self.assertEqual(self.show(address), {"kind": "balance", "addresses": [address], "balance": 0, "coins": [], "history": []})
 
     def test_a_changed_ledger_is_refused_as_verify_refuses_it(self):

@@ -54,7 +54,7 @@ class SimulateTest(ProgramTest):
         self.assertNotIn("ompact", self.run_good("simulate", "--rounds", 1))
 
     def test_rounds_are_reported(self):
-        text = self.run_good("simulate", "--rounds", 2)
+        text = self.run_good("simulate", "--rounds", 2, "--pow", "sampled")
         for word in ("Round 2 of 2", "hash ", "previous ", "nonce ", "miner ", "payments ", "spread ",
                      "10 of 10 agree", "balanced, to the last unit", "digest "):
             self.assertIn(word, text)
@@ -137,7 +137,7 @@ class SimulateTest(ProgramTest):
         self.assertIn(f"\n\n{picture}", opening)
 
     def test_an_invalid_block_is_not_called_stale(self):
-        text = self.run_good("simulate", "--attack", "inflate", "--rounds", 1)
+        text = self.run_good("simulate", "--attack", "inflate", "--rounds", 1, "--verbose")
         self.assertIn("by Judy: it is invalid: coinbase_overclaims", text)
         self.assertIn("0 stale, 1 invalid", text)
 
@@ -156,7 +156,7 @@ class SimulateTest(ProgramTest):
         self.assertNotIn("Alice", text)
 
     def test_amounts_are_aligned_on_the_point(self):
-        text = self.run_good("simulate", "--rounds", 3)
+        text = self.run_good("simulate", "--rounds", 3, "--verbose")
         for title, rows in (("Balances", 10), ("Supply audit", 5)):
             lines = text.split(f"\n{title} ")[1].splitlines()[1:rows + 1]
             self.assertEqual(len({line.index(".") for line in lines}), 1, lines)
@@ -181,7 +181,8 @@ class SimulateTest(ProgramTest):
     def test_a_round_of_several_blocks_is_explained(self):
         text = self.run_good("simulate", "--seed", 4)
         self.assertIn("Heidi found another block 4", text)
-        self.assertIn("so this round took 3 blocks", text)
+        self.assertRegex(" ".join(text.split()), r"block grew longer, and won\.")
+        self.assertIn("Block 2 was found before block 1 had reached everyone", self.run_good("simulate", "--seed", 3))
 
     def test_a_split_network_is_reported_at_once(self):
         crash = 'fault=[{kind="crash", at="5 s", participants=[1]}]'

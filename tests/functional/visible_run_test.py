@@ -20,7 +20,7 @@ def columns(line):
 
 def blocks_in(report):
     """The text of each block, by height."""
-    parts = re.split(r"^  Block (\d+)$", report.partition("\nThe main chain")[0], flags=re.MULTILINE)
+    parts = re.split(r"^  Block (\d+)$", re.split("\nThe main chain|\nBalances", report)[0], flags=re.MULTILINE)
     return {int(height): text for height, text in zip(parts[1::2], parts[2::2])}
 
 
@@ -59,7 +59,7 @@ class VisibleRunTest(ProgramTest):
 
     def test_each_block_shows_target_key_and_the_hashes_of_its_payments(self):
         for seed in range(1, 6):
-            blocks = blocks_in(self.simulate("--seed", seed))
+            blocks = blocks_in(self.simulate("--seed", seed, "--participants", 2))  # too few for the story
             self.assertEqual(list(blocks), list(range(1, len(self.chain))))
             for height, text in blocks.items():
                 block = self.chain[height]
@@ -120,8 +120,8 @@ class VisibleRunTest(ProgramTest):
                     self.assertEqual(payer, first)
 
     def test_verbose_changes_no_run(self):
-        for words in ([], ["--attack", "double-spend"]):
-            digests = {re.search(r"digest (\w+)", self.run_good("simulate", *words, *more))[1] for more in ([], ["--verbose"])}
+        for words, details in (([], [["--verbose"]]), (["--attack", "double-spend"], [[], ["--verbose"]])):
+            digests = {re.search(r"digest (\w+)", self.run_good("simulate", *words, *more))[1] for more in details}
             self.assertEqual(digests, {json.loads(self.run_good("simulate", "--json", *words))["digest"]})
 
     def test_verbose_says_where_it_cannot_help(self):

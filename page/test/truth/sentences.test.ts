@@ -107,9 +107,9 @@ void test("the cards are true of the classroom, also with what visitors do", asy
 void test("the cards are true in a storm, with fast blocks, and where participants find each other", async () => {
   const worlds = [
     ["stormy", "participants=12", "workload.duration=3min"],
-    ["classroom", "network.hashes_per_block=1000"],
-    ["classroom", "workload.payments_per_round=0"],
-    ["classroom", "attack.kind=inflate", "topology=star", "attack.attacker=0"],
+    ["classroom", "seed=1", "network.hashes_per_block=1000"],
+    ["classroom", "seed=1", "workload.payments_per_round=0"],
+    ["classroom", "seed=1", "attack.kind=inflate", "topology=star", "attack.attacker=0"],
     ["signed"],
     ["double-sign", "workload.duration=45s", "workload.payments_per_1000_seconds=300"],
     ["discovery", "participants=12", "workload.duration=10min"],

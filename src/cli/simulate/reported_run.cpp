@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
 #include <iostream>
 
 #include "cli/common/participants_file.hpp"
@@ -20,6 +21,7 @@
 #include "study/report/network_file.hpp"
 #include "study/report/run_ledger.hpp"
 #include "study/report/run_source.hpp"
+#include "study/report/story/story.hpp"
 
 namespace bezant::cli {
 
@@ -32,6 +34,24 @@ std::string progress_text(const report::RunProgress& progress, double seconds) {
     return fmt::format("{:3.0f} %  {:.0f} s of virtual time, {:.0f} thousand events a second{}",
                        share * 100.0, static_cast<double>(elapsed.microseconds) / 1e6,
                        static_cast<double>(events) / seconds / 1e3, left);
+}
+
+/// In a story and under an attack, the mined blocks are only the background, and so are brief.
+report::ReportChoice choice_for(const sim::Scenario& scenario, std::span<const std::string> labels,
+                                report::ReportChoice choice) {
+    if (choice.detail == report::Detail::full) return choice;
+    choice.is_story = report::is_story(scenario, labels);
+    const bool is_attacked = scenario.attack.kind != sim::AttackKind::none;
+    if (choice.is_story || (is_attacked && scenario.network.signers == 0 &&
+                            scenario.network.proof_of_work == ProofOfWork::searched))
+        choice.detail = report::Detail::brief;
+    return choice;
+}
+
+/// Returns the command that the user types to simulate. The script `run` names itself.
+std::string simulate_command() {
+    const char* command = std::getenv("BEZANT_SIMULATE_COMMAND");
+    return command != nullptr ? command : "bezant simulate";
 }
 
 class ReportedRun {
@@ -97,8 +117,9 @@ private:
     /// Only full nodes have events and rounds.
     Result<void> observe(sim::World& world) {
         people_.emplace(world, loaded_.topology.labels);
-        if (!options_.json && loaded_.scenario.workload.kind == sim::WorkloadKind::rounds)
-            world.add_observer(rounds_.emplace(std::cout, style_, *people_, options_.report));
+        choice_ = choice_for(world.scenario(), loaded_.topology.labels, options_.report);
+        if (!options_.json && world.scenario().workload.kind == sim::WorkloadKind::rounds)
+            world.add_observer(rounds_.emplace(std::cout, style_, *people_, choice_));
         if (!output_) return {};
         const auto events = output_->open_file("events.jsonl");
         if (!events) return unexpected{events.error()};
@@ -123,9 +144,9 @@ private:
                 style_, loaded_, loaded_.topology.graph,
                 report::labels_of(loaded_.scenario.participants, loaded_.topology.labels));
         const sim::Graph& graph = run_->world()->graph();
-        print_opening(style_, loaded_, graph, people_->all_numbered());
-        report::print_introduction(std::cout, style_, *people_, graph, identities(),
-                                   options_.report);
+        print_opening(style_, loaded_, graph, people_->all_numbered(),
+                      choice_.is_story ? report::question_of(loaded_.scenario) : "");
+        report::print_introduction(std::cout, style_, *people_, graph, identities(), choice_);
     }
 
     Result<void> write_files(const std::string& summary) {
@@ -152,8 +173,12 @@ private:
     /// Prints the attack also after a failure, which it may explain.
     void print(const report::RunOutcome& outcome, double seconds) {
         if (!outcome.failure) {
-            run_->print(std::cout, style_);
-            std::cout << fmt::format("  took {:.2f} s\n", seconds);
+            if (choice_.is_story && outcome.error.empty()) {
+                end_story();
+            } else {
+                run_->print(std::cout, style_, choice_.detail);
+                std::cout << fmt::format("  took {:.2f} s\n", seconds);
+            }
             if (output_) std::cout << output_->listing(style_, people_ ? "participants.json" : "");
             if (!options_.figures.report.empty())
                 std::cout << fmt::format("  report written to {}\n", options_.figures.report);
@@ -164,6 +189,12 @@ private:
         std::cout.flush();
     }
 
+    void end_story() {
+        report::print_ending(std::cout, style_, *people_, *run_->ledger_summary(),
+                             report::try_cheats(*run_->world()), simulate_command());
+        if (output_ || !options_.figures.report.empty()) std::cout << '\n';
+    }
+
     static ExitCode cannot_write(const Error& error) {
         print_error(error.what, "choose another folder with --out");
         return ExitCode::environment;
@@ -171,6 +202,7 @@ private:
 
     const ReportOptions& options_;
     report::TextStyle style_;
+    report::ReportChoice choice_;
     const sim::LoadedScenario& loaded_;
     std::unique_ptr<system::SignaturePool> verifier_;
     std::optional<RunOutput> output_;

@@ -43,7 +43,7 @@ void print_list(const report::TextStyle& style) {
     }
     fmt::print("\nNetworks: --topology NAME\n");
     for (const auto& help : sim::generator_help()) row(help.example, help.meaning);
-    fmt::print("\nAttacks: --attack NAME\n");
+    fmt::print("\nAttacks: bezant simulate NAME, or in any scenario --attack NAME\n");
     for (const auto& help : sim::attack_help()) row(help.name, help.meaning);
 }
 

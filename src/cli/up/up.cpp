@@ -233,7 +233,8 @@ private:
                       << '\n';
             return;
         }
-        report::print_final_report(std::cout, style_, people, fleet.world(), summary);
+        report::print_final_report(std::cout, style_, people, fleet.world(), summary,
+                                   flags_.report.detail);
         std::cout << fmt::format("  took {:.2f} s, including the start of all nodes\n",
                                  wall_seconds);
     }

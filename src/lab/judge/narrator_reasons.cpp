@@ -4,7 +4,7 @@
 
 #include "core/ledger/codec.hpp"
 #include "lab/judge/narrator.hpp"
-#include "sim/scenario_file.hpp"
+#include "sim/results/rule_words.hpp"
 
 namespace bezant::lab {
 
@@ -154,14 +154,8 @@ std::string Narrator::why_of_reward(const Block& block, const Rejection& rejecti
 }
 
 std::string meaning_of(Reason reason) {
-    const json::value table = json_or_null(sim::built_in_file("rules.json").value_or(""));
-    for (const json::value& step : items_of(member_of(table, "steps"))) {
-        for (const json::value& rule : items_of(member_of(step, "rules"))) {
-            if (text_in(rule, "name") == to_text(reason))
-                return fmt::format("{}. {}", text_in(rule, "title"), text_in(rule, "meaning"));
-        }
-    }
-    return {};
+    const auto words = sim::rule_words(to_text(reason));
+    return words ? fmt::format("{}. {}", words->title, words->meaning) : "";
 }
 
 }  // namespace bezant::lab

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/topology/graph_distance.hpp"
@@ -19,7 +20,7 @@ void DoubleSpend::prepare(Scenario& scenario, Graph& graph) {
 Sentence DoubleSpend::describe_payments(const World& world) const {
     const auto hops = hop_distances(world.graph(), settings_.attacker)[trade_.victim()];
     return sentence(
-        "{0} signs two payments of the same coin of {1} BZT: one to {2}, one back to itself. {0} "
+        "{0} signs two payments of {1} BZT from the same coin: one to {2}, one back to itself. {0} "
         "hands the first directly to {2}, {3} away, and sends the second to its own peers",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()),
         counted(hops, "hop"));
@@ -75,11 +76,13 @@ void DoubleSpend::attempt_seen(Duration at, ParticipantId who,
 void DoubleSpend::look_into_block(const World& world, BlockIndex block) {
     const Archive& archive = world.archive();
     const bool is_to_victim = holds(archive, block, trade_.to_victim());
-    if (is_over_ || (!is_to_victim && !holds(archive, block, trade_.to_self()))) return;
+    if (!is_to_victim && !holds(archive, block, trade_.to_self())) return;
+    if (std::exchange(is_to_victim ? is_victims_told_ : is_own_told_, true)) return;
     is_over_ = true;
     story_.tell(StepKind::observation, world.elapsed(),
-                sentence("Block {} confirms {}. The coin is now spent, so everyone drops the "
-                         "other payment",
+                sentence("{} {} confirms {}. On its chain the coin is now spent, so the other "
+                         "payment is invalid there",
+                         is_victims_told_ && is_own_told_ ? "On another branch, block" : "Block",
                          archive.blocks()[block].height.value, name_payment(is_to_victim)));
 }
 

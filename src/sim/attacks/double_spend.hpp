@@ -27,6 +27,9 @@ private:
 
     Duration spread_time_;
     bool is_seen_ = false;  ///< a participant was offered both payments
+    // The story has told of a block with the payment to the victim, and with the other one.
+    bool is_victims_told_ = false;
+    bool is_own_told_ = false;
     std::optional<Duration> victim_warned_at_;
 };
 

@@ -28,7 +28,8 @@ void Finney::prepare(Scenario& scenario, Graph& graph) {
 
 Sentence Finney::first_step(Height /*tip*/) const {
     return sentence(
-        "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
+        "{} signs two payments of {} BZT from the same coin: one to {}, one back to itself. It "
+        "mines "
         "a block with the second",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
 }

@@ -33,7 +33,6 @@ std::unique_ptr<Actor> Forge::take(Seat& seat, AttackControl& /*control*/) {
 void Forge::begun(AttackControl& control) { control.wake(0, first_try); }
 
 void Forge::woken(AttackControl& control, std::uint64_t tag) {
-    tell_of_last(control.world().elapsed());
     lie_.reset();
     done_ = tag == forgeries().size();
     if (done_) return;
@@ -49,7 +48,7 @@ void Forge::offer(AttackControl& control, const Forgery& forgery) {
                               control.key_of(settings_.attacker), robbed->public_key());
     if (!forged) return;
     const TransactionIndex payment = control.archive().add_transaction(*forged);
-    attempts_.push_back({.payment = payment, .dropped_by = {}, .reason = {}});
+    attempts_.push_back(payment);
     lie_ = Lie{.announcement = Inventory{.payments = {payment}},
                .payment = payment,
                .answer = PaymentMessage{.payment = payment}};
@@ -60,35 +59,13 @@ void Forge::offer(AttackControl& control, const Forgery& forgery) {
 
 void Forge::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
     if (attempts_.empty() || who == settings_.attacker) return;
-    Attempt& attempt = attempts_.back();
-    if (const auto* refusal = std::get_if<PaymentRefused>(&notice);
-        refusal != nullptr && refusal->payment == attempt.payment)
-        refused(control.world().elapsed(), who, refusal->refusal);
-    // A message that cannot be read is not reported as refused, but its sender is disconnected too.
+    const auto refusal = refusal_in(notice, who, settings_.attacker);
+    if (refusal) story_.tell(StepKind::refusal, control.world().elapsed(), *refusal);
     if (const auto* dropped = std::get_if<PeerDropped>(&notice);
         dropped != nullptr && dropped->misconduct != Misconduct::silent) {
-        attempt.dropped_by.push_back(who);
-        if (attempt.reason.empty()) attempt.reason = to_text(dropped->misconduct);
+        ++drops_;
         reconnect(control, settings_.attacker, who, reconnect_delay);
     }
-}
-
-void Forge::refused(Duration at, ParticipantId who, const Refusal& refusal) {
-    Attempt& attempt = attempts_.back();
-    if (!attempt.reason.empty()) return;
-    attempt.reason = to_text(refusal);
-    const auto* invalid = std::get_if<Invalid>(&refusal);
-    const std::string why = invalid != nullptr ? to_text(invalid->rejection) : attempt.reason;
-    story_.tell(StepKind::refusal, at, sentence("{} refuses it: {}", named(who), shortened(why)));
-}
-
-void Forge::tell_of_last(Duration at) {
-    if (!lie_ || attempts_.back().dropped_by.empty()) return;
-    story_.tell(
-        StepKind::refusal, at,
-        sentence(
-            "{} disconnected {} for this. It connects again a second later, under another name",
-            named(attempts_.back().dropped_by), named(settings_.attacker)));
 }
 
 AttackOutcome Forge::outcome(const World& world) const {
@@ -97,11 +74,8 @@ AttackOutcome Forge::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = {}};
-    std::size_t drops = 0;
-    for (const Attempt& attempt : attempts_) {
-        outcome.succeeded |= is_confirmed(world.archive(), attempt.payment, world.common_tip());
-        drops += attempt.dropped_by.size();
-    }
+    for (const TransactionIndex payment : attempts_)
+        outcome.succeeded |= is_confirmed(world.archive(), payment, world.common_tip());
     if (attempts_.empty()) {
         outcome.detail = "There was no coin to spend.";
     } else if (outcome.succeeded) {
@@ -112,7 +86,7 @@ AttackOutcome Forge::outcome(const World& world) const {
             "worth. Peers check a payment before they pass it on, so these went no further. Nobody "
             "lost anything. {1} gained nothing, and was disconnected {2}.",
             counted(attempts_.size(), "forged payment"), named(settings_.attacker),
-            counted(drops, "time"));
+            counted(drops_, "time"));
     }
     return outcome;
 }

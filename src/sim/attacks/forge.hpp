@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "sim/attack.hpp"
@@ -29,22 +28,14 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    /// A forged payment, and how others reacted to it.
-    struct Attempt {
-        TransactionIndex payment = no_transaction;
-        std::vector<ParticipantId> dropped_by;
-        std::string reason;  ///< the rule that it breaks
-    };
-
     void offer(AttackControl& control, const Forgery& forgery);
-    void refused(Duration at, ParticipantId who, const Refusal& refusal);
-    void tell_of_last(Duration at);
 
     AttackSettings settings_;
     ParticipantId victim_ = 0;
     Duration pace_;  ///< time between two attempts
     std::optional<Lie> lie_;
-    std::vector<Attempt> attempts_;
+    std::vector<TransactionIndex> attempts_;
+    std::size_t drops_ = 0;  ///< how often the attacker was disconnected
     bool done_ = false;
     Story story_;
 };

@@ -33,7 +33,8 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
     const Duration at = control.world().elapsed();
     const Archive& archive = control.world().archive();
     if (const auto* mined = std::get_if<BlockMined>(&notice);
-        mined != nullptr && who == settings_.attacker && plan_.is_greedy) {
+        mined != nullptr && who == settings_.attacker && plan_.is_greedy &&
+        told_.insert(mined->block).second) {
         const TransactionIndex coinbase = archive.body(mined->block).front();
         story_.tell(
             StepKind::move, at,
@@ -43,26 +44,20 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
                      to_text(archive.transactions()[coinbase].transaction.outputs.front().amount),
                      to_text(greed)));
     }
-    if (const auto* block = std::get_if<BlockRefused>(&notice);
-        block != nullptr && std::ranges::find(plan_.blocks, block->block) != plan_.blocks.end())
-        refused(at, who, block->rejection);
-    if (const auto* dropped = std::get_if<PeerDropped>(&notice);
-        dropped != nullptr && dropped->misconduct != Misconduct::silent &&
-        who != settings_.attacker) {
+    const auto refusal = refusal_in(notice, who, settings_.attacker);
+    if (!refusal || who == settings_.attacker) return;
+    if (std::holds_alternative<PeerDropped>(notice)) {
         dropped_by_.push_back(who);
-        story_.tell(StepKind::refusal, at,
-                    sentence("{} disconnects {}, which connects again a second later", named(who),
-                             named(settings_.attacker)));
         reconnect(control, settings_.attacker, who, reconnect_delay);
+    } else if (const auto* block = std::get_if<BlockRefused>(&notice);
+               block != nullptr &&
+               std::ranges::find(plan_.blocks, block->block) != plan_.blocks.end()) {
+        plan_.is_greedy = false;  // one refusal is enough: from now on the attacker mines honestly
+        refused_by_.push_back(who);
+    } else {
+        return;
     }
-}
-
-// One refusal is enough. From then on the attacker mines honestly.
-void Inflate::refused(Duration at, ParticipantId who, const Rejection& rejection) {
-    plan_.is_greedy = false;
-    refused_by_.push_back(who);
-    story_.tell(StepKind::refusal, at,
-                sentence("{} refuses the block: {}", named(who), shortened(to_text(rejection))));
+    story_.tell(StepKind::refusal, at, *refusal);
 }
 
 AttackOutcome Inflate::outcome(const World& world) const {
@@ -88,8 +83,7 @@ AttackOutcome Inflate::outcome(const World& world) const {
             "Everyone adds up the sums of a block before building on it. {0} refused this one: a "
             "miner may take only the subsidy and the fees. Nobody else lost anything. {1} lost the "
             "reward of {2} and the work in it, and was disconnected by {3}.",
-            named(refused_by_), attacker, counted(plan_.blocks.size(), "block"),
-            named(dropped_by_));
+            named(refused_by_), attacker, counted(told_.size(), "block"), named(dropped_by_));
     }
     return outcome;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,13 +34,12 @@ public:
     };
 
 private:
-    void refused(Duration at, ParticipantId who, const Rejection& rejection);
-
     AttackSettings settings_;
     Plan plan_;
     std::vector<ParticipantId> refused_by_;
     std::vector<ParticipantId> dropped_by_;
     Patience patience_{200};
+    std::set<BlockIndex> told_;  ///< the greedy blocks; the miner may find one of them again
     Story story_;
 };
 

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "sim/attacks/support/branch_miner.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/theory/assumptions.hpp"
@@ -62,13 +64,12 @@ void Majority::noticed(AttackControl& control, ParticipantId who, const Notice& 
     publish_or_give_up(control);
 }
 
-Sentence Majority::first_step(Height tip) const {
+Sentence Majority::first_step(Height /*tip*/) const {
     return sentence(
-        "{0} has {1:.1f} % of the hash rate. It signs two payments of the same coin of {2} BZT: "
-        "one "
-        "to {3}, one back to itself. With the second it begins a secret branch after block {4}",
+        "{0} has {1:.1f} % of the hash rate. It signs two payments of {2} BZT from the same coin: "
+        "one to {3}, one back to itself. With the second it begins a secret branch",
         named(settings_.attacker), percent(hash_share_), to_text(trade_.amount()),
-        named(trade_.victim()), tip.value);
+        named(trade_.victim()));
 }
 
 // The attacker pays once it has a secret block, as in the theory.
@@ -102,7 +103,7 @@ void Majority::victim_moved(AttackControl& control, Height height) {
                       counted(trade_.confirmations(), "confirmation")));
     }
     if (phase_ != Phase::published || trade_.confirmations() > 0) return;
-    if (height == published_at_) {
+    if (trade_.undone() > 0 && !std::exchange(is_undoing_told_, true)) {
         tell(StepKind::reorganisation, control,
              sentence("{} changes to the branch, which has more work. That undoes {}, "
                       "and the payment with them",

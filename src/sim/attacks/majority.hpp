@@ -30,6 +30,7 @@ private:
     BlockIndex public_tip_ = genesis_index;  ///< the best block that is not on the secret branch
     BlockIndex secret_tip_ = no_block;
     Height published_at_;
+    bool is_undoing_told_ = false;
 };
 
 }  // namespace bezant::sim

@@ -104,7 +104,7 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
     story_.tell(
         StepKind::move, control.world().elapsed(),
         sentence(
-            "{} cuts the network in two, and spends the same coin of {} BZT on both sides. On the "
+            "{} cuts the network in two, and pays {} BZT from the same coin on both sides. On the "
             "side of {}, with {:.1f} % of the hash rate, it pays {}; on the other, itself",
             named(settings_.attacker), to_text(trade_.amount()), named(side_),
             percent(one_million - others_share_), named(trade_.victim())));

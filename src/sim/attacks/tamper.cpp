@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/check.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -45,8 +44,8 @@ void Tamper::start_telling(AttackControl& control) {
     versions_ = alter(archive, *buried_, control.key_of(settings_.attacker));
     newcomer_->restart_empty(control);
     story_.tell(StepKind::observation, control.world().elapsed(),
-                sentence("The ledger has {}. {} starts again with an empty disk, and is "
-                         "connected only to {}, which has changed the last payment of block {}",
+                sentence("The ledger has {0}. {1} has lost its copy, and asks only {2} for a "
+                         "new one. {2} changes the last payment of block {3}",
                          counted(archive.blocks()[true_tip_].height.value, "block"),
                          named(newcomer_->self()), named(settings_.attacker),
                          archive.blocks()[buried_->block].height.value));
@@ -61,34 +60,17 @@ void Tamper::woken(AttackControl& control, std::uint64_t tag) {
 
 void Tamper::offer(AttackControl& control, const AlteredBlock& version) {
     story_.tell(StepKind::move, control.world().elapsed(),
-                sentence("{} sends the block with {}", named(settings_.attacker), version.what));
-    verify_file(control, version);
+                sentence("{} {}", named(settings_.attacker), version.what));
     lie_ = lie_of(control.archive(), true_tip_, buried_->block, version.block);
     newcomer_->reconnect_to_attacker(control);
-}
-
-// A ledger file proves its work, so there is none if work is only sampled.
-void Tamper::verify_file(const AttackControl& control, const AlteredBlock& version) {
-    const Archive& archive = control.world().archive();
-    if (archive.parameters().proof_of_work == ProofOfWork::sampled) return;
-    const Height height = archive.blocks()[buried_->block].height;
-    const auto verdict = verify_with(archive, true_tip_, height, version.block);
-    const Duration at = control.world().elapsed();
-    if (verdict)
-        return story_.tell(StepKind::observation, at, "As a file, this ledger is found valid");
-    const LedgerViolation& violation = verdict.error();
-    CHECK(violation.height, "the file's frame is intact: only a block can be invalid");
-    story_.tell(StepKind::refusal, at,
-                fmt::format("As a file, this ledger is refused at block {}: {}",
-                            violation.height->value, shortened(violation.detail)));
 }
 
 void Tamper::tell_truth(AttackControl& control) {
     lie_.reset();
     done_ = true;
     story_.tell(StepKind::observation, control.world().elapsed(),
-                sentence("{} connects to the others too, and {} stops lying",
-                         named(newcomer_->self()), named(settings_.attacker)));
+                sentence("{} asks the others too, and {} stops lying", named(newcomer_->self()),
+                         named(settings_.attacker)));
     newcomer_->reconnect_to_all(control);
 }
 
@@ -98,7 +80,7 @@ void Tamper::noticed(AttackControl& control, ParticipantId who, const Notice& no
     const Duration at = control.world().elapsed();
     const Archive& archive = control.world().archive();
     const BlockTree& blocks = archive.blocks();
-    if (const auto text = newcomer_->describe_refusal(notice, blocks, lie_))
+    if (const auto text = refusal_in(notice, who, settings_.attacker))
         story_.tell(StepKind::refusal, at, *text);
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         newcomer_moved(at, blocks, moved->change.to);
@@ -113,7 +95,7 @@ void Tamper::newcomer_moved(Duration at, const BlockTree& blocks, BlockIndex tip
     } else if (lie_ && lie_->block == tip) {
         story_.tell(StepKind::observation, at,
                     sentence("{} accepts block {}, which breaks no rule by itself. But the "
-                             "later blocks do not fit it, so there is no work on top of it",
+                             "next block points to the old hash, so this chain ends here",
                              named(newcomer_->self()), blocks[tip].height.value));
     }
 }

@@ -15,8 +15,8 @@ namespace bezant::sim {
 
 /// After the rounds, the attacker changes an old payment in its copy of the ledger. It offers this
 /// copy to a participant that restarts with an empty disk and at first has no other peer. Each time
-/// the change is discovered, the attacker hides one more trace. The same ledger is also verified as
-/// a file. The attack succeeds if the participant ends with a changed ledger.
+/// the change is discovered, the attacker hides one more trace. The attack succeeds if the
+/// participant ends with a changed ledger.
 class Tamper final : public Attack {
 public:
     explicit Tamper(const AttackSettings& settings) : settings_(settings) {}
@@ -33,7 +33,6 @@ private:
     void start_telling(AttackControl& control);
     void offer(AttackControl& control, const AlteredBlock& version);
     void tell_truth(AttackControl& control);
-    void verify_file(const AttackControl& control, const AlteredBlock& version);
     void newcomer_moved(Duration at, const BlockTree& blocks, BlockIndex tip);
 
     AttackSettings settings_;

@@ -32,7 +32,8 @@ void Vector76::prepare(Scenario& scenario, Graph& graph) {
 
 Sentence Vector76::first_step(Height /*tip*/) const {
     return sentence(
-        "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
+        "{} signs two payments of {} BZT from the same coin: one to {}, one back to itself. It "
+        "mines "
         "a block with the first",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
 }

@@ -24,6 +24,7 @@ struct FaultEvent {
     /// The one that it strikes, the ends of a link, or those that a partition cuts off.
     std::vector<std::uint32_t> participants{};
     Duration skew{};
+    bool is_by_attack = false;
 };
 
 /// Returns the name of a kind, for programs.

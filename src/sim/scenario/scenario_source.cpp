@@ -11,6 +11,7 @@
 
 #include "core/base/suggestion.hpp"
 #include "core/text/toml_reader.hpp"
+#include "sim/attacks/make_attack.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/doubts.hpp"
 #include "sim/scenario/inherited_limits.hpp"
@@ -38,7 +39,8 @@ Error no_such_scenario(const std::string& name) {
     for (const BuiltInFile& file : built_in_files()) {
         if (is_scenario(file)) names.emplace_back(file.name.substr(0, file.name.size() - 5));
     }
-    const std::vector<std::string_view> candidates{names.begin(), names.end()};
+    std::vector<std::string_view> candidates{names.begin(), names.end()};
+    for (const AttackHelp& attack : attack_help()) candidates.push_back(attack.name);
     std::string advice = "built-in scenarios:";
     for (const std::string& known : names) advice += " " + known;
     if (const auto near = nearest(name, candidates)) {
@@ -53,14 +55,21 @@ struct Source {
     std::string folder;  ///< file names in the scenario are relative to it
     std::string name;    ///< for errors
     bool is_built_in = false;
+    std::string attack{};  ///< if the user has named an attack in place of a scenario
 };
 
+/// The name of an attack means the classroom with that attack, unless a scenario or a file has it.
 Result<Source> read_source(const std::string& name, const FileReader& files) {
     if (const auto text = built_in_file(name + ".toml")) {
         return Source{files, std::string{*text}, {}, name + ".toml", true};
     }
     auto text = read_text(files, name, toml_bytes_max);
     if (text) return Source{files, *std::move(text), folder_part(name), name};
+    if (std::ranges::find(attack_help(), name, &AttackHelp::name) != attack_help().end()) {
+        auto classroom = read_source(ScenarioChoice{}.scenario, files);
+        if (classroom) classroom->attack = name;
+        return classroom;
+    }
     if (text.error().kind == ErrorKind::missing) return unexpected(no_such_scenario(name));
     if (text.error().kind == ErrorKind::forbidden)
         return unexpected(
@@ -100,7 +109,7 @@ Result<Settings> settings_of(const ScenarioChoice& choice) {
     return settings;
 }
 
-Result<void> apply(Scenario& scenario, const Settings& settings) {
+Result<void> set_keys(Scenario& scenario, const Settings& settings) {
     for (const Setting& setting : settings) {
         const auto done = set_scenario_key(scenario, setting.key, setting.value, setting.written);
         if (!done) return unexpected(done.error());
@@ -355,15 +364,17 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (!source) return unexpected(source.error());
     const auto read = scenario_from_toml(source->text, source->name);
     if (!read) return unexpected(read.error());
-    const auto settings = settings_of(choice);
+    auto settings = settings_of(choice);
     if (!settings) return unexpected(as_kind(ErrorKind::usage, settings.error()));
+    if (!source->attack.empty() && !choice.attack)
+        settings->insert(settings->begin(), {"attack.kind", source->attack, source->attack});
     Sha256 texts;
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     Scenario& scenario = loaded.scenario;
     // The user has not chosen this length, so the attack may go beyond it without a warning.
     if (source->is_built_in) std::erase(scenario.keys_given, "workload.blocks");
-    if (auto done = apply(scenario, *settings); !done)
+    if (auto done = set_keys(scenario, *settings); !done)
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
     replace_other_network(scenario.topology, *settings);
@@ -389,6 +400,9 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         drop_inherited_links(scenario, is_flagged);
     if (follows_network(scenario, choice, *settings))
         scenario.participants = loaded.topology.graph.node_count();
+    // The attacker of a built-in scenario may be beyond the participants that the user has chosen.
+    if (source->is_built_in && !is_flagged("attack.attacker") && scenario.participants > 0)
+        scenario.attack.attacker = std::min(scenario.attack.attacker, scenario.participants - 1);
     if (auto checked = check_network(scenario, loaded.topology); !checked)
         return wrong(checked.error());
     loaded.doubts = doubts_about(scenario, *source, *settings);
@@ -426,7 +440,7 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
         read(source->folder, scenario->topology.regions, toml_bytes_max);
     };
     read_all(source->folder);
-    if (apply(*scenario, *settings))
+    if (set_keys(*scenario, *settings))
         read_all(flag_of("names", *settings) != nullptr ? "" : source->folder);
 }
 

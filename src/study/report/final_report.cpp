@@ -302,12 +302,16 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Obse
 }  // namespace
 
 void print_final_report(std::ostream& out, const TextStyle& style, const People& people,
-                        const sim::ObservedWorld& world, const sim::Summary& summary) {
-    print_chain(out, style, world, people);
+                        const sim::ObservedWorld& world, const sim::Summary& summary,
+                        Detail detail) {
+    const bool is_signed = world.archive().parameters().is_signed();
+    const bool has_tables =
+        detail == Detail::full || world.scenario().workload.kind != sim::WorkloadKind::rounds;
+    if (has_tables) print_chain(out, style, world, people);
     print_balances(out, style, people, summary);
-    print_audit(out, style, summary, world.archive().parameters().is_signed());
-    if (!world.archive().parameters().is_signed()) print_lost(out, style, world, people, summary);
-    print_counts(out, style, summary);
+    print_audit(out, style, summary, is_signed);
+    if (has_tables && !is_signed) print_lost(out, style, world, people, summary);
+    if (has_tables) print_counts(out, style, summary);
     if (summary.compact_blocks) print_compact_blocks(out, style, *summary.compact_blocks);
     print_conclusion(out, style, world, summary);
 }

@@ -4,10 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/hex.hpp"
 #include "sim/attacks/support/branch.hpp"
+#include "sim/attacks/support/crafted_payment.hpp"
+#include "sim/results/rule_words.hpp"
 #include "sim/results/wording.hpp"
+#include "study/report/story/first_block.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {
@@ -27,17 +31,45 @@ std::size_t count_reached(const sim::BlockHistory& history) {
         history.reached, [](const auto& moment) { return moment.has_value(); }));
 }
 
+/// Says what has become of the payments in a stale block; empty if it has none.
+std::string fate_of_payments(const sim::ObservedWorld& world, BlockIndex stale) {
+    if (!world.archive().has_body(stale)) return {};
+    const auto payments = world.archive().body(stale).subspan(1);
+    const auto missing = std::ranges::count_if(payments, [&](TransactionIndex payment) {
+        return !sim::is_confirmed(world.archive(), payment, world.common_tip());
+    });
+    if (missing > 0) return fmt::format(" The chain lacks {} of its payments.", missing);
+    return payments.empty() ? "" : " No payment is lost.";
+}
+
+/// Whether a block was found before its parent had reached everyone.
+bool is_found_early(const sim::ObservedWorld& world, BlockIndex block) {
+    const sim::BlockHistory* child = world.history(block);
+    const sim::BlockHistory* parent = world.history(world.archive().blocks()[block].parent);
+    return child != nullptr && parent != nullptr &&
+           std::ranges::any_of(parent->reached, [&](const auto& after) {
+               return !after || parent->mined + *after > child->mined;
+           });
+}
+
+/// Whether an attack has caused the fault only to set its scene: a restart, or a new connection.
+bool is_staging(const sim::FaultEvent& event) {
+    using enum sim::FaultEvent::Kind;
+    return event.is_by_attack && event.kind != partition && event.kind != heal;
+}
+
 }  // namespace
 
 RoundReport::RoundReport(std::ostream& out, TextStyle style, const People& people,
                          ReportChoice choice)
-    : out_(out), style_(style), fields_(out, style), people_(people), detail_(choice.detail) {
-    if (detail_ == Detail::full) details_.emplace(fields_, people, choice.of_real_nodes);
+    : out_(out), style_(style), fields_(out, style), people_(people), choice_(choice) {
+    if (choice.detail == Detail::full)
+        details_.emplace(fields_, people, ways_, choice.of_real_nodes);
 }
 
 void RoundReport::delivered(const sim::ObservedWorld& /*world*/, sim::ParticipantId from,
                             sim::ParticipantId to, const Message& message) {
-    if (details_) details_->delivered(from, to, message);
+    if (details_ || choice_.is_story) ways_.delivered(from, to, message);
 }
 
 void RoundReport::round_started(const sim::ObservedWorld& world, std::uint32_t round) {
@@ -46,43 +78,42 @@ void RoundReport::round_started(const sim::ObservedWorld& world, std::uint32_t r
                                   ? fmt::format("Round {} of {}", round, rounds)
                                   : fmt::format("Round {}, which the attack needs", round);
     out_ << '\n' << heading(style_, title) << std::flush;
-    tip_before_ = world.common_tip();
-    mined_.clear();
-    refused_.clear();
-    incidents_.clear();
 }
 
 void RoundReport::noticed(const sim::ObservedWorld& /*world*/, sim::ParticipantId who,
                           const Notice& notice) {
     if (const auto* mined = std::get_if<BlockMined>(&notice)) {
         mined_.push_back(mined->block);
-    } else if (const auto* refused = std::get_if<BlockRefused>(&notice)) {
-        auto known = std::ranges::find(refused_, refused->block, &Refusals::block);
-        if (known == refused_.end()) {
-            refused_.push_back({refused->block, to_text(refused->rejection), {}});
-            known = std::prev(refused_.end());
-        }
-        known->by.push_back(who);
+    } else if (const auto* moved = std::get_if<TipMoved>(&notice)) {
+        for (const BlockIndex block : moved->change.connected) followers_[block].insert(who);
+    } else if (const auto rule = sim::broken_rule(notice)) {
+        note_refusal(who, notice, *rule);
     } else if (std::holds_alternative<DoubleSpendAttempted>(notice)) {
         note("Double spend", "saw two payments of the same coin, and kept the first", who);
-    } else if (const auto* payment = std::get_if<PaymentRefused>(&notice)) {
-        if (std::holds_alternative<Invalid>(payment->refusal)) {
-            note(
-                "Refused",
-                fmt::format("refused a payment that breaks the rule {}", to_text(payment->refusal)),
-                who);
-        }
     } else if (const auto* dropped = std::get_if<PeerDropped>(&notice)) {
         if (dropped->misconduct != Misconduct::silent) {
-            note(
-                "Disconnected",
-                fmt::format("disconnected a peer for misconduct: {}", to_text(dropped->misconduct)),
-                who);
+            note("Disconnected",
+                 fmt::format("disconnected a peer for {}",
+                             sim::misconduct_text(dropped->misconduct)),
+                 who);
         }
     } else if (const auto* clock = std::get_if<ClockDiffers>(&notice)) {
         if (clock->peers_ahead != Duration{})
             note("Clock", "found that most peers have another time", who);
     }
+}
+
+void RoundReport::note_refusal(sim::ParticipantId who, const Notice& notice,
+                               std::string_view rule) {
+    const auto* block = std::get_if<BlockRefused>(&notice);
+    if (block != nullptr) std::erase(mined_, block->block);
+    const std::string_view what = block != nullptr                                 ? "block"
+                                  : std::holds_alternative<PaymentRefused>(notice) ? "payment"
+                                                                                   : "message";
+    const std::string why = !details_          ? sim::rule_text(rule)
+                            : block != nullptr ? sim::shortened(to_text(block->rejection))
+                                               : std::string{rule};
+    note("Refused", fmt::format("refused a {}: {}", what, why), who);
 }
 
 void RoundReport::note(std::string_view label, const std::string& what, sim::ParticipantId who) {
@@ -92,12 +123,14 @@ void RoundReport::note(std::string_view label, const std::string& what, sim::Par
 }
 
 void RoundReport::fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) {
+    if (is_staging(event) && !details_) return;
     out_ << wrapped(style_, fmt::format("  {} ", seconds_text(world.elapsed())),
                     people_.named(sentence_of(event)), Tone::accent);
 }
 
 void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*round*/) {
     const auto chain = sim::branch_to(world.common_tip(), tip_before_, world.archive().blocks());
+    print_replaced(world);
     for (const BlockIndex block : chain) {
         print_block(world, block);
         print_rivals(world, block);
@@ -108,23 +141,48 @@ void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*r
                         "more than two thirds of the signers.",
                         Tone::accent);
     }
-    print_refusals();
     print_incidents();
     print_reason_for_more(world, chain);
     print_agreement(world);
     out_.flush();
+    tip_before_ = world.common_tip();
+    mined_.clear();
+    followers_.clear();
+}
+
+void RoundReport::finished(const sim::ObservedWorld& /*world*/) { print_incidents(); }
+
+/// Says so if blocks that an earlier round has shown are no longer in the main chain.
+void RoundReport::print_replaced(const sim::ObservedWorld& world) {
+    const BlockTree& blocks = world.archive().blocks();
+    if (blocks.is_ancestor(world.common_tip(), tip_before_)) return;
+    const auto replaced = sim::branch_to(tip_before_, world.common_tip(), blocks);
+    if (replaced.empty()) return;
+    out_ << wrapped(style_, "  Fork  ",
+                    fmt::format("Another branch has replaced the chain from block {} on.",
+                                blocks[replaced.front()].height.value),
+                    Tone::accent);
 }
 
 void RoundReport::print_block(const sim::ObservedWorld& world, BlockIndex block) {
     const ShownBlock shown = shown_block(world.archive(), block);
+    if (choice_.is_story && !shown.payments().empty()) {
+        choice_.is_story = false;  // only the first block with a payment is told slowly
+        return print_first_block(out_, style_, people_, ways_, block);
+    }
+    if (choice_.detail == Detail::brief)
+        return print_brief_block(fields_, shown, people_.names_of_owners());
     fields_.title(fmt::format("Block {}", shown.height.value), Tone::good);
-    print_block_header(fields_, shown, world.archive().parameters(), detail_);
+    print_block_header(fields_, shown, world.archive().parameters(), choice_.detail);
     if (details_) details_->print_search(block, shown);
-    print_block_body(fields_, shown, people_.names_of_owners(), detail_);
+    print_block_body(fields_, shown, people_.names_of_owners(), choice_.detail);
     print_spread(world, block);
     if (!details_) return;
     details_->print_checks(block, shown);
     details_->print_transactions(block, shown);
+    ways_.blocks.erase(block);
+    for (const TransactionIndex payment : world.archive().body(block))
+        ways_.payments.erase(payment);
 }
 
 void RoundReport::print_spread(const sim::ObservedWorld& world, BlockIndex block) {
@@ -155,7 +213,7 @@ void RoundReport::print_rivals(const sim::ObservedWorld& world, BlockIndex block
     for (const BlockIndex rival : mined_) {
         const sim::BlockHistory* history = world.history(rival);
         const bool is_rival = rival != block && blocks[rival].height == height;
-        if (!is_rival || is_refused(rival) || history == nullptr) continue;
+        if (!is_rival || history == nullptr) continue;
         const std::string miner =
             history->miner ? people_.name(*history->miner) : "An unknown miner";
         if (world.archive().parameters().is_signed()) {
@@ -166,31 +224,44 @@ void RoundReport::print_rivals(const sim::ObservedWorld& world, BlockIndex block
                             Tone::accent);
             continue;
         }
-        const std::size_t took = count_reached(*history);
         out_ << wrapped(
             style_, "  Fork  ",
-            fmt::format("{} found another block {}, {}, and {} accepted it. Then the chain with "
-                        "the block of {} got more work, so everyone changed to that. This block is "
-                        "stale, and earns nothing.",
-                        miner, height.value,
+            fmt::format("{} found another block {}, {}{}", miner, height.value,
                         short_digits(style_, to_hex_reversed(blocks[rival].hash.view())),
-                        took == 0 ? "nobody" : counted(took, "participant", "participants"),
-                        people_.name_of(miner_of(world.archive(), block))),
+                        fork_text(world, block, rival)),
             Tone::accent);
     }
 }
 
-void RoundReport::print_refusals() {
-    for (const Refusals& refusal : refused_) {
-        out_ << wrapped(style_, "  Refused  ",
-                        fmt::format("{} refused a block: {}", people_.named(sim::named(refusal.by)),
-                                    sim::shortened(refusal.reason)),
-                        Tone::bad);
+/// Continues the sentence about a rival of a block in the main chain.
+std::string RoundReport::fork_text(const sim::ObservedWorld& world, BlockIndex block,
+                                   BlockIndex rival) const {
+    const BlockTree& blocks = world.archive().blocks();
+    const auto followers = followers_.find(rival);
+    const std::string text =
+        fmt::format(", and {} followed it. ",
+                    followers == followers_.end()
+                        ? "nobody"
+                        : counted(followers->second.size(), "participant", "participants"));
+    std::vector<sim::ParticipantId> staying;
+    for (sim::ParticipantId who = 0; who < world.size(); ++who) {
+        if (const auto tip = world.tip_of(who); tip && blocks.is_ancestor(rival, *tip))
+            staying.push_back(who);
     }
+    if (!staying.empty()) {
+        return text + fmt::format("{} still {}.", people_.named(sim::named(staying)),
+                                  staying.size() == 1 ? "does" : "do");
+    }
+    const std::string winner = people_.name_of(miner_of(world.archive(), block));
+    return text +
+           (blocks[world.common_tip()].height > blocks[rival].height
+                ? fmt::format("Then the chain with {}'s block grew longer, and won.", winner)
+                : fmt::format("Now the chain has {}'s block.", winner)) +
+           " The losing block is stale, and earns nothing." + fate_of_payments(world, rival);
 }
 
 void RoundReport::print_incidents() {
-    for (const Incident& incident : incidents_) {
+    for (const Incident& incident : std::exchange(incidents_, {})) {
         out_ << wrapped(
             style_, fmt::format("  {}  ", incident.label),
             fmt::format("{} {}.", people_.named(sim::named(incident.by)), incident.what),
@@ -198,28 +269,19 @@ void RoundReport::print_incidents() {
     }
 }
 
-/// Explains why a round took more than one block. A round lasts until all are on one chain that is
-/// longer than before, which usually takes one block.
+/// Explains why a round without a fork took more than one block. A round lasts until all are on one
+/// chain that is longer than before, which usually takes one block.
 void RoundReport::print_reason_for_more(const sim::ObservedWorld& world,
                                         std::span<const BlockIndex> chain) {
     if (chain.size() < 2 || world.archive().parameters().is_signed()) return;
     const BlockTree& blocks = world.archive().blocks();
-    const bool forked = std::ranges::any_of(mined_, [&](BlockIndex block) {
-        return !is_refused(block) && !blocks.is_ancestor(block, world.common_tip());
-    });
+    const bool has_forked = std::ranges::any_of(
+        mined_, [&](BlockIndex block) { return !blocks.is_ancestor(block, world.common_tip()); });
+    if (has_forked || !is_found_early(world, chain[1])) return;
     const std::uint32_t first = blocks[chain.front()].height.value;
     out_ << wrapped(
         style_, "  ",
-        forked
-            ? fmt::format(
-                  "A fork lasts until one side finds the next block, so this round took {} blocks.",
-                  chain.size())
-            : fmt::format("Block {} was found before block {} had reached everyone.", first + 1,
-                          first));
-}
-
-bool RoundReport::is_refused(BlockIndex block) const {
-    return std::ranges::find(refused_, block, &Refusals::block) != refused_.end();
+        fmt::format("Block {} was found before block {} had reached everyone.", first + 1, first));
 }
 
 void RoundReport::print_agreement(const sim::ObservedWorld& world) {

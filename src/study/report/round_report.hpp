@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -14,8 +16,8 @@
 namespace bezant::report {
 
 /// Prints each round as it ends: the new blocks of the main chain, who paid whom, how the blocks
-/// spread, forks, why the round took more than one block, and anything unusual, such as refused
-/// payments.
+/// spread, forks, and anything unusual, such as refused payments. What happens between two rounds
+/// is told with the later one. Each sentence follows from the notices and the tips of participants.
 class RoundReport final : public sim::Observer {
 public:
     /// The stream and the names must outlive the report.
@@ -28,6 +30,7 @@ public:
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
     void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
+    void finished(const sim::ObservedWorld& world) override;
 
 private:
     /// Something unusual in a round, and the participants that reported it.
@@ -36,31 +39,30 @@ private:
         std::string what;        ///< "saw two payments of the same coin, and kept the first"
         std::vector<sim::ParticipantId> by;
     };
-    struct Refusals {
-        BlockIndex block;
-        std::string reason;
-        std::vector<sim::ParticipantId> by;
-    };
 
+    void print_replaced(const sim::ObservedWorld& world);
     void print_block(const sim::ObservedWorld& world, BlockIndex block);
     void print_spread(const sim::ObservedWorld& world, BlockIndex block);
     void print_rivals(const sim::ObservedWorld& world, BlockIndex block);
-    void print_refusals();
+    [[nodiscard]] std::string fork_text(const sim::ObservedWorld& world, BlockIndex block,
+                                        BlockIndex rival) const;
+    void note_refusal(sim::ParticipantId who, const Notice& notice, std::string_view rule);
     void note(std::string_view label, const std::string& what, sim::ParticipantId who);
     void print_incidents();
     void print_reason_for_more(const sim::ObservedWorld& world, std::span<const BlockIndex> chain);
     void print_agreement(const sim::ObservedWorld& world);
-    [[nodiscard]] bool is_refused(BlockIndex block) const;
 
     std::ostream& out_;
     TextStyle style_;
     Fields fields_;
     const People& people_;
-    Detail detail_;
+    ReportChoice choice_;
+    Ways ways_;  ///< with Detail::full, and until a story has told a block
     std::optional<BlockDetails> details_;  ///< only with Detail::full
     BlockIndex tip_before_ = genesis_index;
-    std::vector<BlockIndex> mined_;  ///< in this round, in order
-    std::vector<Refusals> refused_;
+    // Since the end of the last round:
+    std::vector<BlockIndex> mined_;  ///< in order, without the blocks that somebody has refused
+    std::map<BlockIndex, std::set<sim::ParticipantId>> followers_;  ///< who has had it in its chain
     std::vector<Incident> incidents_;
 };
 

@@ -4,7 +4,6 @@
 #include "core/base/check.hpp"
 #include "core/crypto/mining_kernel.hpp"
 #include "core/ledger/codec.hpp"
-#include "core/ledger/ledger_file.hpp"
 #include "core/ledger/mining_work.hpp"
 #include "core/participant/messages/message_codec.hpp"
 
@@ -70,40 +69,23 @@ std::vector<AlteredBlock> alter(const Archive& archive, const BuriedPayment& bur
     Amount& amount = block.transactions.back().outputs.front().amount;
     const Amount before = amount;
     amount.value += added_value.value;
-    keep("the amount of the payment changed from " + to_text(before) + " to " + to_text(amount) +
-         " BZT");
+    keep("sends the block with " + to_text(amount) + " BZT in place of " + to_text(before));
     block.header.merkle_root = merkle_root(block);
-    keep("a merkle root that fits this payment");
+    keep("also corrects the merkle root, the block's hash of its payments");
     if (parameters.proof_of_work == ProofOfWork::searched) {
         redo_work(block.header, parameters);
-        keep("a new nonce too, by doing its work again");
+        keep("also mines the block again");
     }
     sign_as_miner(block, subsidy_at(height, parameters), tamperer, parameters);
     block.header.merkle_root = merkle_root(block);
     redo_work(block.header, parameters);
-    keep("a new miner too: the attacker signs it, and does its work again");
+    keep("also signs the block as its new miner");
     block.transactions.pop_back();
     sign_as_miner(block, subsidy_at(height, parameters), tamperer, parameters);
     block.header.merkle_root = merkle_root(block);
     redo_work(block.header, parameters);
-    keep("the payment left out instead, signed and worked on by the attacker");
+    keep("leaves the payment out instead, and signs the block as its new miner");
     return versions;
-}
-
-Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
-                                                   Height height, const Block& altered) {
-    Bytes file;
-    const Height top = archive.blocks()[tip].height;
-    LedgerWriter writer{archive.parameters(), top.value, [&](ByteView bytes) {
-                            file.insert(file.end(), bytes.begin(), bytes.end());
-                        }};
-    for (Height at{1}; at <= top; at = next(at)) {
-        const BlockIndex original = archive.blocks().ancestor(tip, at);
-        writer.add(at == height ? altered : archive.assemble(original));
-    }
-    writer.finish();
-    DirectVerifier signatures;
-    return verify_ledger(file, signatures);
 }
 
 Lie lie_of(Archive& archive, BlockIndex tip, BlockIndex original, const Block& altered) {

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "core/chain/archive.hpp"
-#include "core/chain/ledger_verification.hpp"
 #include "core/crypto/ed25519.hpp"
 #include "sim/attacks/deceiver.hpp"
 
@@ -33,7 +32,7 @@ void redo_work(BlockHeader& header, const Parameters& parameters);
 
 /// An old block as the tamperer changed it, and what it changed.
 struct AlteredBlock {
-    std::string what;  ///< "a merkle root that fits this payment"
+    std::string what;  ///< what the tamperer does: "also mines the block again"
     Block block;
 };
 
@@ -42,12 +41,6 @@ struct AlteredBlock {
 /// is left out instead. Takes as many hashes as three blocks, if work is searched.
 [[nodiscard]] std::vector<AlteredBlock> alter(const Archive& archive, const BuriedPayment& buried,
                                               const SigningKey& tamperer);
-
-/// Returns what `verify_ledger` says of the chain to `tip`, with this block instead of the one at
-/// its height. Takes time linear in the length of the chain.
-[[nodiscard]] Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive,
-                                                                 BlockIndex tip, Height height,
-                                                                 const Block& altered);
 
 /// Makes the lie with which the tamperer offers the altered block instead of `original`, on the
 /// chain to `tip`: all headers up to it, of which the earlier ones are true. Takes time linear in

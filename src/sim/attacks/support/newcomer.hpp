@@ -3,11 +3,7 @@
 
 #include <optional>
 
-#include <string>
-
 #include "sim/attack.hpp"
-#include "sim/attacks/deceiver.hpp"
-#include "sim/results/sentence.hpp"
 
 namespace bezant::sim {
 
@@ -28,12 +24,6 @@ public:
     void reconnect_to_attacker(AttackControl& control) const;
     /// Restores its links to all other peers too.
     void reconnect_to_all(AttackControl& control) const;
-
-    /// Describes what the participant refuses: a block, or the peer that told it this lie. Nothing
-    /// if the notice is about something else.
-    [[nodiscard]] std::optional<Sentence> describe_refusal(const Notice& notice,
-                                                           const BlockTree& blocks,
-                                                           const std::optional<Lie>& lie) const;
 
 private:
     ParticipantId self_;

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "core/base/hex.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/display_width.hpp"
 
@@ -15,37 +14,9 @@ namespace {
 
 constexpr std::uint32_t first_nonces_shown = 3;
 
-void print_try(const Fields& fields, BlockHeader header, std::uint32_t nonce) {
-    const auto tone = nonce == header.nonce ? Tone::strong : Tone::faint;
-    header.nonce = nonce;
-    fields.digits(fmt::format("{:>8}", nonce), to_hex_reversed(block_hash(header).view()), tone);
-}
-
-/// Returns the rules of docs/rules.md that matter most, with the figures of this block.
-std::vector<std::string> checks_of(const ShownBlock& block, const Parameters& parameters) {
-    std::vector<std::string> checks;
-    if (parameters.proof_of_work == ProofOfWork::searched)
-        checks.emplace_back("the target is the right one, and the hash is below it");
-    checks.emplace_back(parameters.is_signed()
-                            ? "the previous block is final, and more than two thirds of the "
-                              "signers have signed this one"
-                            : "the previous block is valid, and the time fits after it");
-    checks.push_back(
-        fmt::format("the merkle root matches the {}",
-                    counted(block.transactions.size(), "transaction", "transactions")));
-    checks.emplace_back(fmt::format("the {}'s signature matches its public key",
-                                    parameters.is_signed() ? "proposer" : "miner"));
-    std::size_t coins = 0;
-    for (const SpendingTransaction& payment : block.payments()) coins += payment.spent.size();
-    if (coins > 0) {
-        checks.push_back(fmt::format("the payments spend {} that nobody has spent before",
-                                     counted(coins, "coin", "coins")));
-        checks.emplace_back("the owner of each coin has signed the payment");
-        checks.emplace_back("no payment gives out more than its coins are worth");
-    }
-    checks.push_back(fmt::format("the reward is at most {} BZT of new money and the fees",
-                                 to_text(subsidy_at(block.height, parameters))));
-    return checks;
+void print_try(const Fields& fields, const BlockHeader& header, std::uint32_t nonce) {
+    fields.digits(fmt::format("{:>8}", nonce), hash_digits(header, nonce),
+                  nonce == header.nonce ? Tone::strong : Tone::faint);
 }
 
 /// Returns the participants that accepted a block, in order of time.
@@ -59,17 +30,29 @@ std::vector<sim::ParticipantId> acceptors_of(const sim::BlockHistory& history) {
 
 }  // namespace
 
-void BlockDetails::delivered(sim::ParticipantId from, sim::ParticipantId to,
-                             const Message& message) {
-    Way* way = nullptr;
-    if (const auto* whole = std::get_if<BlockMessage>(&message)) {
-        way = &blocks_[whole->block];
-    } else if (const auto* compact = std::get_if<CompactBlock>(&message)) {
-        way = &blocks_[compact->block];
-    } else if (const auto* payment = std::get_if<PaymentMessage>(&message)) {
-        way = &payments_[payment->payment];
+std::vector<std::string> checks_of(const ShownBlock& block, const Parameters& parameters) {
+    std::vector<std::string> checks;
+    if (parameters.proof_of_work == ProofOfWork::searched)
+        checks.emplace_back("the target is the right one, and the hash is below it");
+    checks.emplace_back(parameters.is_signed()
+                            ? "the previous block is final, and more than two thirds of the "
+                              "signers have signed this one"
+                            : "the previous block is valid, and the new block's time fits");
+    checks.push_back(fmt::format("the hash fits the reward and the {}",
+                                 counted(block.payments().size(), "payment", "payments")));
+    checks.emplace_back(fmt::format("the {}'s signature matches its public key",
+                                    parameters.is_signed() ? "proposer" : "miner"));
+    std::size_t coins = 0;
+    for (const SpendingTransaction& payment : block.payments()) coins += payment.spent.size();
+    if (coins > 0) {
+        checks.push_back(fmt::format("the payments spend {} that nobody has spent before",
+                                     counted(coins, "coin", "coins")));
+        checks.emplace_back("the owner of each coin has signed the payment");
+        checks.emplace_back("no payment gives out more than its coins are worth");
     }
-    if (way != nullptr && way->senders.emplace(to, from).second) way->receivers.push_back(to);
+    checks.push_back(fmt::format("the reward is at most {} BZT plus the fees",
+                                 to_text(subsidy_at(block.height, parameters))));
+    return checks;
 }
 
 // A simulated miner tries the nonces of a header in order, from zero (sim::NonceSearch). So the
@@ -132,41 +115,21 @@ std::string BlockDetails::origin_of(const sim::BlockHistory& history,
                                     sim::ParticipantId who) const {
     const std::string& name = people_.name(who);
     if (history.miner == who) return name + ", the miner:";
-    const auto way = blocks_.find(history.block);
-    if (way == blocks_.end() || !way->second.senders.contains(who)) return name + ":";
+    const auto way = ways_.blocks.find(history.block);
+    if (way == ways_.blocks.end() || !way->second.senders.contains(who)) return name + ":";
     return fmt::format("{}, told by {}:", name, people_.name(way->second.senders.at(who)));
 }
 
-void BlockDetails::print_transactions(BlockIndex index, const ShownBlock& block) {
+void BlockDetails::print_transactions(BlockIndex index, const ShownBlock& block) const {
     const Archive& archive = people_.world().archive();
     for (std::size_t position = 0; position < block.transactions.size(); ++position) {
         fields_.title(transaction_title(block.height, position), Tone::accent);
         print_transaction(fields_, block.transactions[position], archive.parameters(),
                           people_.names_of_owners());
-        if (const auto way = payments_.extract(archive.body(index)[position]))
-            fields_.text("spread", way_text(way.mapped()));
+        if (const auto way = ways_.payments.find(archive.body(index)[position]);
+            way != ways_.payments.end())
+            fields_.text("spread", way->second.text(way->second.receivers, people_));
     }
-    blocks_.erase(index);
-}
-
-/// Returns "Alice told Bob and Grace; Bob told Carol".
-std::string BlockDetails::way_text(const Way& way) const {
-    const std::size_t shown = std::min(way.receivers.size(), participants_listed_max);
-    std::vector<sim::ParticipantId> senders;
-    std::map<sim::ParticipantId, std::vector<std::string>> told;
-    for (const sim::ParticipantId receiver : std::span{way.receivers}.first(shown)) {
-        const sim::ParticipantId sender = way.senders.at(receiver);
-        if (!told.contains(sender)) senders.push_back(sender);
-        told[sender].push_back(people_.name(receiver));
-    }
-    std::string text;
-    for (const sim::ParticipantId sender : senders) {
-        text += fmt::format("{}{} told {}", text.empty() ? "" : "; ", people_.name(sender),
-                            listed(told[sender], shown));
-    }
-    if (shown < way.receivers.size())
-        text += fmt::format("; {} more were told", grouped(way.receivers.size() - shown));
-    return text;
 }
 
 }  // namespace bezant::report

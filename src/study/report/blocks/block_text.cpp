@@ -16,14 +16,21 @@ void print_target(const Fields& fields, const ShownBlock& block, const Parameter
         return fields.text("target", "does not count: nobody mined the genesis block");
     if (parameters.proof_of_work == ProofOfWork::sampled)
         return fields.text("target", "does not count: the proof of work is sampled");
-    const auto target = target_from_compact(block.header.target);
-    CHECK(target, "a valid block has a well-formed target");
-    fields.digits("target", to_hex_reversed(target->to_little_endian()));
+    fields.digits("target", target_digits(block.header));
+}
+
+/// Returns the fees that the miner has taken.
+Amount fees_of(const ShownBlock& block) {
+    return Amount{block.sums.fees.value - block.sums.destroyed.value};
+}
+
+const PublicKey& miner_key_of(const ShownBlock& block) {
+    return block.transactions.front().transaction.inputs.front().public_key;
 }
 
 void print_reward(const Fields& fields, const ShownBlock& block) {
     const Archive::Sums& sums = block.sums;
-    const Amount fees{sums.fees.value - sums.destroyed.value};
+    const Amount fees = fees_of(block);
     const std::string parts = fees == Amount{} ? "all new money"
                                                : fmt::format("{} new money, {} fees",
                                                              to_text(sums.issued), to_text(fees));
@@ -52,6 +59,33 @@ ShownBlock shown_block(const Archive& archive, BlockIndex block) {
     return shown;
 }
 
+std::string target_digits(const BlockHeader& header) {
+    const auto target = target_from_compact(header.target);
+    CHECK(target, "a valid block has a well-formed target");
+    return to_hex_reversed(target->to_little_endian());
+}
+
+std::string hash_digits(BlockHeader header, std::uint32_t nonce) {
+    header.nonce = nonce;
+    return to_hex_reversed(block_hash(header).view());
+}
+
+void print_brief_block(const Fields& fields, const ShownBlock& block, const NameOf& name_of) {
+    const TextStyle& style = fields.style();
+    const BlockHeader& header = block.header;
+    const PublicKey& key = miner_key_of(block);
+    fields.title(fmt::format("Block {}", block.height.value), Tone::good,
+                 fmt::format("hash {}, points to {}, nonce {}",
+                             short_digits(style, hash_digits(header, header.nonce)),
+                             short_digits(style, to_hex_reversed(header.previous.view())),
+                             grouped(header.nonce)));
+    fields.text("miner",
+                fmt::format("{}, with the public key {}, earns {} BZT",
+                            name_of(public_key_hash(key)), short_digits(style, to_hex(key.view())),
+                            to_text(Amount{block.sums.issued.value + fees_of(block).value})));
+    print_payment_rows(fields, block.payments(), name_of, {});
+}
+
 void print_block_header(const Fields& fields, const ShownBlock& block, const Parameters& parameters,
                         Detail detail) {
     const BlockHeader& header = block.header;
@@ -70,7 +104,7 @@ void print_block_header(const Fields& fields, const ShownBlock& block, const Par
 
 void print_block_body(const Fields& fields, const ShownBlock& block, const NameOf& name_of,
                       Detail detail, const std::optional<Currency>& currency) {
-    const PublicKey& key = block.transactions.front().transaction.inputs.front().public_key;
+    const PublicKey& key = miner_key_of(block);
     const std::string digits = to_hex(key.view());
     fields.text(
         block.signed_by.empty() ? "miner" : "proposer",

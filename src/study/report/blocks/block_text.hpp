@@ -10,8 +10,12 @@
 
 namespace bezant::report {
 
-/// How much a report shows: keys are shortened and some fields left out, or all is shown in full.
-enum class Detail : std::uint8_t { usual, full };
+/// How much a report shows.
+enum class Detail : std::uint8_t {
+    brief,  ///< a mined block takes two lines and its payments
+    usual,  ///< keys are shortened, and some fields are left out
+    full,
+};
 
 /// A valid block, with all that its text needs. It refers to the header and the transactions.
 struct ShownBlock {
@@ -28,6 +32,14 @@ struct ShownBlock {
 
 /// The block must have been found valid, and its body must be in memory.
 [[nodiscard]] ShownBlock shown_block(const Archive& archive, BlockIndex block);
+
+/// These return hexadecimal digits: of a valid header's target, and of its hash with this nonce.
+[[nodiscard]] std::string target_digits(const BlockHeader& header);
+[[nodiscard]] std::string hash_digits(BlockHeader header, std::uint32_t nonce);
+
+/// Prints a mined block: the beginnings of its hash, of the hash before it and of the miner's key,
+/// its nonce and reward, and a line for each payment.
+void print_brief_block(const Fields& fields, const ShownBlock& block, const NameOf& name_of);
 
 /// Prints the hash, the target and the other fields of the header. Where the hash need not meet a
 /// target, it says why.

@@ -23,8 +23,12 @@ std::string_view dots(const TextStyle& style) { return style.unicode ? "…" : "
 
 }  // namespace
 
-void Fields::title(std::string_view text, Tone tone) const {
-    out_ << toned(style_, tone, fmt::format("  {}", text)) << '\n';
+void Fields::title(std::string_view text, Tone tone, std::string_view beside) const {
+    if (beside.empty()) {
+        out_ << toned(style_, tone, fmt::format("  {}", text)) << '\n';
+    } else {
+        out_ << wrapped(style_, fmt::format("  {:<11} ", text), beside, tone);
+    }
 }
 
 void Fields::text(std::string_view label, std::string_view text) const {

@@ -20,8 +20,8 @@ public:
 
     [[nodiscard]] const TextStyle& style() const { return style_; }
 
-    /// Prints what the following fields belong to, such as "Block 1".
-    void title(std::string_view text, Tone tone) const;
+    /// Prints what the following fields belong to, such as "Block 1", and a text beside it.
+    void title(std::string_view text, Tone tone, std::string_view beside = {}) const;
     /// Prints a text, in as many lines as it needs. The label may be empty.
     void text(std::string_view label, std::string_view text) const;
     /// Prints hexadecimal digits, 64 a line.

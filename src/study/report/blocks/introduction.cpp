@@ -71,6 +71,9 @@ struct Introduction {
     }
 
     [[nodiscard]] std::string explanation() const {
+        if (choice.is_story)
+            return "Each owns coins, which are like banknotes of any value, in bezants (BZT). Each "
+                   "signs with a secret key, and others check that with the public key.";
         const std::string text =
             choice.of_real_nodes
                 ? "Each signs its blocks with a secret key, and the others check that with its "
@@ -103,9 +106,9 @@ void print_introduction(std::ostream& out, const TextStyle& style, const People&
     std::size_t name_width = 0;
     for (sim::ParticipantId who = 0; who < shown; ++who)
         name_width = std::max(name_width, display_width(people.numbered(who)));
-    const bool is_table = choice.detail == Detail::usual && name_width <= introduced_name_width_max;
+    const bool is_table = choice.detail != Detail::full && name_width <= introduced_name_width_max;
     out << '\n' << heading(style, "Participants");
-    out << wrapped(style, "  ", introduction.explanation()) << '\n';
+    out << wrapped(style, "  ", introduction.explanation()) << (choice.is_story ? "" : "\n");
     if (is_table) introduction.print_titles(name_width);
     for (sim::ParticipantId who = 0; who < shown; ++who) {
         if (is_table) {

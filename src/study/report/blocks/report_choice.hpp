@@ -12,6 +12,8 @@ struct ReportChoice {
     Detail detail = Detail::usual;
     /// Real nodes have several keys, and report neither their nonces nor their messages.
     bool of_real_nodes = false;
+    /// The first block with a payment is told slowly (story/story.hpp).
+    bool is_story = false;
 };
 
 /// A report lists at most this many participants in one place, and counts the others.

@@ -85,9 +85,10 @@ public:
     std::string document(std::span<const Chart> charts, const RunSource& source) const override {
         return run_document(*summary_, people(), charts, source);
     }
-    void print(std::ostream& out, const TextStyle& style) const override {
-        print_final_report(out, style, people(), world_, *summary_);
+    void print(std::ostream& out, const TextStyle& style, Detail detail) const override {
+        print_final_report(out, style, people(), world_, *summary_, detail);
     }
+    const sim::Summary* ledger_summary() const override { return &*summary_; }
 
 private:
     People people() const { return {world_, topology_.labels}; }
@@ -146,7 +147,8 @@ public:
         return run_document(*summary_, {topology_.graph.node_count(), topology_.labels}, charts,
                             source);
     }
-    void print(std::ostream& out, const TextStyle& style) const override {
+    const sim::Summary* ledger_summary() const override { return nullptr; }
+    void print(std::ostream& out, const TextStyle& style, Detail /*detail*/) const override {
         print_relay_report(out, style, *summary_);
     }
 

@@ -7,6 +7,7 @@
 
 #include "sim/scenario/scenario_source.hpp"
 #include "sim/world.hpp"
+#include "study/report/blocks/block_text.hpp"
 #include "study/report/document/run_document.hpp"
 #include "study/report/measures.hpp"
 #include "study/report/tables/table_rows.hpp"
@@ -74,7 +75,9 @@ public:
     [[nodiscard]] virtual std::vector<Measure> measures() const = 0;
     [[nodiscard]] virtual std::string document(std::span<const Chart> charts,
                                                const RunSource& source) const = 0;
-    virtual void print(std::ostream& out, const TextStyle& style) const = 0;
+    virtual void print(std::ostream& out, const TextStyle& style, Detail detail) const = 0;
+    /// Returns the summary of full nodes; null in the other model.
+    [[nodiscard]] virtual const sim::Summary* ledger_summary() const = 0;
 };
 
 /// Makes the run of a scenario's model. The first three arguments must outlive it.

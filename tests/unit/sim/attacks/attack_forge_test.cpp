@@ -96,7 +96,7 @@ TEST(ForgeAttack, ReportsAllForgeriesInTheClassroomForEverySeed) {
         for (const auto& step : run.outcome().story) story += step.what;
         for (const char* rule :
              {"wrong_owner", "bad_signature", "amount_overflow", "outputs_exceed_inputs"})
-            EXPECT_THAT(story, HasSubstr(rule)) << run.seed_text();
+            EXPECT_THAT(story, HasSubstr(rule_text(rule))) << run.seed_text();
     }
 }
 

@@ -3,6 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include "core/chain/ledger_verification.hpp"
+#include "core/ledger/ledger_file.hpp"
 #include "sim/attacks/support/altered_block.hpp"
 #include "sim/workload/keys.hpp"
 #include "tests/seeds.hpp"
@@ -98,10 +100,28 @@ TEST(TamperAttack, ReportsTheRuleAndTheBlockThatGaveItAway) {
     const std::uint32_t height = altered_height(run).value;
     std::string story;
     for (const auto& step : run.outcome().story) story += step.what;
-    for (const std::string_view check :
+    for (const std::string_view rule :
          {"merkle_root_mismatch", "insufficient_work", "coinbase_bad_signature", "bad_signature"})
-        EXPECT_THAT(story, HasSubstr(fmt::format("at block {}: {}", height, check)));
-    EXPECT_THAT(story, HasSubstr(fmt::format("at block {}: unknown_parent", height + 1)));
+        EXPECT_THAT(story, HasSubstr("refuses it: " + rule_text(rule)));
+    EXPECT_THAT(story, HasSubstr(fmt::format("the last payment of block {}", height)));
+    EXPECT_THAT(story, HasSubstr("the next block points to the old hash"));
+}
+
+/// Returns what `verify_ledger` says of the chain to `tip`, with another block at this height.
+Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
+                                                   Height height, const Block& altered) {
+    Bytes file;
+    const Height top = archive.blocks()[tip].height;
+    LedgerWriter writer{archive.parameters(), top.value, [&](ByteView bytes) {
+                            file.insert(file.end(), bytes.begin(), bytes.end());
+                        }};
+    for (Height at{1}; at <= top; at = next(at)) {
+        const BlockIndex original = archive.blocks().ancestor(tip, at);
+        writer.add(at == height ? altered : archive.assemble(original));
+    }
+    writer.finish();
+    DirectVerifier signatures;
+    return verify_ledger(file, signatures);
 }
 
 // The same changes, each verified as a file.
