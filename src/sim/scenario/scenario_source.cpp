@@ -87,7 +87,7 @@ struct Setting {
 using Settings = std::vector<Setting>;
 
 /// All keys that the command line sets. Later ones override earlier ones.
-Result<Settings> settings_of(const ScenarioChoice& choice) {
+Result<Settings> settings_of(const ScenarioChoice& choice, const std::string& named_attack = {}) {
     Settings settings;
     const auto flag = [&](std::string_view name, std::string_view key, const auto& value) {
         if (value)
@@ -98,6 +98,8 @@ Result<Settings> settings_of(const ScenarioChoice& choice) {
     flag("rounds", "workload.rounds", choice.rounds);
     flag("pow", "network.proof_of_work", choice.proof_of_work);
     flag("attack", "attack.kind", choice.attack);
+    if (!choice.attack && !named_attack.empty())
+        settings.push_back({"attack.kind", named_attack, named_attack});
     for (const std::string& setting : choice.settings) {
         const std::size_t sign = setting.find('=');
         if (sign == std::string::npos) {
@@ -205,6 +207,18 @@ bool follows_network(const Scenario& scenario, const ScenarioChoice& choice,
     const auto& given = scenario.keys_given;
     return choice.topology || flag_of("topology.file", settings) != nullptr ||
            std::ranges::find(given, "participants") == given.end();
+}
+
+/// Takes the number of participants from the network, if that decides it. The attacker of a
+/// built-in scenario becomes the last participant if there are too few.
+void count_participants(LoadedScenario& loaded, const ScenarioChoice& choice, const Source& source,
+                        const Settings& settings) {
+    Scenario& scenario = loaded.scenario;
+    if (follows_network(scenario, choice, settings))
+        scenario.participants = loaded.topology.graph.node_count();
+    if (source.is_built_in && flag_of("attack.attacker", settings) == nullptr &&
+        scenario.participants > 0)
+        scenario.attack.attacker = std::min(scenario.attack.attacker, scenario.participants - 1);
 }
 
 /// Doubts about latencies of many seconds that were written without a unit: milliseconds are usual.
@@ -364,10 +378,8 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (!source) return unexpected(source.error());
     const auto read = scenario_from_toml(source->text, source->name);
     if (!read) return unexpected(read.error());
-    auto settings = settings_of(choice);
+    const auto settings = settings_of(choice, source->attack);
     if (!settings) return unexpected(as_kind(ErrorKind::usage, settings.error()));
-    if (!source->attack.empty() && !choice.attack)
-        settings->insert(settings->begin(), {"attack.kind", source->attack, source->attack});
     Sha256 texts;
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
@@ -398,11 +410,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (source->is_built_in && !loaded.topology.regions.empty() &&
         (choice.topology || is_flagged("topology.generator") || is_flagged("topology.file")))
         drop_inherited_links(scenario, is_flagged);
-    if (follows_network(scenario, choice, *settings))
-        scenario.participants = loaded.topology.graph.node_count();
-    // The attacker of a built-in scenario may be beyond the participants that the user has chosen.
-    if (source->is_built_in && !is_flagged("attack.attacker") && scenario.participants > 0)
-        scenario.attack.attacker = std::min(scenario.attack.attacker, scenario.participants - 1);
+    count_participants(loaded, choice, *source, *settings);
     if (auto checked = check_network(scenario, loaded.topology); !checked)
         return wrong(checked.error());
     loaded.doubts = doubts_about(scenario, *source, *settings);

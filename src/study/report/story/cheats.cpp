@@ -175,24 +175,26 @@ private:
         SpentTwice twice{.cheat = cheat,
                          .coin = coin->output.amount,
                          .payments = {{{.payee = first}, {.payee = farthest_from(first, cheat)}}}};
-        std::vector<std::pair<SpentTwice::Payment&, TransactionIndex>> both;
-        for (SpentTwice::Payment& payment : twice.payments) {
+        std::vector<TransactionIndex> both;
+        for (const SpentTwice::Payment& payment : twice.payments) {
             const Output output{
                 .amount = Amount{twice.coin.value - fee.value},
                 .owner = public_key_hash(control_->key_of(payment.payee).public_key())};
-            both.emplace_back(payment, control_->archive().add_transaction(sim::craft_payment(
-                                           *coin, {output}, {key.public_key(), key},
-                                           world_.archive().parameters().genesis_hash)));
-            control_->submit(payment.payee, both.back().second, {});
+            both.push_back(control_->archive().add_transaction(
+                sim::craft_payment(*coin, {output}, {key.public_key(), key},
+                                   world_.archive().parameters().genesis_hash)));
+            control_->submit(payment.payee, both.back(), {});
         }
+        auto& [one, other] = twice.payments;
         if (!let_news_spread()) return std::nullopt;
-        for (const auto& [payment, index] : both) payment.holders = holders_of(index);
+        one.holders = holders_of(both.front());
+        other.holders = holders_of(both.back());
         const auto miner = mine_a_block(cheat);
         if (!miner) return std::nullopt;
         twice.miner = *miner;
         twice.height = world_.archive().blocks()[world_.participant(*miner)->chain().tip()].height;
-        for (const auto& [payment, index] : both) payment.confirming = confirming(index);
-        const auto& [one, other] = twice.payments;
+        one.confirming = confirming(both.front());
+        other.confirming = confirming(both.back());
         const bool has_reached_all = one.holders + other.holders == world_.size() &&
                                      std::max(one.confirming, other.confirming) == world_.size();
         return has_reached_all ? std::optional{twice} : std::nullopt;
