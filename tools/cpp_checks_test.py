@@ -109,6 +109,15 @@ class FilesRead(unittest.TestCase):
         self.assertCountEqual([file.name for file in cpp_units.changed_among(cpp_units.files_in("src"), "HEAD~")],
                               ["earlier.cpp", "größe.cpp", "edited.hpp", "edited.cpp", "new.cpp"])
 
+    def test_a_header_that_only_headers_include_is_read_through_a_source(self):
+        """It may need a macro that the source defines."""
+        self.write({"src/user.cpp": '#include "outer.hpp"', "src/outer.hpp": '#include "inner.hpp"', "src/inner.hpp": ""})
+        self.commit()
+        self.write({"src/inner.hpp": "int number;"})
+        unit = Unit(self.root / "src/user.cpp", "g++", ())
+        changed = cpp_units.changed_among(cpp_units.files_in("src"), "HEAD")
+        self.assertEqual(cpp_units.units_reading(changed, [unit], self.root / "build/read"), [unit])
+
     def test_gcc_gives_the_warnings_of_its_optimiser(self):
         self.write({"src/a.cpp": "int table[2];\nint at(int i) { return table[i]; }\nint last() { return at(2); }\n"})
         unit = Unit(self.root / "src/a.cpp", "g++", ("-O3", "-Wall", "-Werror"))
@@ -120,7 +129,8 @@ class Project(unittest.TestCase):
         """A header of tests/support once went to a unit that does not know src/."""
         units = cpp_units.units_of(Path(os.environ["BEZANT"]).parent)
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for unit in cpp_units.units_reading({file for file in cpp_units.files_in("tests") if file.suffix == ".hpp"}, units, folder):
+        headers = {file for file in cpp_units.files_in("tests") if not file.with_suffix(".cpp").exists()}
+        for unit in cpp_units.units_reading(headers, units, folder):
             self.assertIn(f"-I{tidy.ROOT}/src", unit.options, unit.path.read_text())
 
     def test_every_source_is_in_a_unit_also_those_of_the_module(self):

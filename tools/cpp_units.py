@@ -13,7 +13,7 @@ import re
 import shlex
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import cache
@@ -82,7 +82,15 @@ def files_in(*folders: str) -> set[Path]:
 def included_by(source: Path) -> set[Path]:
     """The project's headers that a file includes directly."""
     names = re.findall(r'(?m)^#include "(.+)"', source.read_text())
-    return {folder / name for name in names for folder in (ROOT / "src", ROOT)}
+    return {folder / name for name in names for folder in (ROOT / "src", ROOT) if (folder / name).is_file()}
+
+
+def reached_from(sources: Iterable[Path]) -> set[Path]:
+    """The project's headers that these files include, also through other headers."""
+    found: set[Path] = set()
+    while sources := {header for source in sources for header in included_by(source)} - found:
+        found |= sources
+    return found
 
 
 def changed_among(files: set[Path], commit: str | None) -> set[Path]:
@@ -93,7 +101,8 @@ def changed_among(files: set[Path], commit: str | None) -> set[Path]:
     changed = files & (git_files("diff", "--name-only", commit, "--") | git_files("ls-files", "--others", "--exclude-standard"))
     sources = sorted(file for file in files if file.suffix == ".cpp")
     for header in sorted(file for file in changed if file.suffix == ".hpp"):
-        users = [source for source in sources if header in included_by(source)]
+        users = ([source for source in sources if header in included_by(source)]
+                 or [source for source in sources if header in reached_from([source])])
         if users and changed.isdisjoint(users):
             changed.add(max(users, key=lambda source: nearness(header, source)))
     return changed
@@ -108,7 +117,7 @@ def units_reading(files: set[Path], units: list[Unit], folder: Path) -> list[Uni
     these sources includes is read with the largest of the units whose sources lie nearest to it."""
     sources = {unit: sources_of(unit.path) for unit in units}
     read = {unit: [source for source in sources[unit] if source in files] for unit in units}
-    included = {header for file in files if file.suffix == ".cpp" for header in included_by(file)}
+    included = reached_from(file for file in files if file.suffix == ".cpp")
     for header in sorted(file for file in files - included if file.suffix == ".hpp"):
         nearest = max(units, key=lambda unit: (max(nearness(header, each) for each in sources[unit]), len(sources[unit])))
         read[nearest].append(header)
