@@ -54,8 +54,8 @@ class NodeTest(ProgramTest):
         self.assertEqual(keys[0], keys[1])
 
     def test_it_joins_the_network_of_a_ledger_file(self):
-        self.run_good("simulate", "--rounds", "1", "--out", "out")
-        genesis = re.search(r"^ +0  ([0-9a-f]{16})  genesis", self.run_good("simulate", "--rounds", "1"), re.MULTILINE)
+        report = self.run_good("simulate", "--rounds", "1", "--out", "out", "--verbose")
+        genesis = re.search(r"^ +0  ([0-9a-f]{16})  genesis", report, re.MULTILINE)
         node = self.start("alice", "--network", self.folder / "out" / "ledger.bzt")
         node.wait_for(r"network classroom, 0 blocks")
         block = self.run_good("rpc", "--data", node.folder / "data", "--wait", 60, "getblockhash", 0)
