@@ -92,6 +92,14 @@ EXCEPTIONS = {
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
+# The Voter checks, signs and stores each vote in one call. So no other file both signs and knows what a vote signs, and no
+# other part of a participant signs at all, but for payments, or names the vote record.
+VOTER = re.compile(r"src/core/participant/signing/(voter|vote_record)\.[ch]pp")
+PAYER = "src/core/participant/wallet.cpp"
+SIGNS = re.compile(r"(\.|->)\s*sign\s*\(")
+VOTE_MESSAGE = re.compile(r"\b(vote_message|Ballot|BallotTopic)\b")
+VOTE_RECORD = re.compile(r"\bVoteRecord\b|\bkeep\s*\([^;]*\brecord\b")
+
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 SODIUM = re.compile(r"<sodium(\.h|/)|\b(sodium|crypto_(sign|hash|generichash|scalarmult|core|auth|pwhash|aead))_\w+")
 # In WebAssembly, libsodium also does the work of OpenSSL.
@@ -158,7 +166,18 @@ class Checker:
         if path.endswith(".hpp") and "#pragma once" not in text.splitlines()[:3]:
             self.report(path, 1, "#pragma once does not follow the licence line")
         self.check_includes(path, text)
-        self.check_names(path, without_comments_and_literals(text))
+        code = without_comments_and_literals(text)
+        self.check_names(path, code)
+        if path.startswith("src/") and not VOTER.fullmatch(path):
+            self.check_votes(path, code)
+
+    def check_votes(self, path, code):
+        is_participant = layer_of(path) == "core/participant"
+        if VOTE_MESSAGE.search(code) or (is_participant and path != PAYER):
+            for match in SIGNS.finditer(code):
+                self.report(path, line_of(code, match.start()), "may sign a vote: ask the Voter (signing/voter.hpp)")
+        for match in VOTE_RECORD.finditer(code) if is_participant else ():
+            self.report(path, line_of(code, match.start()), "reaches the vote record: ask the Voter (signing/voter.hpp)")
 
     def check_includes(self, path, text):
         self.includes[path] = []

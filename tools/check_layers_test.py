@@ -52,6 +52,16 @@ class CheckLayers(unittest.TestCase):
             self.assert_names("an operating system", code, "src/cli/wallet/send.cpp")
             self.assertEqual(findings({"src/system/os/windows/file.cpp": LICENCE + code}), [])
 
+    def test_only_the_voter_signs_votes_and_reaches_their_record(self):
+        gossip, signs = "src/core/participant/signing/gossip.cpp", LICENCE + "auto vote = key.sign(vote_message(decision));\n"
+        for name in (gossip, "src/core/participant/wallet.cpp", "src/node/store/votes.cpp"):
+            self.assert_finds("may sign a vote", name, signs)
+        self.assert_finds("may sign a vote", gossip, LICENCE + "auto vote = key->sign(hash);\n")
+        for code in ("VoteRecord record;\n", "effects.keep({Kind::record, bytes});\n"):
+            self.assert_finds("reaches the vote record", gossip, LICENCE + code)
+        self.assertEqual(findings({"src/core/participant/signing/voter.cpp": signs + "VoteRecord record;\n",
+                                   "src/core/participant/wallet.cpp": LICENCE + "auto paid = key.sign(hash);\n"}), [])
+
     def test_a_layer_does_not_include_a_later_one(self):
         self.assert_finds("core/base may not include core/crypto", "src/core/base/hex.cpp",
                           LICENCE + '#include "core/crypto/hash.hpp"\n')

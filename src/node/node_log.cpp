@@ -242,7 +242,7 @@ void NodeLog::note_status(const NodeStatus& status) {
     note_flood(status.held_payments);
     // What has changed back by the next look is not worth a line.
     if (std::exchange(seen_signers_, status.signers) == status.signers &&
-        status.hindrance != Hindrance::listening &&
+        status.stall_reason != StallReason::listening &&
         std::exchange(logged_signers_, status.signers) != status.signers)
         log_.of(LogCategory::node).info(status.signers);
     // A node needs a moment to connect, and then to learn of newer blocks.
@@ -252,10 +252,12 @@ void NodeLog::note_status(const NodeStatus& status) {
     same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
     seen_state_ = status.state;
     const bool is_news = !logged_ || logged_->state != status.state ||
-                         logged_->stop != status.stop || logged_->hindrance != status.hindrance ||
+                         logged_->stop != status.stop ||
+                         logged_->stall_reason != status.stall_reason ||
                          logged_->is_disputed != status.is_disputed ||
                          logged_->has_early_blocks != status.has_early_blocks;
-    if (!is_news || same_states_ < patience || status.hindrance == Hindrance::listening) return;
+    if (!is_news || same_states_ < patience || status.stall_reason == StallReason::listening)
+        return;
     spdlog::logger& log = log_.of(LogCategory::node);
     const bool had_other_clock =
         logged_ && logged_->state == NodeState::clock_differs && !logged_->has_early_blocks;

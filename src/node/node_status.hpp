@@ -42,7 +42,7 @@ struct NodeStatus {
     /// Whether the advice is about blocks of its own chain that are ahead of its clock.
     bool has_early_blocks = false;
     SigningStop stop = SigningStop::none;
-    Hindrance hindrance = Hindrance::none;
+    StallReason stall_reason = StallReason::none;
     bool is_disputed = false;  ///< a peer follows a forced handover that was not accepted here
     std::string signers{};     ///< for the log: the epoch, who is reachable, and what is pending
     std::size_t held_payments = 0;  ///< see FloodGate

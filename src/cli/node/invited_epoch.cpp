@@ -20,9 +20,8 @@ constexpr std::chrono::minutes epoch_warning_interval{10};
 
 /// Whether the node has no consent, and a key that has neither voted nor left an epoch.
 bool has_no_commitment(const node::RunningNode& node) {
-    const auto& record = node.participant().signed_chain()->record();
     const node::SigningFiles files{node.about().data_folder};
-    return (!record || (record->votes.empty() && record->rounds.empty())) &&
+    return node.participant().signed_chain()->voter().is_unused() &&
            !system::is_taken(files.path_of(SigningInput::Kind::consent));
 }
 
@@ -53,7 +52,7 @@ void InvitedEpoch::look() {
 
 void InvitedEpoch::accept_if_forced() {
     may_accept_ = has_no_commitment(node_);
-    const auto target = node_.participant().signed_chain()->epochs_up_to(name_);
+    const auto target = node_.participant().signed_chain()->peers().epochs_up_to(name_);
     if (!may_accept_ || !target) return;
     may_accept_ = false;
     if (!target->is_forced_from(Height{0})) return;

@@ -222,7 +222,7 @@ void warn_of_risks(const NetworkFile& file, const node::NodeOptions& options, no
     spdlog::logger& chain = log.of(node::LogCategory::chain);
     if (const auto weakness = weakness_of(file); !weakness.empty()) return chain.warn(weakness);
     if (const SignedChain* const signing = node.participant().signed_chain();
-        signing != nullptr && signing->record()) {
+        signing != nullptr && signing->voter().key()) {
         const PublicKey& key = node.participant().public_key();
         if (!position_in(signing->epochs().current().signers, key))
             chain.warn("the key {} of --sign does not sign until a handover names it",

@@ -182,8 +182,8 @@ Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags) {
 
 void print_signing_key(const node::RunningNode& node) {
     const SignedChain* const chain = node.participant().signed_chain();
-    if (chain == nullptr || !chain->record()) return;
-    const PublicKey& key = chain->record()->key;
+    if (chain == nullptr || !chain->voter().key()) return;
+    const PublicKey& key = node.participant().public_key();
     std::string text = fmt::format("Key of this machine: {}\n", to_hex(key.view()));
     if (!position_in(chain->epochs().current().signers, key)) {
         text += fmt::format(

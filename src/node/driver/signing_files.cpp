@@ -51,7 +51,7 @@ Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) co
                     path.string() + " is damaged, or of another key",
                     "move it away; 'bezant signers show' then says what else is needed")};
         } else if (kind == record) {
-            files.push_back({kind, file_with(VoteRecord{signer, VoteRecord::Doubt::was_missing})});
+            files.push_back({kind, file_with(VoteRecord{signer, Suspension::no_record})});
         }
         // A folder that cannot be written must stop the start, and not the first payment.
         if (const auto written = kind == record ? write(files.back()) : Result<void>{}; !written)

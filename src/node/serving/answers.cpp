@@ -74,7 +74,7 @@ std::vector<std::string> Answers::servers_of_signers() const {
     const SignedChain* const chain = participant_.signed_chain();
     if (chain == nullptr) return {};
     std::vector<std::string> urls;
-    for (const ServerNotice& notice : chain->servers()) {
+    for (const ServerNotice& notice : chain->presence().servers()) {
         if (position_in(chain->epochs().current().signers, notice.key)) urls.push_back(notice.url);
     }
     return urls;
@@ -83,7 +83,7 @@ std::vector<std::string> Answers::servers_of_signers() const {
 light::Reply Answers::reply_to(const light::GetServers& /*question*/) const {
     light::Servers reply;
     if (const SignedChain* const chain = participant_.signed_chain())
-        reply.notices = chain->servers();
+        reply.notices = chain->presence().servers();
     if (reply.notices.size() > light::notices_max) reply.notices.resize(light::notices_max);
     return reply;
 }
@@ -99,10 +99,10 @@ light::Status::Signing Answers::reply_to(const light::GetStatus::Shown& shown) {
         node_.handle(input);
     }
     const SignedChain& chain = *participant_.signed_chain();
-    light::Status::Signing reply{.evidence = chain.evidence(shown.certificates)};
+    light::Status::Signing reply{.evidence = chain.consensus().evidence(shown.certificates)};
     if (shown.epoch != chain.epochs().current().id) reply.handovers = chain.epochs().handovers();
     if (chain.is_late(node_.now())) reply.awaited = chain.awaited();
-    reply.is_disputed = chain.has_peer_with_other_signers();
+    reply.is_disputed = chain.peers().follow_other_signers();
     return reply;
 }
 

@@ -22,8 +22,8 @@ WalletState NodeWallet::state() const {
     const SignedChain* const signing = driver_.participant().signed_chain();
     // A payment made now could take the coins of a final one that this node does not have.
     if (node.stop == SigningStop::conflict ||
-        (signing != nullptr && signing->start() != SignedChain::Start::over &&
-         node.hindrance != Hindrance::no_peer))
+        (signing != nullptr && signing->recovery().start() != StartWait::over &&
+         node.stall_reason != StallReason::no_peer))
         return std::max(live_->state(), WalletState::catching_up);
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());

@@ -67,8 +67,7 @@ void schedule(Turn& turn, Peer& peer) {
     if (self.options.announce_interval <= Duration{}) return announce_payments(turn, peer);
     // A peer that sleeps would take a long backlog of small announcements for a flood.
     constexpr std::uint32_t unanswered_max = 100;
-    if (!self.is_signed || self.options.version < window_protocol_version ||
-        peer.unanswered_announcements >= unanswered_max)
+    if (!self.is_signed || peer.unanswered_announcements >= unanswered_max)
         return start_timer(turn, peer);
     const Duration spacing = spacing_of_announcements(self);
     const Duration since = turn.now - peer.announced_at;

@@ -5,16 +5,10 @@
 
 namespace bezant {
 
-bool VoteRecord::allows(const Decision& decision) const {
-    if (doubt != Doubt::none) return false;
-    const auto last = votes.find(decision.epoch);
-    if (last == votes.end()) return true;
-    return !last->second.is_closed && (decision.block.height > last->second.height ||
-                                       last->second.message == vote_message(decision));
-}
-
-bool VoteRecord::allows_rounds(const Decision& decision) const {
-    return doubt == Doubt::none && !is_closed(decision.epoch) && !has_passed(decision);
+bool VoteRecord::has_sealed_rival(const Decision& decision) const {
+    const auto last = seals.find(decision.epoch);
+    return last != seals.end() && decision.block.height <= last->second.height &&
+           last->second.message != vote_message(decision);
 }
 
 bool VoteRecord::has_passed(const Decision& decision) const {
@@ -22,33 +16,33 @@ bool VoteRecord::has_passed(const Decision& decision) const {
         const auto last = lasts.find(decision.epoch);
         return last != lasts.end() && last->second.height > decision.block.height;
     };
-    return is_later_in(votes) || is_later_in(rounds);
+    return is_later_in(seals) || is_later_in(rounds);
 }
 
 bool VoteRecord::is_closed(const EpochId& epoch) const {
-    return votes.contains(epoch) && votes.at(epoch).is_closed;
+    return seals.contains(epoch) && seals.at(epoch).is_closed;
 }
 
 void VoteRecord::note_unknown_vote() {
-    if (doubt == Doubt::none) doubt = Doubt::unknown_vote;
+    if (suspension == Suspension::none) suspension = Suspension::unknown_vote;
 }
 
 bool VoteRecord::covers(const Decision& decision) const {
-    const auto last = votes.find(decision.epoch);
-    return last != votes.end() && (decision.block.height < last->second.height ||
+    const auto last = seals.find(decision.epoch);
+    return last != seals.end() && (decision.block.height < last->second.height ||
                                    last->second.message == vote_message(decision));
 }
 
-void VoteRecord::note(const Decision& decision) {
-    LastVote& last = votes[decision.epoch];
+void VoteRecord::note_seal(const Decision& decision) {
+    LastSeal& last = seals[decision.epoch];
     last.height = decision.block.height;
     last.message = vote_message(decision);
 }
 
 void VoteRecord::encode(Encoder& out) const {
-    out.fields(key, static_cast<std::uint8_t>(doubt));
-    out.size(votes.size());
-    for (const auto& [epoch, last] : votes) {
+    out.fields(key, static_cast<std::uint8_t>(suspension));
+    out.size(seals.size());
+    for (const auto& [epoch, last] : seals) {
         out.fields(epoch, last.height.value, last.message);
         write_flag(out, last.is_closed);
     }
@@ -62,12 +56,13 @@ void VoteRecord::encode(Encoder& out) const {
 }
 
 VoteRecord VoteRecord::decode(Decoder& in, std::uint32_t version) {
-    VoteRecord record{in.fixed<PublicKey>("signer"), static_cast<Doubt>(in.number("doubt", 2))};
+    VoteRecord record{in.fixed<PublicKey>("signer"),
+                      static_cast<Suspension>(in.number("suspension", 2))};
     for (std::size_t left = in.size("epoch count", EpochId::size_bytes); left > 0; --left) {
         const auto epoch = in.fixed<EpochId>("epoch");
-        if (record.votes.lower_bound(epoch) != record.votes.end())
+        if (record.seals.lower_bound(epoch) != record.seals.end())
             in.fail(DecodeReason::bad_value, "epoch");
-        record.votes[epoch] = {Height{in.u32("height")}, in.fixed<Hash256>("message"),
+        record.seals[epoch] = {Height{in.u32("height")}, in.fixed<Hash256>("message"),
                                read_flag(in, "closed")};
     }
     record.proposal = read_optional(in, "has proposal", decode_signed_block);

@@ -99,7 +99,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
                                                         !call.node.archive().parameters().currency)
         call.afterwards.warn(*warning);
     if (const SignedChain* const signing = call.node.participant().signed_chain();
-        signing != nullptr && signing->has_peer_with_other_signers())
+        signing != nullptr && signing->peers().follow_other_signers())
         call.afterwards.warn(call.node.status().advice);
     const std::string id = shown_hash(receipt.payment);
     if (!is_set(call.arguments, "verbose")) return json::value(id);

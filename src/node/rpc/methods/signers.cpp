@@ -23,11 +23,11 @@ const SignedChain& signed_chain_of(const Call& call) {
 
 json::array changes_in_json(const SignedChain& chain) {
     json::array changes;
-    for (const auto& [change, stamp] : chain.changes().entries()) {
-        const auto safe = chain.check_safe(change);
+    for (const auto& [change, stamp] : chain.handovers().pending().entries()) {
+        const auto safe = chain.handovers().check_safe(change);
         changes.push_back({{"signers", keys_in_json(change.next)},
                            {"awaited", keys_in_json(change.lacking())},
-                           {"absent", keys_in_json(chain.absent_of(change.next))},
+                           {"absent", keys_in_json(chain.presence().absent_of(change.next))},
                            {"advice", safe ? "" : to_text(safe.error())}});
     }
     return changes;
@@ -37,30 +37,30 @@ Answer get_signing_info(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const Epoch& epoch = chain.epochs().current();
     const node::NodeStatus status = call.node.status();
-    const BlockName kept = chain.last_kept_by_force();
+    const BlockName kept = chain.recovery().last_kept_by_force();
     json::object info{
         {"epoch", epoch_name(epoch.id)},
         {"epoch_id", to_hex(epoch.id.view())},
         {"blocks", call.node.participant().chain().height().value},
-        {"peer_blocks", chain.height_of_peers().value},
+        {"peer_blocks", chain.peers().greatest_height().value},
         {"blocks_kept_by_force", kept.height.value},
         {"last_kept_by_force", to_hex_reversed(kept.hash.view())},
-        {"later_blocks_proven", chain.has_proof_of_later_blocks()},
-        {"disputed", chain.has_peer_with_other_signers()},
+        {"later_blocks_proven", chain.recovery().has_proof_of_later_blocks()},
+        {"disputed", chain.peers().follow_other_signers()},
         {"signers", keys_in_json(epoch.signers)},
         {"quorum", quorum_of(epoch.signers.size())},
-        {"rounds", chain.has_rounds()},
+        {"rounds", chain.certified().has_rounds()},
         {"reachable", keys_in_json(chain.reachable())},
         {"may_fail", chain.failures_tolerated()},
         {"changes", changes_in_json(chain)},
         {"state", to_text(status.state)},
         {"stop", node::to_text(status.stop)},
         {"advice", status.advice},
-        {"way_out", node::to_text(way_out_of(status.hindrance))},
+        {"way_out", node::to_text(way_out_of(status.stall_reason))},
         {"handovers_left", handovers_max - chain.epochs().handovers().size()},
         {"awaited", keys_in_json(chain.is_late(call.node.now()) ? chain.awaited() : Signers{})}};
-    if (const auto& record = chain.record()) info["key"] = to_hex(record->key.view());
-    if (const auto& proof = chain.proof()) info["proof"] = to_hex(file_with(*proof));
+    if (const auto key = chain.voter().key()) info["key"] = to_hex(key->view());
+    if (const auto& proof = chain.certified().proof()) info["proof"] = to_hex(file_with(*proof));
     return info;
 }
 
@@ -76,7 +76,7 @@ Answer change_signers(const Call& call) {
     if (!change)
         return fail(ErrorCode::deserialization_error,
                     "this is no change of signers: " + to_text(change.error()));
-    return give_order(call, signed_chain_of(call).check_change(*change),
+    return give_order(call, signed_chain_of(call).handovers().check_change(*change),
                       {SigningInput::Kind::change, file});
 }
 
@@ -99,7 +99,7 @@ Answer approve_signers(const Call& call) {
     if (call.arguments.text(1) != epoch_name(chain.epochs().current().id))
         return fail(ErrorCode::miscellaneous,
                     "this is not the present epoch; look again at who signs now");
-    return give_order(call, chain.check_approve(*signers),
+    return give_order(call, chain.handovers().check_approve(*signers),
                       {SigningInput::Kind::approve, encoded(*signers)});
 }
 
@@ -107,16 +107,18 @@ Answer force_handover(const Call& call) {
     const auto signers = signers_given(call);
     if (!signers) return unexpected{signers.error()};
     const SignedChain& chain = signed_chain_of(call);
-    if (call.arguments.has(1) && !chain.is_kept_by_force(call.arguments.hash<BlockHash>(1)))
+    if (call.arguments.has(1) &&
+        !chain.recovery().is_kept_by_force(call.arguments.hash<BlockHash>(1)))
         return fail(ErrorCode::miscellaneous,
                     "a handover would no longer keep that block, so nothing was changed; look "
                     "again at what would be undone");
-    return give_order(call, chain.check_force(*signers),
+    return give_order(call, chain.recovery().check_force(*signers),
                       {SigningInput::Kind::force, encoded(*signers)});
 }
 
 Answer resume_signing(const Call& call) {
-    return give_order(call, signed_chain_of(call).check_resume(), {SigningInput::Kind::resume});
+    return give_order(call, signed_chain_of(call).recovery().check_resume(),
+                      {SigningInput::Kind::resume});
 }
 
 json::array payments_above(const Call& call, Height kept) {
@@ -144,13 +146,13 @@ json::array payments_above(const Call& call, Height kept) {
 
 Answer accept_epoch(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
-    const auto target = chain.epochs_up_to(call.arguments.text(0));
+    const auto target = chain.peers().epochs_up_to(call.arguments.text(0));
     if (!target)
         return fail(
             ErrorCode::miscellaneous,
             "no peer has this epoch; check its name, and connect this node to a new signer");
     const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
-    const Height kept = chain.height_kept_by(*target);
+    const Height kept = chain.certified().height_kept_by(*target);
     json::object terms{{"known", chain.epochs().find(target->current().id) != nullptr},
                        {"signers", keys_in_json(target->current().signers)},
                        {"tip", to_hex_reversed(tip.hash.view())},

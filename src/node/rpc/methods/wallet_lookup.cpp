@@ -34,13 +34,13 @@ boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const
         const Participant& participant = call.node.participant();
         const Duration age = call.node.now() - call.node.about().started_at;
         const SignedChain* const signing = participant.signed_chain();
-        const auto start = signing != nullptr ? signing->start() : SignedChain::Start::over;
+        const auto start = signing != nullptr ? signing->recovery().start() : StartWait::over;
         const bool expects_peer =
-            (start == SignedChain::Start::awaits_peer && signing->signs_alone()) ||
+            (start == StartWait::awaits_peer && signing->voter().signs_alone()) ||
             (call.node.role() != node::NodeRole::only_node && !participant.has_peers() &&
              !call.node.dialled().empty());
-        const bool is_starting = start == SignedChain::Start::listens ||
-                                 (expects_peer && age >= Duration{} && age < seconds(5));
+        const bool is_starting =
+            start == StartWait::listens || (expects_peer && age >= Duration{} && age < seconds(5));
         if (!wallet || ((*wallet)->state() <= unsure && !is_starting)) co_return wallet;
         // A signed chain has stopped, which only people can end.
         if ((*wallet)->state() == catching_up && !participant.lacks_blocks() && !is_starting)

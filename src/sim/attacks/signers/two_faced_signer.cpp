@@ -12,8 +12,7 @@ namespace {
 void handle_and_sign_on(Participant& participant, const Event& event, Time now, Effects& effects) {
     participant.handle(event, now, effects);
     const SignedChain& signing = *participant.signed_chain();
-    const auto& record = signing.record();
-    if (record && record->doubt != VoteRecord::Doubt::none && signing.check_resume())
+    if (signing.voter().is_suspended() && signing.recovery().check_resume())
         participant.handle(SigningInput{SigningInput::Kind::resume}, now, effects);
 }
 

@@ -88,11 +88,7 @@ bool HeightRounds::has_voted_in(RoundNumber round, std::size_t signer) const {
 /// later prepare quorum needs one of its honest members, and so is for the same block.
 bool HeightRounds::lock_allows(const Hash256& subject, std::size_t own) const {
     const Ballot* const lock = tally_.highest(VotePhase::commit, own);
-    return lock == nullptr || std::ranges::any_of(tally_.ballots(), [&](const auto& each) {
-               const auto& [topic, ballot] = each;
-               return topic.phase == VotePhase::prepare && topic.subject == subject &&
-                      topic.round >= lock->round && tally_.is_quorum(ballot);
-           });
+    return lock == nullptr || tally_.has_quorum_since({VotePhase::prepare, lock->round, subject});
 }
 
 /// A signer prepares once in a round, so a round has a prepare quorum for at most one block.

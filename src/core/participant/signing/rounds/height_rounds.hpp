@@ -18,8 +18,8 @@ struct ProposedBlock {
 /// "HotStuff-2", 2023), followed by the seal. docs/design/signed.md, "Rounds", explains them.
 ///
 /// All state is votes and blocks; round and lock are derived from the votes. It signs, verifies,
-/// sends and times nothing. `own` is the position of the node's key in the list. The caller must
-/// add each vote of that key, and store `to_keep` before a prepare, commit or seal leaves the node.
+/// sends and times nothing. `own` is the position of the node's key in the list. The Voter adds
+/// each vote of that key, and stores `to_keep` before a prepare, commit or seal leaves the node.
 class HeightRounds {
 public:
     /// For each signer, the number of heights in a row that have ended without her vote.
@@ -57,7 +57,7 @@ public:
     [[nodiscard]] bool may_have_lock() const;
 
     /// Returns the ballot, without votes, that the rules ask `own` to sign now. It is never her own
-    /// proposal. The caller must still ask the record before a seal. `has_work` says whether a
+    /// proposal. The Voter may still refuse it. `has_work` says whether a
     /// payment, a change of signers or a held block waits.
     [[nodiscard]] std::optional<Ballot> due_vote(std::size_t own, bool has_work) const;
     /// Whether `own` is the proposer of her round, and has not proposed in it.

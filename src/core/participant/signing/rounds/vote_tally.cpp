@@ -41,6 +41,14 @@ bool VoteTally::is_quorum(const Ballot& ballot) const {
     return ballot.phase != VotePhase::wish && ballot.votes.size() >= quorum_of(signers_);
 }
 
+bool VoteTally::has_quorum_since(const BallotTopic& first) const {
+    return std::ranges::any_of(ballots_, [&](const auto& each) {
+        const auto& [topic, ballot] = each;
+        return topic.phase == first.phase && topic.subject == first.subject &&
+               topic.round >= first.round && is_quorum(ballot);
+    });
+}
+
 const Ballot* VoteTally::highest(VotePhase phase, std::size_t signer) const {
     const Ballot* found = nullptr;
     for (const auto& [topic, ballot] : ballots_)

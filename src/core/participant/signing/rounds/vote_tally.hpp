@@ -23,6 +23,8 @@ public:
     [[nodiscard]] const Ballot* find(const BallotTopic& topic) const;
     /// Whether a ballot has the votes of a quorum. Wishes never count as one: see `wished_by`.
     [[nodiscard]] bool is_quorum(const Ballot& ballot) const;
+    /// Whether the topic's phase and subject have a quorum in its round, or in a later one.
+    [[nodiscard]] bool has_quorum_since(const BallotTopic& first) const;
     /// Returns the ballot with the signer's highest vote in a phase, or null.
     [[nodiscard]] const Ballot* highest(VotePhase phase, std::size_t signer) const;
     /// Returns the highest round that at least so many signers, from 1 to all, have wished or

@@ -48,8 +48,8 @@ public:
     [[nodiscard]] bool is_up(std::size_t i) const {
         return world.machines[i].participant && !world.machines[i].is_asleep;
     }
-    [[nodiscard]] Hindrance hindrance(std::size_t i) const {
-        return world.machines[i].signing().hindrance(world.now);
+    [[nodiscard]] StallReason stall_reason(std::size_t i) const {
+        return world.machines[i].signing().stall_reason(world.now);
     }
 
     /// Starts a node, or wakes it.
@@ -156,7 +156,8 @@ public:
                       std::optional<std::size_t> steps_to_crash = {}) {
         const std::string before = consent_of(i);
         const std::optional<BlockName> held = final_child_in_files(i);
-        const Height announced_height = world.machines[i].signing().last_kept_by_force().height;
+        const Height announced_height =
+            world.machines[i].signing().recovery().last_kept_by_force().height;
         order(i, {Kind::force, encoded(keys_of_members(list))}, steps_to_crash);
         std::string name = consent_of(i);
         if (name == before) return {};
@@ -174,7 +175,7 @@ public:
     bool accept(std::size_t i, const std::string& name,
                 std::optional<std::size_t> steps_to_crash = {}) {
         const SignedChain& chain = world.machines[i].signing();
-        const auto target = chain.epochs_up_to(name);
+        const auto target = chain.peers().epochs_up_to(name);
         if (!target || chain.epochs().named(name) != nullptr || consent_of(i) == name) return false;
         order(i, {Kind::consent, file_with(Consent{target->handovers()})}, steps_to_crash);
         return true;
@@ -236,7 +237,7 @@ private:
             };
             if (each.block.header.previous == machine.tip() && !decision.is_forced() &&
                 epochs.has_quorum(each.certificate) &&
-                std::ranges::none_of(machine.signing().evidence(), is_rival))
+                std::ranges::none_of(machine.signing().consensus().evidence(), is_rival))
                 return decision.block;
         }
         return std::nullopt;

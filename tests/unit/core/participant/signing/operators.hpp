@@ -41,8 +41,8 @@ public:
     /// Returns whether that has changed anything.
     bool follow_advice(std::size_t i) {
         const SignedChain& chain = club_[i].signing();
-        if (chain.has_peer_with_other_signers() && club_.accept(i, club_.announced)) return true;
-        switch (way_out_of(club_.hindrance(i))) {
+        if (chain.peers().follow_other_signers() && club_.accept(i, club_.announced)) return true;
+        switch (way_out_of(club_.stall_reason(i))) {
             case WayOut::connect:
                 return connect_all();
             case WayOut::resume:
@@ -104,7 +104,7 @@ private:
         return club_[all.front()].height() > before && std::ranges::all_of(all, [&](std::size_t i) {
                    return club_[i].tip() == club_[all.front()].tip() &&
                           club_[i].participant->mempool().size() == 0 &&
-                          club_.hindrance(i) == Hindrance::none;
+                          club_.stall_reason(i) == StallReason::none;
                });
     }
 
@@ -127,14 +127,14 @@ private:
     }
 
     bool resume(std::size_t i) {
-        if (!club_[i].signing().check_resume()) return false;
+        if (!club_[i].signing().recovery().check_resume()) return false;
         club_.world.give(club_[i], SigningInput{Kind::resume});
         return true;
     }
 
     bool resume_at_last() {
         return std::ranges::any_of(running(), [&](std::size_t i) {
-            return last_resort_of(club_.hindrance(i)) == WayOut::resume && resume(i);
+            return last_resort_of(club_.stall_reason(i)) == WayOut::resume && resume(i);
         });
     }
 
@@ -144,7 +144,7 @@ private:
         for (std::size_t each = 0; each < Club::size; ++each) {
             const auto position = position_in(list, club_member(each).public_key);
             if (!position || !club_.members.at(each).is_gone) continue;
-            if (*position == 0 && !club_[i].signing().has_rounds()) return true;
+            if (*position == 0 && !club_[i].signing().certified().has_rounds()) return true;
             --left;
         }
         return left < quorum_of(list.size());
@@ -155,22 +155,21 @@ private:
     [[nodiscard]] bool lacks_witness(std::size_t i) {
         const SignedChain& chain = club_[i].signing();
         const EpochId& epoch = chain.epochs().current().id;
-        const VoteRecord& record = chain.record().value();
         return std::ranges::count(club_.members, false, &Club::Member::is_gone) == 1 &&
-               chain.signs_alone() && chain.lost_epoch() &&
-               record.votes.at(epoch).height.value <= club_[i].height();
+               chain.voter().signs_alone() && chain.recovery().lost_epoch() &&
+               chain.voter().last_seal(epoch).value().height.value <= club_[i].height();
     }
 
     /// The member with the longest chain forces, as the manual says.
     bool force_at_last() {
         std::vector<std::size_t> all = running();
         const auto advises = [&](std::size_t i) {
-            return way_out_of(club_.hindrance(i)) == WayOut::force ||
-                   last_resort_of(club_.hindrance(i)) == WayOut::force;
+            return way_out_of(club_.stall_reason(i)) == WayOut::force ||
+                   last_resort_of(club_.stall_reason(i)) == WayOut::force;
         };
         const auto has_reason = [&](std::size_t i) {
             return lacks_signers(i) || lacks_witness(i) ||
-                   club_.hindrance(i) == Hindrance::conflict;
+                   club_.stall_reason(i) == StallReason::conflict;
         };
         if (std::ranges::none_of(all, advises)) return false;
         if (!club_.has_lost_block && std::ranges::none_of(all, has_reason)) {
@@ -239,7 +238,7 @@ private:
         story += "recover:";
         for (const std::size_t i : operator_.running())
             story += fmt::format(" {}@{}/{}", i, club_[i].height(),
-                                 std::to_underlying(club_.hindrance(i)));
+                                 std::to_underlying(club_.stall_reason(i)));
         story += '\n';
     }
 
@@ -327,7 +326,8 @@ private:
             if (!club_.members.at(i).is_gone) approving.push_back(i);
         const std::vector<std::size_t> list = list_of(first);
         for (const std::size_t i : operator_.running())
-            if (club_[i].signing().check_change(Twins::change_at(club_[i], list, approving)))
+            if (club_[i].signing().handovers().check_change(
+                    Twins::change_at(club_[i], list, approving)))
                 club_.world.change(club_[i], list, approving);
     }
 

@@ -41,8 +41,8 @@ TEST(Operators, TheGeneratorFindsAWithdrawalThatHasLostItsProposal) {
 
 std::string refusal_of_change(Club& club, const std::vector<std::size_t>& list) {
     club.pass_time();
-    const auto checked =
-        club[0].signing().check_change(Twins::change_at(club[0], list, {0, 1, 2, 3, 4}));
+    const auto checked = club[0].signing().handovers().check_change(
+        Twins::change_at(club[0], list, {0, 1, 2, 3, 4}));
     return checked ? "" : checked.error().what;
 }
 
@@ -75,7 +75,7 @@ TEST(Operators, AReplacedKeyWaitsAlsoWhenItsWitnessLeavesAndOneResumeEndsThat) {
     club.stop(1);
     club.world.pay(club[0]);
     club.pass_time();
-    EXPECT_EQ(club.hindrance(0), Hindrance::other_signers);
+    EXPECT_EQ(club.stall_reason(0), StallReason::other_signers);
     club.world.give(club[0], SigningInput{Kind::resume});
     club.force(2, {2});
     club.pass_time();
@@ -94,7 +94,7 @@ TEST(Operators, FetchingAnewDoesNotBringBackTheRivalInTheRecord) {
     AdvisedOperator ada{club};
     ada.connect_all();
     club.pass_time();
-    EXPECT_EQ(club.hindrance(0), Hindrance::settled_conflict);
+    EXPECT_EQ(club.stall_reason(0), StallReason::settled_conflict);
     ada.recover();
     EXPECT_EQ(club.breach, "");
     EXPECT_EQ(ada.forces, 0U);
@@ -119,8 +119,8 @@ TEST(Operators, ALoneSignerCannotResumeAnEpochThatTheClubHasLeftByGoingOffline) 
     ASSERT_EQ(club[0].height(), 1U);
     for (std::size_t i = 1; i < Club::size; ++i) club.stop(i);
     club.pass_time();
-    EXPECT_FALSE(club[0].signing().check_resume());
-    EXPECT_EQ(way_out_of(club.hindrance(0)), WayOut::connect);
+    EXPECT_FALSE(club[0].signing().recovery().check_resume());
+    EXPECT_EQ(way_out_of(club.stall_reason(0)), WayOut::connect);
 }
 
 TEST(Operators, ALoneSignerWhoHasWithdrawnAndLostAllPeersForcesAndKeepsHerBlocks) {
@@ -175,7 +175,7 @@ SignedBlock sign_next_block(Club& club) {
     club.pass_time();
     club.world.pay(club[0]);
     club.pass_time();
-    return club[0].signing().record().value().proposal.value();
+    return *club[0].signing().voter().last_block();
 }
 
 void put_into_notes(Club& club, const std::vector<SignedBlock>& blocks) {
@@ -201,7 +201,7 @@ TEST(Operators, ForceKeepsNoMoreBlocksThanAStartAfterACrashTakesAgain) {
         put_into_notes(club, blocks);
         club.start(0);
         ASSERT_EQ(club[0].height(), 0U);
-        EXPECT_TRUE(club[0].signing().has_proof_of_later_blocks());
+        EXPECT_TRUE(club[0].signing().recovery().has_proof_of_later_blocks());
         if (club.force(0, {0}, steps_to_crash).empty()) club.force(0, {0});
         EXPECT_EQ(club.breach, "");
         EXPECT_EQ(club[0].height(), 11U);
@@ -215,12 +215,12 @@ TEST(Operators, ForceKeepsNoBlockOfTheKeysFilesWhoseRivalIsKnown) {
     club.restore(0, false);
     ASSERT_NE(sign_next_block(club), rival);
     club.lose_last_block(0);
-    ASSERT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
-    const BlockHash announced = club[0].signing().last_kept_by_force().hash;
-    ASSERT_TRUE(club[0].signing().is_kept_by_force(announced));
+    ASSERT_EQ(club[0].signing().recovery().last_kept_by_force().height, Height{1});
+    const BlockHash announced = club[0].signing().recovery().last_kept_by_force().hash;
+    ASSERT_TRUE(club[0].signing().recovery().is_kept_by_force(announced));
     club.world.give(club[0], evidence_of(rival.certificate));
-    EXPECT_FALSE(club[0].signing().is_kept_by_force(announced));
-    EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{0});
+    EXPECT_FALSE(club[0].signing().recovery().is_kept_by_force(announced));
+    EXPECT_EQ(club[0].signing().recovery().last_kept_by_force().height, Height{0});
     EXPECT_NE(club.force(0, {0}), "");
     EXPECT_EQ(club.breach, "");
 }
@@ -246,9 +246,9 @@ TEST(Operators, ForceKeepsNoHandoverOfTheKeysFilesThatLeavesItNoRoom) {
         club.stop(0);
         put_into_notes(club, {handover});
         club.start(0);
-        EXPECT_EQ(ada.signing().last_kept_by_force().height,
+        EXPECT_EQ(ada.signing().recovery().last_kept_by_force().height,
                   places_left == 1 ? before : next(before));
-        EXPECT_EQ(ada.signing().has_proof_of_later_blocks(), places_left == 1);
+        EXPECT_EQ(ada.signing().recovery().has_proof_of_later_blocks(), places_left == 1);
         club.order(0, {Kind::force, encoded(keys_of_members({0}))}, {});
         EXPECT_EQ(ada.signing().epochs().handovers().size(), handovers_max);
         EXPECT_TRUE(ada.signing().epochs().handovers().back().decision.is_forced());
@@ -262,25 +262,15 @@ TEST(Operators, ForceDidNotWarnOfABlockAfterAHandoverOfTheKeysFiles) {
         club.pass_time();
         club.world.change(club[0], {0}, {0});
         club.pass_time();
-        const SignedBlock handover = club[0].signing().record().value().proposal.value();
+        const SignedBlock handover = *club[0].signing().voter().last_block();
         if (has_paid) sign_next_block(club);
         club.lose_data_folder(0);
         put_into_notes(club, {handover});
         club.start(0);
         ASSERT_EQ(club[0].height(), 0U);
-        EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
-        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), has_paid);
+        EXPECT_EQ(club[0].signing().recovery().last_kept_by_force().height, Height{1});
+        EXPECT_EQ(club[0].signing().recovery().has_proof_of_later_blocks(), has_paid);
     }
-}
-
-TEST(Operators, TheReplayOfAnOlderReleaseForcesOnItsTipAsThatReleaseDid) {
-    Club club{1, {0}, {}};
-    lose_last_block_and_peers(club, 0);
-    club.stop(0);
-    club[0].version = window_protocol_version - 1;
-    club.start(0);
-    club.order(0, {Kind::force, encoded(keys_of_members({0}))}, {});
-    EXPECT_EQ(club[0].signing().epochs().handovers().at(0).decision.block.height, Height{1});
 }
 
 TEST(Operators, BlocksBetweenTwoLostHandoversAreKnownToExist) {
@@ -292,7 +282,7 @@ TEST(Operators, BlocksBetweenTwoLostHandoversAreKnownToExist) {
         club.force(0, {0});
         club.lose_data_folder(0);
         club.start(0);
-        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), has_paid);
+        EXPECT_EQ(club[0].signing().recovery().has_proof_of_later_blocks(), has_paid);
     }
 }
 
@@ -312,8 +302,8 @@ TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
         club.lose_last_block(0);
         club.world.give(club[0], shown);
         ASSERT_EQ(club[0].height(), 0U);
-        EXPECT_EQ(club[0].signing().last_kept_by_force().height, Height{1});
-        EXPECT_EQ(club[0].signing().has_proof_of_later_blocks(), shown_height == 2);
+        EXPECT_EQ(club[0].signing().recovery().last_kept_by_force().height, Height{1});
+        EXPECT_EQ(club[0].signing().recovery().has_proof_of_later_blocks(), shown_height == 2);
     }
 }
 
@@ -331,11 +321,11 @@ TEST(Operators, ASignerWhoLackedBlocksWasAdvisedToResumeAndThenRefused) {
     club.mistakes.insert(club.force(1, {1}));
     club.start(0);
     club.pass_time();
-    ASSERT_EQ(club.hindrance(0), Hindrance::other_signers);
+    ASSERT_EQ(club.stall_reason(0), StallReason::other_signers);
     AdvisedOperator{club}.withdraw_mistake(1);
     club.pass_time();
-    ASSERT_FALSE(club[0].signing().check_resume());
-    EXPECT_EQ(last_resort_of(club.hindrance(0)), WayOut::force);
+    ASSERT_FALSE(club[0].signing().recovery().check_resume());
+    EXPECT_EQ(last_resort_of(club.stall_reason(0)), WayOut::force);
 }
 
 TEST(Operators, ASignerWhoseOnlyPeerHadLeftWasAdvisedToResumeAndThenRefused) {
@@ -345,11 +335,11 @@ TEST(Operators, ASignerWhoseOnlyPeerHadLeftWasAdvisedToResumeAndThenRefused) {
     club.mistakes.insert(club.force(2, {2}));
     club.start(0);
     club.pass_time();
-    ASSERT_EQ(club.hindrance(0), Hindrance::other_signers);
+    ASSERT_EQ(club.stall_reason(0), StallReason::other_signers);
     club.stop(2);
     club.pass_time();
-    ASSERT_FALSE(club[0].signing().check_resume());
-    EXPECT_EQ(club.hindrance(0), Hindrance::no_peer);
+    ASSERT_FALSE(club[0].signing().recovery().check_resume());
+    EXPECT_EQ(club.stall_reason(0), StallReason::no_peer);
 }
 
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
@@ -357,15 +347,15 @@ TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
     club.pass_time();
     club.stop(1);
     club[1].disk.files[Kind::record] =
-        file_with(VoteRecord{club_member(1).public_key, VoteRecord::Doubt::was_missing});
+        file_with(VoteRecord{club_member(1).public_key, Suspension::no_record});
     club.world.pay(club[2]);
     club.pass_time();
-    EXPECT_EQ(club.hindrance(2), Hindrance::absent_signers);
+    EXPECT_EQ(club.stall_reason(2), StallReason::absent_signers);
     club.start(1);
     club.pass_time();
-    EXPECT_EQ(club.hindrance(2), Hindrance::stopped_signers);
-    EXPECT_EQ(last_resort_of(club.hindrance(2)), WayOut::none);
-    EXPECT_EQ(way_out_of(club.hindrance(1)), WayOut::resume);
+    EXPECT_EQ(club.stall_reason(2), StallReason::stopped_signers);
+    EXPECT_EQ(last_resort_of(club.stall_reason(2)), WayOut::none);
+    EXPECT_EQ(way_out_of(club.stall_reason(1)), WayOut::resume);
 }
 
 }  // namespace

@@ -186,7 +186,7 @@ TEST_F(FourInTurn, ANightWithoutAQuorumDoesNotLengthenTheRounds) {
         world.pay(world.machines[4]);
         EXPECT_TRUE(world.run()) << "no timer runs all night";
         world.now = world.now + seconds(std::int64_t{8} * 3'600);
-        EXPECT_EQ(follower().hindrance(world.now), Hindrance::absent_signers);
+        EXPECT_EQ(follower().stall_reason(world.now), StallReason::absent_signers);
         EXPECT_EQ(follower().failures_tolerated(), -1);
         world.waited = {};
         world.start(world.machines[first]);
@@ -222,11 +222,12 @@ TEST_F(FourInTurn, AQuorumRemovesAnySignerThroughItsNodesAndANewKeyAgreesByItsel
     for (std::size_t i = 1; i < 5; ++i) world.start(world.machines[i]);
     world.rewire();
     approve(2, {1, 2, 3, 4});
-    EXPECT_EQ(follower().changes().entries().at(0).change.lacking(), keys_of_members({0, 3, 4}));
+    EXPECT_EQ(follower().handovers().pending().entries().at(0).change.lacking(),
+              keys_of_members({0, 3, 4}));
     approve(3, {1, 2, 3, 4});
     EXPECT_EQ(follower().epochs().current().signers, keys_of_members({1, 2, 3, 4}));
-    EXPECT_TRUE(follower().has_rounds());
-    EXPECT_TRUE(follower().changes().entries().empty());
+    EXPECT_TRUE(follower().certified().has_rounds());
+    EXPECT_TRUE(follower().handovers().pending().entries().empty());
     wait_of_payment(world.machines[1]);
 }
 
@@ -243,7 +244,7 @@ TEST_F(FourInTurn, AChangeOfAnOlderProgramDoesNotBringTheFixedProposerBack) {
     const Epoch& epoch = follower().epochs().current();
     SignerChange change{epoch.id, epoch.signers, keys_of_members({1, 0, 2, 3})};
     for (std::size_t member = 0; member < 4; ++member) change.approve(club_member(member).key);
-    EXPECT_FALSE(follower().check_change(change));
+    EXPECT_FALSE(follower().handovers().check_change(change));
     // The first connection is between the first two machines.
     world.give(world.machines[1], MessageArrived{PeerId{0}, SigningMessage{change}});
     world.run();
@@ -261,7 +262,7 @@ TEST_F(FourInTurn, OneSignerCannotFillTheMemoryWithChanges) {
         world.give(world.machines[1], MessageArrived{PeerId{0}, SigningMessage{change}});
     }
     world.run();
-    EXPECT_EQ(follower().changes().entries().size(), PendingChanges::per_signer_max);
+    EXPECT_EQ(follower().handovers().pending().entries().size(), PendingChanges::per_signer_max);
     for (std::size_t member = 1; member < 4; ++member) approve(member, {1, 2, 3});
     EXPECT_EQ(follower().epochs().current().signers, keys_of_members({1, 2, 3}));
 }
@@ -276,7 +277,7 @@ TEST_F(FourInTurn, SignersServersAreKnownEverywhereAndOthersOnlyToTheirPeers) {
     };
     const auto urls_at = [&](std::size_t member) {
         std::string urls;
-        for (const ServerNotice& each : world.machines[member].signing().servers())
+        for (const ServerNotice& each : world.machines[member].signing().presence().servers())
             urls += each.url;
         return urls;
     };
@@ -314,7 +315,7 @@ TEST_F(FourInTurn, ASignerFromABackupIsNoSpareUntilItIsResumed) {
     world.run();
     world.stop(ben);
     ben.disk.files[SigningInput::Kind::record] =
-        file_with(VoteRecord{club_member(1).public_key, VoteRecord::Doubt::was_missing});
+        file_with(VoteRecord{club_member(1).public_key, Suspension::no_record});
     world.heal();
     EXPECT_EQ(ben.signing().failures_tolerated(), 0);
     EXPECT_EQ(follower().failures_tolerated(), 0);
@@ -346,8 +347,9 @@ TEST_F(FourInTurn, AnOldObserverNeitherReleasesNorHoldsUpAChange) {
     for (std::uint8_t member = 0; member < 3; ++member)
         keys.distances[club_member(member).public_key] = member == 0 ? 0 : 1;
     world.give(world.machines[4], MessageArrived{PeerId{6}, SigningMessage{keys}});
-    EXPECT_FALSE(follower().check_safe(Twins::change_at(world.machines[4], {3}, {})));
-    EXPECT_TRUE(follower().check_safe(Twins::change_at(world.machines[4], {0, 1, 2, 3}, {})));
+    EXPECT_FALSE(follower().handovers().check_safe(Twins::change_at(world.machines[4], {3}, {})));
+    EXPECT_TRUE(
+        follower().handovers().check_safe(Twins::change_at(world.machines[4], {0, 1, 2, 3}, {})));
 }
 
 TEST(SignersInTurn, APaymentIsAnnouncedAtOnceButASleepingPeerGetsNoFloodOfThem) {

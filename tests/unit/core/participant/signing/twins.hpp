@@ -11,6 +11,7 @@
 #include "core/participant/participant.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 #include "tests/support/keys.hpp"
+#include "tests/unit/core/participant/signing/invariants.hpp"
 
 namespace bezant::test {
 
@@ -28,7 +29,8 @@ inline Signers keys_of_members(const std::vector<std::size_t>& numbers) {
 
 /// Unmodified participants of which several may have one key (Bano et al., "Twins"). Each has its
 /// own archive, and messages are bytes. A seed chooses the order of messages and timers. It checks
-/// that no machine sends its key's new vote before its disk has it, or votes twice.
+/// that no machine sends its key's new vote before its disk has it, or votes twice, and asserts the
+/// SigningInvariants after each event.
 class Twins {
 public:
     struct Disk {
@@ -59,7 +61,7 @@ public:
         std::multimap<Time, Timer> slow_timers;
         bool cheats = false;   ///< it signs on although it has seen the votes of its twin
         bool censors = false;  ///< it hears of no payment of others
-        std::uint32_t version = protocol_version;  ///< an older one is what a replay runs
+        std::uint32_t version = protocol_version;
         std::size_t side = 0;
         std::uint64_t identity = 0;
         bool is_asleep = false;  ///< its connections stay, but nothing happens to it
@@ -94,13 +96,16 @@ public:
         if (!machine.participant) return;
         Carrier effects{*this, machine};
         try {
+            const Bytes& record = machine.disk.files.at(SigningInput::Kind::record);
+            const SigningInvariants::Before before{*machine.participant, record};
             machine.participant->handle(event, now, effects);
+            invariants_.check(before, event, *machine.participant, record,
+                              keys_of_members({trusted_keys.begin(), trusted_keys.end()}));
             const std::vector<BlockIndex>& stored = machine.disk.chain;
             if (machine.participant->chain().tip() !=
                 (stored.empty() ? genesis_index : stored.back()))
                 effects.write([&] { store(machine); });
-            if (const auto& record = machine.signing().record();
-                machine.cheats && record && record->doubt != VoteRecord::Doubt::none)
+            if (machine.cheats && machine.signing().voter().is_suspended())
                 machine.participant->handle(SigningInput{SigningInput::Kind::resume}, now, effects);
         } catch (const Crash&) {
             stop(machine);
@@ -199,7 +204,7 @@ public:
                                   const std::vector<std::size_t>& approving) {
         const Epoch& epoch = proposer.signing().epochs().current();
         SignerChange wanted{epoch.id, epoch.signers, keys_of_members(list)};
-        wanted.has_rounds = list.size() > 1 && (proposer.signing().has_rounds() ||
+        wanted.has_rounds = list.size() > 1 && (proposer.signing().certified().has_rounds() ||
                                                 proposer.archive.parameters().begins_with_rounds());
         for (const std::size_t each : approving) wanted.approve(club_member(each).key);
         return wanted;
@@ -207,9 +212,9 @@ public:
 
     void accept(Machine& machine, const std::string& epoch) {
         give(machine,
-             SigningInput{
-                 SigningInput::Kind::consent,
-                 file_with(Consent{machine.signing().epochs_up_to(epoch).value().handovers()})});
+             SigningInput{SigningInput::Kind::consent,
+                          file_with(Consent{
+                              machine.signing().peers().epochs_up_to(epoch).value().handovers()})});
     }
 
     [[nodiscard]] bool do_all_agree() const {
@@ -420,6 +425,7 @@ private:
             << "a vote is stored first";
     }
 
+    SigningInvariants invariants_;
     std::list<Cable> cables_;
     std::uint32_t connections_ = 0;
     std::map<Height, BlockHash> final_;

@@ -19,7 +19,7 @@ enum class SigningStop : std::uint8_t {
 
 /// Exactly why a signed chain does not grow here, or this key does not sign. If several apply, the
 /// first one counts, because it must be mended first.
-enum class Hindrance : std::uint8_t {
+enum class StallReason : std::uint8_t {
     none,
     conflict,
     settled_conflict,  ///< peers have signers that tolerate it, and go on
@@ -37,7 +37,7 @@ enum class Hindrance : std::uint8_t {
     stopped_signers,  ///< payments wait for keys that run
 };
 
-/// The mildest step that an operator can take against a hindrance.
+/// The mildest step that an operator can take against a stall.
 enum class WayOut : std::uint8_t {
     none,
     wait,
@@ -48,29 +48,29 @@ enum class WayOut : std::uint8_t {
     force,
 };
 
-[[nodiscard]] constexpr WayOut way_out_of(Hindrance hindrance) {
-    switch (hindrance) {
-        case Hindrance::none:
+[[nodiscard]] constexpr WayOut way_out_of(StallReason stall_reason) {
+    switch (stall_reason) {
+        case StallReason::none:
             return WayOut::none;
-        case Hindrance::conflict:
+        case StallReason::conflict:
             return WayOut::force;
-        case Hindrance::settled_conflict:
+        case StallReason::settled_conflict:
             return WayOut::refetch;
-        case Hindrance::lost_consent:
-        case Hindrance::other_signers:
+        case StallReason::lost_consent:
+        case StallReason::other_signers:
             return WayOut::accept;
-        case Hindrance::fetching:
-        case Hindrance::listening:
+        case StallReason::fetching:
+        case StallReason::listening:
             return WayOut::wait;
-        case Hindrance::no_record:
-        case Hindrance::unknown_vote:
+        case StallReason::no_record:
+        case StallReason::unknown_vote:
             return WayOut::resume;
-        case Hindrance::lost_blocks:
-        case Hindrance::no_known_peer:
-        case Hindrance::no_peer:
-        case Hindrance::split:
-        case Hindrance::absent_signers:
-        case Hindrance::stopped_signers:
+        case StallReason::lost_blocks:
+        case StallReason::no_known_peer:
+        case StallReason::no_peer:
+        case StallReason::split:
+        case StallReason::absent_signers:
+        case StallReason::stopped_signers:
             break;
     }
     return WayOut::connect;
@@ -78,12 +78,13 @@ enum class WayOut : std::uint8_t {
 
 /// Returns what is left if the nodes that the operator was to connect are gone for good, or, for
 /// the ways `accept`, if the club has not agreed on that handover.
-[[nodiscard]] constexpr WayOut last_resort_of(Hindrance hindrance) {
-    using enum Hindrance;
-    if (hindrance == no_known_peer || hindrance == lost_consent || hindrance == other_signers)
+[[nodiscard]] constexpr WayOut last_resort_of(StallReason stall_reason) {
+    using enum StallReason;
+    if (stall_reason == no_known_peer || stall_reason == lost_consent ||
+        stall_reason == other_signers)
         return WayOut::resume;
-    const bool may_be_lost = hindrance == lost_blocks || hindrance == no_peer ||
-                             hindrance == split || hindrance == absent_signers;
+    const bool may_be_lost = stall_reason == lost_blocks || stall_reason == no_peer ||
+                             stall_reason == split || stall_reason == absent_signers;
     return may_be_lost ? WayOut::force : WayOut::none;
 }
 

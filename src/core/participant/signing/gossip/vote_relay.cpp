@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/participant/signing/rounds/vote_relay.hpp"
+#include "core/participant/signing/gossip/vote_relay.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+namespace bezant {
+
+/// What the parts of a SignedChain must still do before the present event ends. Any part may set a
+/// flag, and the part that does the work clears it.
+struct Agenda {
+    bool is_review_due = false;  ///< the key's files and the peers' statuses may mean more now
+    bool is_status_due = false;
+    bool has_new_epoch = false;    ///< so the next status has the handovers
+    bool is_relay_due = false;     ///< votes or blocks may be due for a peer, or from one
+    bool is_flush_due = false;     ///< and the votes that were withheld, too
+    bool is_presence_due = false;  ///< running keys or servers may have changed
+};
+
+}  // namespace bezant

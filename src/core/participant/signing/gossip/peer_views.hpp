@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/participant/signing/certified_chain.hpp"
+#include "core/participant/signing/signing_messages.hpp"
+
+namespace bezant {
+
+/// What a peer of a signed network has said, and what the parts of a SignedChain note about it.
+struct PeerView {
+    SigningStatus status;                  ///< always with its handovers
+    std::vector<EpochId> epochs;           ///< that these begin
+    std::optional<BlockName> asked_after;  ///< of the request that has no answer yet
+    /// Those epochs once they were verified, which is dear and seldom needed; ours if they are
+    /// false.
+    mutable std::optional<Epochs> checked_epochs;
+    RunningKeys keys;
+    WalletServers servers;           ///< verified
+    std::uint64_t changes_told = 0;  ///< the last stamp of PendingChanges that it was sent
+    std::size_t repeats = 0;         ///< its messages of votes without news, at this height
+    std::uint64_t place = 0;         ///< in the queue of those to ask
+    bool is_noted = false;           ///< whether the notes have had their chance to remember it
+    bool is_exhausted = false;       ///< to ask it again is useless until it or we have news
+    bool has_caused_cut = false;     ///< on the way to the accepted epoch
+
+    [[nodiscard]] Height claimed_height() const {
+        return status.tip ? status.tip->decision.block.height : Height{0};
+    }
+};
+
+/// The views of the peers that have sent their status.
+class PeerViews {
+public:
+    PeerViews(const ParticipantState& self, const CertifiedChain& chain)
+        : self_(self), chain_(chain) {}
+
+    [[nodiscard]] std::map<PeerId, PeerView>& all() { return views_; }
+    [[nodiscard]] const std::map<PeerId, PeerView>& all() const { return views_; }
+    /// Returns the view of a peer that may send the messages of the current version, which follow
+    /// its first status. Otherwise disconnects the peer, and returns null.
+    [[nodiscard]] PeerView* of_current(Turn& turn, Peer& peer);
+    /// Returns whether a peer was gone. Afterwards each view is of a connected peer.
+    bool forget_gone();
+
+    /// Whether the connection has the version with rounds, changes, running keys and servers.
+    [[nodiscard]] bool is_current(const Peer& peer) const;
+    /// Whether the operator has named this peer, so that it is no stranger.
+    [[nodiscard]] bool is_named(PeerId peer) const;
+    /// Whether a connected peer has sent its status.
+    [[nodiscard]] bool has_heard_any() const { return !views_.empty(); }
+    /// Returns the greatest height that a peer claims.
+    [[nodiscard]] Height greatest_height() const;
+    /// Returns the height of the peer's first forced handover that does not count here.
+    [[nodiscard]] std::optional<Height> unaccepted_height(const PeerView& view) const;
+    /// Whether any peer follows a forced handover that was not accepted here.
+    [[nodiscard]] bool follow_other_signers() const;
+    /// Whether any peer has this epoch.
+    [[nodiscard]] bool follow(const EpochId& epoch) const;
+    /// Returns the checked epochs up to the one with this name, if the chain or a peer has them.
+    [[nodiscard]] std::optional<Epochs> epochs_up_to(std::string_view name) const;
+    /// Whether a peer has reached, by ordinary handovers alone, a list that the conflict does not
+    /// stop.
+    [[nodiscard]] bool have_settled(const Equivocation& conflict) const;
+
+private:
+    const ParticipantState& self_;
+    const CertifiedChain& chain_;
+    std::map<PeerId, PeerView> views_;
+};
+
+}  // namespace bezant

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/participant/signing/consensus.hpp"
+#include "core/participant/signing/gossip/vote_relay.hpp"
+
+namespace bezant {
+
+/// Carries the votes and proposed blocks of rounds. A signer sends her vote to each peer once.
+/// Other nodes pass it on at once only to peers that are not connected to her, and to all others if
+/// the height lasts. Only peers with the same tip get votes, so none is lost for coming too early.
+class VoteGossip {
+public:
+    VoteGossip(const ParticipantState& self, Agenda& agenda, const CertifiedChain& chain,
+               const Voter& voter, Consensus& consensus, PeerViews& peers);
+
+    void take(Turn& turn, Peer& peer, const RoundVotes& message);
+    /// Sends a held block, once. A request that comes after the height has ended gets no answer;
+    /// the peer then fetches the certified block.
+    void take(Turn& turn, Peer& peer, const GetProposedBlock& request);
+    void on_timer(const Timer& timer);
+
+    void begin_height();
+    /// Sends each peer the votes that are due, and asks for the blocks that votes have named.
+    void relay(Turn& turn);
+
+private:
+    void charge_repeat(Turn& turn, Peer& peer, PeerView& view) const;
+    void send_votes(Turn& turn, const Peer& peer, std::vector<Ballot> ballots);
+    void fetch_proposed(Turn& turn, const Hash256& subject);
+
+    const ParticipantState& self_;
+    Agenda& agenda_;
+    const CertifiedChain& chain_;
+    const Voter& voter_;
+    Consensus& consensus_;
+    PeerViews& peers_;
+
+    std::map<PeerId, VoteRelay> relays_;  ///< of this height
+    Alarm flush_alarm_{TimerKind::flush_votes};
+};
+
+}  // namespace bezant

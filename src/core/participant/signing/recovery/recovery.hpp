@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/participant/signing/consensus.hpp"
+#include "core/participant/signing/signer_notes.hpp"
+
+namespace bezant {
+
+/// After a start, a key signs nothing for so long, counted from the peer that it awaits. Every
+/// running node that dials this one has then connected and shown its blocks.
+inline constexpr Duration listening_time = seconds(3);
+
+/// Brings a node back after a start or an accident: the wait before its key signs, the blocks in
+/// the key's files, and the operator's `force`, `accept` and `resume`. It owns the notes, and
+/// changes the vote record only by asking the Voter.
+class Recovery {
+public:
+    Recovery(ParticipantState& self, CertifiedChain& chain, Voter& voter, Consensus& consensus,
+             PeerViews& peers, const Presence& presence);
+
+    // The wait after a start, and the notes (recovery_start.cpp).
+
+    /// Makes the key wait for such a peer.
+    void await(AwaitedPeer peer);
+    /// Handles the timer `listen`.
+    void end_listening();
+    /// Begins to listen once the awaited peer is there, and remembers peers for the next start.
+    void advance_start(Turn& turn);
+    /// Always `over` for a node whose key is not in the list.
+    [[nodiscard]] StartWait start() const;
+    /// Whether a peer's forced handover holds up the start until the operator decides.
+    [[nodiscard]] bool awaits_operator() const;
+    void load_notes(SignerNotes stored);
+    void note_approval(Turn& turn, const SignerChange& change);
+    [[nodiscard]] std::span<const SignerChange> approvals() const { return notes_.changes; }
+
+    // The key's blocks, and the operator's orders (recovery.cpp).
+
+    /// Takes a block of the record or the notes that follows the tip.
+    void take_own_blocks(Turn& turn);
+    /// Turns to the epoch that the operator has accepted, closes the others in the record, and
+    /// undoes the blocks that are known not to lead there. The stored consent is the point of no
+    /// return: what is written before it has no effect, and each start gives it again, and does the
+    /// rest.
+    void accept(Turn& turn, const Consent& consent);
+    /// Makes a forced handover on the last final block that the node holds, and accepts it. The new
+    /// list has rounds, unless one of its keys may run on an older node. `check_force` must allow
+    /// it.
+    void force(Turn& turn, const Signers& signers);
+    /// The operator chooses the present epoch, and lets the key sign. `check_resume` must allow it.
+    void resume(Turn& turn);
+    [[nodiscard]] Result<void> check_force(const Signers& signers) const;
+    [[nodiscard]] Result<void> check_resume() const;
+
+    /// Returns the last block that a handover keeps if it is forced here and now.
+    [[nodiscard]] BlockName last_kept_by_force() const;
+    /// Whether such a handover keeps this block.
+    [[nodiscard]] bool is_kept_by_force(const BlockHash& block) const;
+    /// Whether the key's files or a verified certificate show signed blocks that such a handover
+    /// would undo.
+    [[nodiscard]] bool has_proof_of_later_blocks() const;
+    /// Whether a certificate, an accepted handover or the key's record shows that the chain lacks
+    /// a block. The key must not resume then, because it could sign that block's rival.
+    [[nodiscard]] bool is_behind() const;
+    /// Whether the record shows blocks or a proposal that the node does not have.
+    [[nodiscard]] bool is_behind_record() const;
+    /// Returns an epoch that the record has accepted, if the node has no consent for it any more.
+    /// The name is the operator's own, so it may be shown as one to accept.
+    [[nodiscard]] std::optional<EpochId> lost_epoch() const;
+    /// Whether there is a `lost_epoch`, and the key has sealed blocks there or on the way there.
+    [[nodiscard]] bool has_sealed_in_lost_epoch() const;
+
+private:
+    [[nodiscard]] bool has_met_awaited_peer() const;
+    void note_other_epochs();
+    void remember_peers(Turn& turn);
+    void stop_awaiting(Turn& turn);
+    void note_block(Turn& turn, const SignedBlock& block);
+    void keep_notes(Turn& turn);
+    [[nodiscard]] const SignedBlock* find_own_block(
+        const std::function<bool(const SignedBlock&)>& fits) const;
+    [[nodiscard]] bool has_own_child() const;
+    [[nodiscard]] std::vector<SignedBlock> final_blocks_in_files() const;
+
+    ParticipantState& self_;
+    CertifiedChain& chain_;
+    Voter& voter_;
+    Consensus& consensus_;
+    PeerViews& peers_;
+    const Presence& presence_;
+
+    SignerNotes notes_;
+    bool has_kept_notes_ = false;  ///< false for a key from before notes, or one moved without
+    std::optional<AwaitedPeer> awaited_peer_;  ///< empty if the driver has asked for no wait
+    /// Forced epochs that hold up the start until the operator decides, even if their peer leaves.
+    std::set<EpochId> other_epochs_;
+    bool has_declined_ = false;  ///< such epochs; anybody can invent more, so none counts then
+};
+
+}  // namespace bezant
