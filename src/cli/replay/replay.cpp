@@ -91,6 +91,8 @@ void print_report(const ReplayReport& report) {
          fmt::format("{} UTC, by bezant {}", moment_text(report.start.at), report.start.version));
     line("events",
          fmt::format("{} in {:.3f} s", report::grouped(report.events), seconds_of(report)));
+    if (report.skipped_events > 0)
+        line("not replayed", report::counted(report.skipped_events, "later event", "later events"));
     line("tip", to_hex_reversed(report.standing.tip.view()));
     line("height", report::grouped(report.standing.height.value));
     line("waiting", report::counted(report.standing.payments, "payment", "payments"));
@@ -108,6 +110,7 @@ void print_json(const ReplayReport& report) {
                                {"version", report.start.version},
                                {"key", to_hex(report.start.key.view())},
                                {"events", report.events},
+                               {"skipped_events", report.skipped_events},
                                {"seconds", seconds_of(report)},
                                {"tip", to_hex_reversed(report.standing.tip.view())},
                                {"height", report.standing.height.value},
@@ -122,18 +125,18 @@ void print_json(const ReplayReport& report) {
 
 ExitCode verdict_of(const ReplayReport& report) {
     if (report.divergence) {
-        print_error(fmt::format("event {}, of {} UTC: the participant {}", report.divergence->event,
-                                moment_text(report.divergence->at), report.divergence->what),
-                    report.start.version == program_version()
-                        ? "--trace shows the events before it"
-                        : fmt::format("the record was written by bezant {}, and this is {}: replay "
-                                      "it with the version that wrote it",
-                                      report.start.version, program_version()));
-        return ExitCode::check_failed;
+        print_error(
+            fmt::format("event {}, of {} UTC: the participant {}", report.divergence->event,
+                        moment_text(report.divergence->at), report.divergence->what),
+            report.start.version == program_version()
+                ? "--trace lists all events"
+                : fmt::format("--trace lists all events. Bezant {} wrote the record, and this is "
+                              "{}: to repeat it to its end, use that version",
+                              report.start.version, program_version()));
     }
-    if (!report.damage) return ExitCode::good;
-    print_error(report.damage->what, report.damage->advice);
-    return ExitCode::input;
+    if (report.damage) print_error(report.damage->what, report.damage->advice);
+    if (report.divergence) return ExitCode::check_failed;
+    return report.damage ? ExitCode::input : ExitCode::good;
 }
 
 ExitCode replay_record(const ReplayFlags& flags) {

@@ -115,8 +115,9 @@ struct EventWords {
                            name_of(archive, event.block));
     }
     std::string operator()(const SigningInput& event) const {
-        constexpr std::array names{"conflict", "record", "consent", "change",
-                                   "force",    "resume", "evidence"};
+        constexpr std::array names{"conflict", "record", "consent", "change",  "force", "resume",
+                                   "evidence", "notes",  "await",   "approve", "serve"};
+        static_assert(names.size() == static_cast<std::size_t>(SigningInput::Kind::serve) + 1);
         return fmt::format("signing: {}", names.at(static_cast<std::size_t>(event.kind)));
     }
     std::string operator()(const LedgerTimeSet& event) const {
@@ -201,8 +202,17 @@ void ReplayTrace::begins(std::uint64_t number, const node::TimedEvent& event,
                          const Archive& archive, double /*read*/) {
     archive_ = &archive;
     now_ = event.at;
-    fmt::print("{} {} {}\n", number, moment_text(event.at),
-               std::visit(EventWords{archive}, event.event));
+    skips(number, event.at, &event.event, archive);
+}
+
+void ReplayTrace::skips(std::uint64_t number, Time at, const Event* event, const Archive& archive) {
+    fmt::print("{} {} {}\n", number, moment_text(at),
+               event != nullptr ? std::visit(EventWords{archive}, *event)
+                                : "an event about a payment or block that the participant lacks");
+}
+
+void ReplayTrace::diverges(const std::string& what) {
+    line(fmt::format("here the participant {}; any later events are only listed", what));
 }
 
 void ReplayTrace::send(PeerId peer, Message message) {

@@ -10,6 +10,9 @@ class ReplayTrace final : public node::ReplayWatcher {
 public:
     void begins(std::uint64_t number, const node::TimedEvent& event, const Archive& archive,
                 double read) override;
+    [[nodiscard]] bool lists_events() const override { return true; }
+    void skips(std::uint64_t number, Time at, const Event* event, const Archive& archive) override;
+    void diverges(const std::string& what) override;
 
     void send(PeerId peer, Message message) override;
     void disconnect(PeerId peer, Misconduct why) override;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <exception>
 
 #include "core/crypto/ed25519.hpp"
 
@@ -10,20 +11,21 @@ namespace bezant::node {
 /// Returns the recorded signatures, in order, instead of signing.
 class RecordedSigner final : public Signer {
 public:
-    struct Signatures {
-        std::deque<Signature> left;
-        bool lacked = false;  ///< a signature was requested that the record does not have
-    };
+    using Signatures = std::deque<Signature>;
+
+    /// Ends an event in which the participant signs what the node did not. A participant relies on
+    /// its own signatures, so it cannot go on with a false one.
+    struct LacksSignature : std::exception {};
 
     RecordedSigner(const PublicKey& key, Signatures& signatures)
         : key_(key), signatures_(signatures) {}
 
     [[nodiscard]] PublicKey public_key() const override { return key_; }
-    [[nodiscard]] Signature sign(ByteView) const override {
-        signatures_.lacked = signatures_.lacked || signatures_.left.empty();
-        if (signatures_.left.empty()) return {};
-        const Signature next = signatures_.left.front();
-        signatures_.left.pop_front();
+    [[nodiscard]] Signature sign(ByteView message) const override {
+        if (signatures_.empty() || !verify(key_, message, signatures_.front()))
+            throw LacksSignature{};
+        const Signature next = signatures_.front();
+        signatures_.pop_front();
         return next;
     }
 

@@ -58,6 +58,7 @@ private:
     [[nodiscard]] std::optional<Frame> take(FrameKind kind);
     void play(const Frame& frame);
     void play_event(const Frame& frame);
+    void skip(const Frame& frame);
     [[nodiscard]] bool can_happen(const Event& event);
     void compare(const TimedEvent& event, const Mix& expected);
     void report_divergence(Time at, std::string what);
@@ -136,13 +137,16 @@ std::optional<Frame> Replay::take(FrameKind kind) {
 
 ReplayReport Replay::run(std::uint64_t events_max) && {
     report_.ending = RecordEnding::after_event;
-    while (report_.events < events_max && !report_.divergence && !report_.damage) {
+    const auto is_far_enough = [&] {
+        return report_.events + report_.skipped_events == events_max;
+    };
+    while (!is_far_enough() && !report_.damage) {
         const auto frame = take();
         if (!frame) break;
-        play(*frame);
+        report_.divergence ? skip(*frame) : play(*frame);
     }
     if (!next_frame_ && !report_.damage) report_.damage = next_error_;
-    if (report_.events == events_max && next_frame_) report_.ending = RecordEnding::not_reached;
+    if (is_far_enough() && next_frame_) report_.ending = RecordEnding::not_reached;
     report_.is_torn = reader_.is_torn();
     report_.standing = standing_of(participant_->participant(), participant_->archive());
     for (const TransactionIndex payment : participant_->participant().mempool().payments())
@@ -193,6 +197,22 @@ void Replay::play(const Frame& frame) {
     report_.damage = unexpected_frame(frame);
 }
 
+/// Lists the events after a divergence. The participant gets none of them, because they answer what
+/// the node did, and not what the participant has done.
+void Replay::skip(const Frame& frame) {
+    if (frame.kind == FrameKind::transaction_added && watcher_.lists_events()) play(frame);
+    if (frame.kind == FrameKind::end) report_.ending = RecordEnding::clean;
+    if (frame.kind == FrameKind::outcome) report_.ending = RecordEnding::after_event;
+    if (frame.kind != FrameKind::event) return;
+    report_.ending = RecordEnding::in_event;
+    ++report_.skipped_events;
+    if (!watcher_.lists_events()) return;
+    Decoder in{frame.content};
+    const TimedEvent event = decode_event(in, participant_->facts());
+    watcher_.skips(report_.events + report_.skipped_events, event.at,
+                   in.finish() ? &event.event : nullptr, participant_->archive());
+}
+
 void Replay::load(Decoder& in) {
     const Archive& archive = participant_->archive();
     const auto block = archive.blocks().find(in.fixed<BlockHash>("block"));
@@ -201,11 +221,10 @@ void Replay::load(Decoder& in) {
 }
 
 void Replay::play_event(const Frame& frame) {
-    signatures_ = {};
+    signatures_.clear();
     while (const auto made = take(FrameKind::signature))
-        read_whole(*made, [&](Decoder& in) {
-            signatures_.left.push_back(in.fixed<Signature>("signature"));
-        });
+        read_whole(*made,
+                   [&](Decoder& in) { signatures_.push_back(in.fixed<Signature>("signature")); });
     std::optional<Mix> expected;
     if (const auto outcome = take(FrameKind::outcome))
         read_whole(*outcome, [&](Decoder& in) { expected = in.fixed<Mix>("outcome"); });
@@ -219,13 +238,20 @@ void Replay::play_event(const Frame& frame) {
     ++report_.events;
     watcher_.begins(report_.events, event, participant_->archive(),
                     static_cast<double>(reader_.offset()) / static_cast<double>(reader_.size()));
-    participant_->handle(event.event, event.at, *digest_);
+    bool lacks_signature = false;
+    try {
+        participant_->handle(event.event, event.at, *digest_);
+    } catch (const RecordedSigner::LacksSignature&) {
+        lacks_signature = true;
+    }
     report_.digest = digest_->finish_event(participant_->participant());
+    if (expected && lacks_signature)
+        return report_divergence(event.at, "requests a signature that the node did not make");
     if (expected) return compare(event, *expected);
     if (next_frame_) report_.damage = unexpected_frame(*next_frame_);
     if (next_error_) return;
     report_.ending = RecordEnding::in_event;
-    report_.lacks_signature = signatures_.lacked;
+    report_.lacks_signature = lacks_signature;
 }
 
 /// Returns whether a driver can cause this event: it never uses a peer's number twice at a time,
@@ -238,14 +264,13 @@ bool Replay::can_happen(const Event& event) {
 }
 
 void Replay::compare(const TimedEvent& event, const Mix& expected) {
-    if (signatures_.lacked)
-        return report_divergence(event.at, "requests a signature that the node did not make");
-    if (!signatures_.left.empty())
+    if (!signatures_.empty())
         return report_divergence(event.at, "does not sign what the node signed");
     if (report_.digest != expected) report_divergence(event.at, "acts differently from the node");
 }
 
 void Replay::report_divergence(Time at, std::string what) {
+    watcher_.diverges(what);
     report_.divergence = Divergence{.event = report_.events, .at = at, .what = std::move(what)};
 }
 

@@ -22,6 +22,15 @@ public:
     /// been read, from 0 to 1.
     virtual void begins(std::uint64_t /*number*/, const TimedEvent& /*event*/,
                         const Archive& /*archive*/, double /*read*/) {}
+    /// Whether it wants `skips` to be called, for which the archive must learn what each event
+    /// names.
+    [[nodiscard]] virtual bool lists_events() const { return false; }
+    /// Announces an event that is not replayed, because an earlier one had another result. `event`
+    /// is null if it names a payment or block that the participant lacks.
+    virtual void skips(std::uint64_t /*number*/, Time /*at*/, const Event* /*event*/,
+                       const Archive& /*archive*/) {}
+    /// Says that the event which began last had another result than in the record.
+    virtual void diverges(const std::string& /*what*/) {}
 
     void send(PeerId /*peer*/, Message /*message*/) override {}
     void disconnect(PeerId /*peer*/, Misconduct /*why*/) override {}
@@ -58,23 +67,24 @@ struct Divergence {
 
 struct ReplayReport {
     RecordStart start;
-    std::uint64_t events = 0;
-    Time last_at;  ///< of the last event, or of the start if there was none
+    std::uint64_t events = 0;          ///< that were replayed
+    std::uint64_t skipped_events = 0;  ///< that follow the divergence
+    Time last_at;                      ///< of the last event, or of the start if there was none
     Standing standing;
     std::vector<TransactionId> pool;  ///< ids of the payments in the pool
     Mix digest;                       ///< of all effects of the participant
     RecordEnding ending{};
     bool is_torn = false;  ///< the last frame is incomplete
-    /// The last event needed a signature that the record does not have, so that the result has no
-    /// signature there.
+    /// The last event needed a signature that the record does not have, and ended there.
     bool lacks_signature = false;
     std::optional<Divergence> divergence;
     std::optional<Error> damage;  ///< why the rest could not be read
 };
 
 /// Replays a record: gives its events to a StoredParticipant, on a copy of the original store, and
-/// compares the effects of each event with the recorded digest. Stops at the first difference. Uses
-/// no network, clock, random device or thread; the disk is a temporary folder.
+/// compares the effects of each event with the recorded digest. After the first difference, it only
+/// lists the events. Uses no network, clock, random device or thread; the disk is a temporary
+/// folder.
 [[nodiscard]] Result<ReplayReport> replay(const ReplayOptions& options, ReplayWatcher& watcher);
 
 }  // namespace bezant::node

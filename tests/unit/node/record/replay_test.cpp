@@ -194,6 +194,7 @@ TEST_F(ReplayOfARecord, NamesAChangedEvent) {
         ASSERT_TRUE(report->divergence);
         EXPECT_EQ(report->divergence->event, number);
         EXPECT_EQ(report->events, number);
+        EXPECT_EQ(report->events + report->skipped_events, node.recorder().events());
         EXPECT_THAT(report->divergence->what, HasSubstr("acts differently"));
     }
 }
@@ -224,6 +225,11 @@ TEST_F(ReplayOfARecord, NamesAnEventWithMoreOrFewerSignatures) {
     less.insert(less.end(), signature + 1, frames.end());
     std::vector<Frame> more{frames.begin(), signature + 1};
     more.insert(more.end(), signature, frames.end());
+    std::vector<Frame> other = frames;
+    other[index + 1].content.front() ^= 1;
+    const auto of_other = replay_of(other);
+    ASSERT_TRUE(of_other && of_other->divergence);
+    EXPECT_THAT(of_other->divergence->what, HasSubstr("did not make"));
     const auto of_less = replay_of(less);
     const auto of_more = replay_of(more);
     ASSERT_TRUE(of_less && of_more && of_less->divergence && of_more->divergence);
