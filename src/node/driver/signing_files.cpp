@@ -36,15 +36,16 @@ std::filesystem::path SigningFiles::path_of(SigningInput::Kind kind) const {
     return folder / (kind == SigningInput::Kind::conflict ? "conflict.bzc" : "consent");
 }
 
-Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) const {
+Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) {
     using enum SigningInput::Kind;
     std::vector<SigningInput> files;
     for (const SigningInput::Kind kind : {conflict, notes, record, consent}) {
         if (belongs_to_key(kind) && key.empty()) continue;
         const std::filesystem::path path = path_of(kind);
         if (system::is_taken(path)) {
-            auto bytes = system::read_file(path, signing_file_bytes_max);
+            auto bytes = system::read_file(path, signing_file_bytes_max * (kind == record ? 3 : 1));
             if (!bytes) return unexpected{bytes.error()};
+            if (kind == record) bytes = record_in_vote_file(*bytes).value_or(Bytes{});
             files.push_back({kind, *std::move(bytes)});
             if (!is_intact(files.back(), signer))
                 return unexpected{input_error(
@@ -60,7 +61,9 @@ Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) co
     return files;
 }
 
-Result<void> SigningFiles::write(const SigningInput& file) const {
+Result<void> SigningFiles::write(const SigningInput& file) {
+    if (file.kind == SigningInput::Kind::record)
+        return (votes ? *votes : votes.emplace(path_of(file.kind), key)).write(file.bytes);
     return system::write_private_file(path_of(file.kind), file.bytes, system::Existing::replace,
                                       belongs_to_key(file.kind) ? key : folder);
 }
@@ -84,7 +87,11 @@ Result<SecretSeed> load_or_make_signing_key(const std::filesystem::path& path) {
     auto seed = load_or_make_key(path);
     if (!seed) return seed;
     const VoteRecord empty{SigningKey::from_seed(*seed).public_key()};
-    if (auto written = files.write({SigningInput::Kind::record, file_with(empty)}); !written)
+    // Until a node has run with it, the key may go to a member whose program is older.
+    if (auto written =
+            system::write_private_file(files.path_of(SigningInput::Kind::record), file_with(empty),
+                                       system::Existing::replace, path);
+        !written)
         return unexpected{written.error()};
     return seed;
 }

@@ -5,25 +5,27 @@
 
 #include "core/base/error.hpp"
 #include "core/participant/event.hpp"
+#include "node/driver/vote_file.hpp"
 
 namespace bezant::node {
 
-/// No file of a signed network is longer: notes have 64 MB of blocks, and a proof the genesis
-/// block.
+/// No file of a signed network is longer, but for the record, which has a block twice: notes have
+/// 64 MB of blocks, and a proof the genesis block.
 inline constexpr std::size_t signing_file_bytes_max = 65'000'000;
 
 /// The files that a participant of a signed network keeps. They are not in the store, because they
 /// must outlast it.
 struct SigningFiles {
-    std::filesystem::path folder;  ///< of the node
-    std::filesystem::path key{};   ///< empty if the node does not sign
+    std::filesystem::path folder;     ///< of the node
+    std::filesystem::path key{};      ///< empty if the node does not sign
+    std::optional<VoteFile> votes{};  ///< from the first write of the record on
 
     [[nodiscard]] std::filesystem::path path_of(SigningInput::Kind kind) const;
     /// Returns what the participant is given after its start. A key without a record gets one that
-    /// is in doubt.
-    [[nodiscard]] Result<std::vector<SigningInput>> read(const PublicKey& signer) const;
+    /// suspends it. The record is written again, in the newest version.
+    [[nodiscard]] Result<std::vector<SigningInput>> read(const PublicKey& signer);
     /// When this succeeds, the file is on the disk.
-    [[nodiscard]] Result<void> write(const SigningInput& file) const;
+    [[nodiscard]] Result<void> write(const SigningInput& file);
 };
 
 /// Reads a signer's key, which must exist.

@@ -32,6 +32,9 @@ public:
     [[nodiscard]] static File to_read(const std::filesystem::path& path);
     /// Empties a file that exists. It follows no link.
     [[nodiscard]] static File to_overwrite(const std::filesystem::path& path);
+    /// Opens a file that exists for `write_at`. It follows no link. Only for nodes, as are the two
+    /// methods that it serves, so Windows has none of them.
+    [[nodiscard]] static File to_change(const std::filesystem::path& path);
     /// Makes a new file that only this user can read.
     [[nodiscard]] static File make_private(const std::filesystem::path& path);
     /// Does the same, after it has added a random ending to the path.
@@ -48,6 +51,9 @@ public:
     [[nodiscard]] bool take_owner_of(const std::filesystem::path& model) const;
     /// Returns when the content would survive a power failure.
     [[nodiscard]] bool sync() const;
+    /// Does the same, but saves the write of the file's times.
+    [[nodiscard]] bool sync_data() const;
+    [[nodiscard]] bool write_at(std::size_t offset, ByteView bytes) const;
 
 private:
     int descriptor_;

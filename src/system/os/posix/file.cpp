@@ -24,6 +24,10 @@ File File::to_overwrite(const std::filesystem::path& path) {
     return File{open(path.c_str(), O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC)};
 }
 
+File File::to_change(const std::filesystem::path& path) {
+    return File{open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC)};
+}
+
 File File::make_private(const std::filesystem::path& path) {
     return File{
         open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, S_IRUSR | S_IWUSR)};
@@ -70,6 +74,19 @@ bool File::sync() const {
     if (fcntl(descriptor_, F_FULLFSYNC) == 0) return true;
 #endif
     return fsync(descriptor_) == 0;
+}
+
+bool File::sync_data() const {
+#ifdef __linux__
+    return fdatasync(descriptor_) == 0;
+#else
+    return sync();
+#endif
+}
+
+bool File::write_at(std::size_t offset, ByteView bytes) const {
+    return lseek(descriptor_, static_cast<off_t>(offset), SEEK_SET) >= 0 &&
+           write_all(descriptor_, bytes);
 }
 
 std::optional<std::size_t> read_some(int descriptor, std::span<Byte> buffer) {
