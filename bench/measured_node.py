@@ -14,10 +14,10 @@ class Cost(NamedTuple):
 
 
 class Node:
-    def __init__(self, program: str, folder: Path, *flags: str) -> None:
+    def __init__(self, program: str, folder: Path, *flags: str, listen: str = "127.0.0.1:0") -> None:
         self.program, self.folder = program, str(folder)
         self.process = subprocess.Popen(
-            [program, "node", "--data", self.folder, "--listen", "127.0.0.1:0", "--rpc-listen", "127.0.0.1:0",
+            [program, "node", "--data", self.folder, "--listen", listen, "--rpc-listen", "127.0.0.1:0",
              "--log-file", f"{folder}.log", "--until-input-ends", *flags], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
 
     def call(self, *words: object) -> str:

@@ -4,6 +4,7 @@
 
 Environment: BEZANT, the program; BEZANT_RELEASES, a folder with COMMIT/build/bezant of each release.
 """
+import json
 import os
 import shutil
 import sys
@@ -14,7 +15,7 @@ from unittest import mock
 sys.path.append(str(Path(__file__).parent / "functional"))
 from support.light_wallets import PASSWORD, url_of  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
-from support.program import INPUT  # noqa: E402
+from support.program import INPUT, bezant  # noqa: E402
 from support.signed_club import ClubTest  # noqa: E402
 from support.wallet_nodes import STRANGER, WalletNodesTest  # noqa: E402
 
@@ -88,6 +89,40 @@ class ReleasedNodeTest(WalletNodesTest):
 
 
 class ReleasedSignerTest(ClubTest):
+    def assert_lists_all_events(self, record):
+        """Today's participant may decide differently than the one that made the record."""
+        replay = bezant("replay", record, "--json", folder=self.folder)
+        report = json.loads(replay.stdout)
+        self.assertEqual((replay.returncode, report["ending"]), (0 if report["parted_at"] is None else 1, "clean"))
+        trace = bezant("replay", record, "--trace", folder=self.folder).stdout
+        self.assertEqual([int(line.split()[0]) for line in trace.splitlines() if line[0].isdigit()],
+                         list(range(1, report["events"] + report["skipped_events"] + 1)))
+
+    def test_signers_who_take_turns_upgrade_one_by_one_and_sign_together(self):
+        names, nodes, height = ("ada", "ben", "cy", "dee"), {}, 0
+        with released("5295e556"):
+            self.found(*names)
+            for name in names:
+                nodes[name] = self.start(name, *nodes.values(), flags=("--record", f"{name}.bzr"))
+            (self.folder / "eli").mkdir()
+            self.run_good("signers", "key", "eli/own.key")
+            follower = self.start("eli", *nodes.values())
+            self.join(follower)
+        for name in reversed(names):
+            for _ in names:
+                self.pay(nodes["ada"], 1, height=(height := height + 1))
+            nodes.pop(name).stop()
+            self.assert_lists_all_events(f"{name}.bzr")
+            nodes[name] = self.start(name, follower, *nodes.values())
+            self.wait_for(nodes[name], state="up_to_date", may_fail=1)
+        self.pay(nodes["ada"], 1, height=height + 1)
+        self.wait_for(follower, blocks=height + 1, may_fail=1)
+        self.assertNotIn("invalid", "".join(node.log() for node in nodes.values()))
+        nodes["ben"].stop()
+        with released("5295e556"):
+            self.assert_refused(INPUT, "own.key.votes", "node", "--data", "other", "--network", "club.toml",
+                                "--sign", "ben/own.key")
+
     def test_old_and_new_signers_hand_over_in_both_directions_and_upgrade(self):
         with released("50e74a1"):
             self.found("ada")
@@ -106,7 +141,7 @@ class ReleasedSignerTest(ClubTest):
         self.pay(ada, 1, height=7)
         self.assertNotIn("disconnected", ada.log() + ben.log())
         ada.stop()
-        self.assertIn("every event had the recorded result", self.run_good("replay", "ada.bzr"))
+        self.assert_lists_all_events("ada.bzr")
         self.pay(self.start("ada", ben), 1, height=8)
 
     def test_a_club_upgrades_node_by_node_takes_turns_and_keeps_its_old_wallets_and_followers(self):
@@ -129,7 +164,7 @@ class ReleasedSignerTest(ClubTest):
             self.pay(nodes["ada"], 20, height=1)
         for height, name in enumerate(names, 2):
             nodes.pop(name).stop()
-            self.assertIn("every event had the recorded result", self.run_good("replay", f"{name}.bzr"))
+            self.assert_lists_all_events(f"{name}.bzr")
             nodes[name] = self.start(name, follower, *nodes.values())
             self.wait_for(nodes[name], state="up_to_date", rounds=False)
             pay_with_old_wallet(height)

@@ -210,8 +210,9 @@ build_release() {
         cp "$folder/build/bezant" "$program.new" && mv "$program.new" "$program" && rm -r "$folder"
 }
 step_releases() {
-    build_release 402c79f && build_release becb13a && build_release 28a4b0d && build_release 50e74a1 &&
-        BEZANT_RELEASES=$cache/released build_and_test
+    local commit
+    for commit in 402c79f becb13a 28a4b0d 50e74a1 5295e556; do build_release "$commit" || return; done
+    BEZANT_RELEASES=$cache/released build_and_test
 }
 step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
 

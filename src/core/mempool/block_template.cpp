@@ -30,9 +30,16 @@ Amount claim_at(Height height, Amount fees, const Parameters& parameters) {
     return *claim;
 }
 
-/// Removes the last payments until the merkle tree is full. No payment depends on a later one.
-void make_tree_full(Mempool::Selection& selection, const TransactionTable& transactions) {
-    const std::size_t kept = std::bit_floor(selection.payments.size() + 1) - 1;
+/// Removes the last payments until the limits hold. No payment depends on a later one.
+void cut_to(const TemplateLimits& limits, Mempool::Selection& selection,
+            const TransactionTable& transactions) {
+    std::size_t kept = 0;
+    for (std::size_t bytes = 0; kept < selection.payments.size() && bytes < limits.bytes.enough;
+         ++kept) {
+        bytes += transactions[selection.payments[kept]].bytes;
+        if (kept > 0 && bytes > limits.bytes.most) break;
+    }
+    if (limits.shape == TreeShape::full) kept = std::bit_floor(kept + 1) - 1;
     for (const TransactionIndex payment : std::span{selection.payments}.subspan(kept)) {
         const auto& fee = transactions[payment].fee;
         CHECK(fee, "a payment in the pool was found valid");
@@ -61,7 +68,7 @@ Block make_block_template(const Archive& archive, const Mempool& pool, BlockInde
     Transaction coinbase = coinbase_with(Amount{1});
     const std::size_t overhead = header_bytes + count_bytes_max + encoded_size(coinbase);
     auto selection = pool.select(parameters.block_bytes_max - overhead, limits.only);
-    if (limits.shape == TreeShape::full) make_tree_full(selection, archive.transactions());
+    cut_to(limits, selection, archive.transactions());
     coinbase = coinbase_with(selection.fees);
 
     Block block;

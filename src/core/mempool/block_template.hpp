@@ -17,10 +17,18 @@ enum class TreeShape : std::uint8_t {
     full,
 };
 
+/// Limits on the bytes of a block template's payments. The best payment is taken in any case.
+struct PaymentBytes {
+    std::size_t most = SIZE_MAX;
+    /// The payment that reaches this is the last one. So it keeps no long payment out.
+    std::size_t enough = SIZE_MAX;
+};
+
 /// Which payments of the pool a block template may have.
 struct TemplateLimits {
     TreeShape shape = TreeShape::any;
     const PaymentSet* only = nullptr;  ///< as for Mempool::select
+    PaymentBytes bytes{};
 };
 
 /// Makes a block on `tip` that is complete except for its nonce. It has the pool's best payments,

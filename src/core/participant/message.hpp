@@ -32,8 +32,10 @@ inline constexpr std::uint32_t clock_protocol_version = 3;
 /// From this version on, a receiver paces the announcements of payments, and asks for deferred ones
 /// again. On a signed network, peers tell each other which keys run.
 inline constexpr std::uint32_t window_protocol_version = 4;
+/// From this version on, a node of a signed network that does not sign needs no votes.
+inline constexpr std::uint32_t follower_protocol_version = 5;
 /// The newest version.
-inline constexpr std::uint32_t protocol_version = 4;
+inline constexpr std::uint32_t protocol_version = 5;
 
 // The messages between participants. In memory a message refers to facts by their index in the
 // archive; core/participant/messages/message_codec.hpp converts it to the bytes of docs/formats.md

@@ -89,6 +89,7 @@ struct BlockPreferences {
     std::optional<PublicKeyHash> paid{};  ///< default: the receiver of the participant's own blocks
     TreeShape shape = TreeShape::any;
     const PaymentSet* only = nullptr;  ///< see Mempool::select
+    PaymentBytes bytes{};
 };
 
 /// One participant of the network: its keys, copy of the ledger, pool, peers and miner.

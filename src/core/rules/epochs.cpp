@@ -59,11 +59,13 @@ bool Epochs::has_quorum(const Certificate& certificate) const {
     return !list.empty() && certificate.votes.size() >= quorum_of(list.size());
 }
 
-bool Epochs::has_valid_signatures(const Certificate& certificate) const {
+bool Epochs::has_valid_signatures(const Certificate& certificate,
+                                  SignatureVerifier& verifier) const {
     const auto list = list_for(certificate.decision);
     const Hash256 message = vote_message(certificate.decision);
     return std::ranges::all_of(certificate.votes, [&](const auto& vote) {
-        return vote.first < list.size() && verify(list[vote.first], message.view(), vote.second);
+        return vote.first < list.size() &&
+               verifier.is_valid(list[vote.first], message, vote.second);
     });
 }
 

@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/ledger/certificate.hpp"
+#include "core/rules/signature_verifier.hpp"
 
 namespace bezant {
 
@@ -45,10 +46,12 @@ public:
     /// Whether it has enough votes, true or not.
     [[nodiscard]] bool has_quorum(const Certificate& certificate) const;
     /// Verifies its votes, however few.
-    [[nodiscard]] bool has_valid_signatures(const Certificate& certificate) const;
+    [[nodiscard]] bool has_valid_signatures(const Certificate& certificate,
+                                            SignatureVerifier& verifier) const;
     [[nodiscard]] Signers voters_of(const Certificate& certificate) const;
     [[nodiscard]] bool certifies(const Certificate& certificate) const {
-        return has_quorum(certificate) && has_valid_signatures(certificate);
+        DirectVerifier verifier;
+        return has_quorum(certificate) && has_valid_signatures(certificate, verifier);
     }
 
     /// Whether the current epoch may make this decision.

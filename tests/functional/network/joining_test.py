@@ -35,7 +35,7 @@ class PeersTest(WalletNodesTest):
         node = self.start("node", "--connect", name, "--log", "debug")
         self.assert_warned_once(node, "nothing listens there")
         self.start("peer", listen=peer.address)
-        wait_until(lambda: [each["version"] for each in self.ask(node, "getpeerinfo")] == [4], "its hello")
+        wait_until(lambda: [each["version"] for each in self.ask(node, "getpeerinfo")] == [5], "its hello")
         self.assertEqual(self.ask(node, "getaddednodeinfo"), [{"addednode": name, "connected": True}])
 
     def test_a_peer_that_refuses_is_no_flood(self):

@@ -45,7 +45,7 @@ Block next_block(const ParticipantState& self, Time now, const BlockPreferences&
     const PublicKeyHash usual = self.options.payout.value_or(self.wallet.owner());
     Block block = make_block_template(self.archive, self.pool, self.chain.tip(), self.wallet.key(),
                                       preferences.paid.value_or(usual), self.ledger_time(now),
-                                      {preferences.shape, preferences.only});
+                                      {preferences.shape, preferences.only, preferences.bytes});
     avoid_blocks_set_aside(self, block);
     return block;
 }

@@ -36,8 +36,10 @@ void load_newest_blocks(ParticipantState& self) {
 
 /// Returns how many payments may be requested from the peer at once.
 std::size_t in_flight_max(const ParticipantState& self, const Peer& peer) {
+    const std::size_t needed =
+        self.is_signed ? self.signed_chain->consensus().payments_to_fetch_max() : SIZE_MAX;
     return std::min({self.options.payments_in_flight_per_peer_max, inventory_per_message_max,
-                     payment_bytes_in_flight_max / peer.payment_bytes_expected + 1});
+                     needed, payment_bytes_in_flight_max / peer.payment_bytes_expected + 1});
 }
 
 /// Assigns the payment to the next peer that announced it and has room.

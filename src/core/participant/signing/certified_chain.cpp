@@ -73,11 +73,15 @@ bool CertifiedChain::is_next(const Decision& decision) const {
     return decision.epoch == epochs_.current().id && decision.block.height == next(tip().height);
 }
 
+bool CertifiedChain::has_valid_signatures(const Certificate& certificate) const {
+    return epochs_.has_valid_signatures(certificate, self_.archive.signatures());
+}
+
 std::optional<BlockIndex> CertifiedChain::validate(Turn& turn, const SignedBlock& given) {
     const Certificate& certificate = given.certificate;
     const Decision& decision = certificate.decision;
     if (!epochs_.may_decide(decision) || !is_next(decision) || !is_bound(given.block, decision) ||
-        !epochs_.has_valid_signatures(certificate))
+        !has_valid_signatures(certificate))
         return std::nullopt;
     const auto block = self_.archive.add_block(given.block);
     if (!block || self_.archive.validate_block(*block) != nullptr) return std::nullopt;

@@ -47,6 +47,9 @@ public:
     /// Whether a decision is for that epoch and height.
     [[nodiscard]] bool is_next(const Decision& decision) const;
 
+    /// Verifies votes, however few. The archive remembers each verdict, so a simulation verifies a
+    /// vote once for all participants.
+    [[nodiscard]] bool has_valid_signatures(const Certificate& certificate) const;
     /// Adds a child of the tip to the archive, if the present epoch may decide it, its votes are
     /// true, however few, and it obeys all rules. Otherwise returns nothing, and the sender is to
     /// blame.

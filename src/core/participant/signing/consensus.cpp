@@ -13,6 +13,8 @@ namespace {
 /// After a block, the next one waits a millisecond for each payment but the first, and at most so
 /// long. So an idle chain decides at once, and on a busy one many payments share the votes.
 constexpr Duration gathering_time_max = milliseconds(150);
+/// A node fetches payments at full speed until so many wait, or twice those of a recent block.
+constexpr std::size_t backlog_min = 256;
 
 }  // namespace
 
@@ -27,14 +29,28 @@ Consensus::Consensus(ParticipantState& self, Agenda& agenda, CertifiedChain& cha
       peers_(peers) {}
 
 void Consensus::begin_height_after(Time now, BlockIndex block, const Certificate& certificate) {
-    const auto payments = static_cast<std::int64_t>(self_.archive.body(block).size()) - 1;
-    gathers_until_ = now + std::min(milliseconds(payments - 1), gathering_time_max);
+    const std::size_t payments = self_.archive.body(block).size() - 1;
+    recent_payments_ = std::max(payments, recent_payments_ * 3 / 4);
+    if (proposed_)
+        size_.note_own(payment_bytes_in(proposed_->first), now - proposed_->second,
+                       proposed_->first == block);
+    else if (works_since_)
+        size_.note_other(payment_bytes_in(block), now - *works_since_);
+    // The mempool still has the payments of this block.
+    const bool is_next_full =
+        rounds() != nullptr && self_.pool.bytes() >= payment_bytes_in(block) + size_.limit();
+    const Duration gathering =
+        milliseconds(is_next_full ? 0 : static_cast<std::int64_t>(payments) - 1);
+    gathers_until_ = now + std::min(gathering, gathering_time_max);
     const HeightRounds* const ended = certificate.decision.is_handover() ? nullptr : rounds();
     reset_choice(ended != nullptr ? std::optional{ended->silence_after(certificate)}
                                   : std::nullopt);
 }
 
 void Consensus::reset_choice(std::optional<HeightRounds::Silence> silence) {
+    has_timed_out_ = false;
+    proposed_.reset();
+    works_since_.reset();
     sign_alarm_.cancel();
     round_alarm_.cancel();
     timed_round_ = 0;
@@ -46,7 +62,8 @@ void Consensus::reset_choice(std::optional<HeightRounds::Silence> silence) {
 
 void Consensus::on_timer(Turn& turn, const Timer& timer) {
     if (sign_alarm_.rings(timer)) std::visit([&](auto& choice) { propose(turn, choice); }, choice_);
-    if (round_alarm_.rings(timer)) time_out(turn, std::get<HeightRounds>(choice_));
+    auto* const present = std::get_if<HeightRounds>(&choice_);
+    if (round_alarm_.rings(timer) && present != nullptr) time_out(turn, *present);
 }
 
 void Consensus::restore_votes() {
@@ -106,19 +123,19 @@ bool Consensus::learn_from(Turn& turn, const Certificate& certificate) {
     if (const auto& ahead = chain_.ahead();
         ahead && ahead->decision.block.height >= decision.block.height)
         return chain_.note_conflict(turn, {*ahead, certificate});
-    if (!epochs.has_valid_signatures(certificate)) return false;
+    if (!chain_.has_valid_signatures(certificate)) return false;
     voter_.note_seals(turn, certificate);
     chain_.note_ahead(certificate);
-    agenda_.is_status_due = true;
+    agenda_.is_ahead_untold = true;
     return true;
 }
 
-/// Makes a new child of the tip, with the mempool's payments and a change that is ready. Returns
-/// nothing if it would have neither.
-std::optional<ProposedBlock> Consensus::make_block(Turn& turn) {
+/// Makes a new child of the tip, with the mempool's best payments and a change that is ready.
+/// Returns nothing if it would have neither.
+std::optional<ProposedBlock> Consensus::make_block(Turn& turn, PaymentBytes bytes) {
     const SignerChange* const change = handovers_.ready_change();
     floods_.judge(turn);
-    Block block = next_block(self_, turn.now, {.only = floods_.passing()});
+    Block block = next_block(self_, turn.now, {.only = floods_.passing(), .bytes = bytes});
     if (change == nullptr && block.transactions.size() == 1) {
         gathers_until_ = turn.now + gathering_time_max;
         return std::nullopt;
@@ -132,6 +149,21 @@ std::optional<ProposedBlock> Consensus::make_block(Turn& turn) {
     turn.effects.notice(BlockMined{index});
     return ProposedBlock{index, std::move(decision),
                          change != nullptr ? change->approvals : Approvals{}};
+}
+
+std::size_t Consensus::payment_bytes_in(BlockIndex block) const {
+    std::size_t bytes = 0;
+    for (const TransactionIndex payment : self_.archive.body(block).subspan(1))
+        bytes += self_.archive.transactions()[payment].bytes;
+    return bytes;
+}
+
+// Held payments do not count, so a flood cannot slow the gossip of a payment that is due.
+std::size_t Consensus::payments_to_fetch_max() const {
+    if (!chain_.has_rounds()) return SIZE_MAX;
+    const PaymentSet* const passing = floods_.passing();
+    const std::size_t backlog = passing != nullptr ? passing->size() : self_.pool.size();
+    return std::max({backlog_min, 2 * recent_payments_, backlog + 1}) - backlog;
 }
 
 /// Returns how long a proposer still waits for more payments, whatever was done to the clock.

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/mempool/block_template.hpp"
 #include "core/participant/signing/agenda.hpp"
 #include "core/participant/signing/flood_watch.hpp"
 #include "core/participant/signing/handovers.hpp"
+#include "core/participant/signing/rounds/proposal_size.hpp"
 #include "core/participant/signing/voter.hpp"
 
 namespace bezant {
-
-/// While work waits, a signer gives round r this time, multiplied by r + 1.
-inline constexpr Duration round_timeout = seconds(1);
 
 /// Chooses the block after the tip, in rounds or by a fixed proposer, and connects it once it has a
 /// certificate. It takes the votes and blocks that peers or files bring, asks the Voter for the
@@ -60,6 +59,12 @@ public:
     /// Whether a change of signers or a proposed block waits. Alarms run only then, or while a
     /// payment may be proposed, so an idle chain costs nothing.
     [[nodiscard]] bool has_open_business() const;
+    /// Whether the key has wished to leave a round of this height because it took too long.
+    [[nodiscard]] bool has_timed_out() const { return has_timed_out_; }
+    /// Returns how many payments the node may have requested from one peer. With rounds, that is
+    /// only one while its mempool has enough for the next blocks, so that gossip leaves the links
+    /// to votes and blocks.
+    [[nodiscard]] std::size_t payments_to_fetch_max() const;
     /// Whether votes that cannot be withdrawn are divided between two blocks.
     [[nodiscard]] bool is_split() const;
     /// Returns what it knows against the signers, or above its tip, and its own certificates that
@@ -75,7 +80,8 @@ private:
 
     void reset_choice(std::optional<HeightRounds::Silence> silence);
     [[nodiscard]] bool has_work() const { return floods_.has_passing() || has_open_business(); }
-    [[nodiscard]] std::optional<ProposedBlock> make_block(Turn& turn);
+    [[nodiscard]] std::optional<ProposedBlock> make_block(Turn& turn, PaymentBytes bytes);
+    [[nodiscard]] std::size_t payment_bytes_in(BlockIndex block) const;
     [[nodiscard]] Duration gathering_time(Time now) const;
 
     // consensus_fixed.cpp
@@ -90,6 +96,7 @@ private:
     [[nodiscard]] std::optional<std::size_t> active_position() const;
     [[nodiscard]] std::optional<Ballot> due_vote(const HeightRounds& rounds) const;
     [[nodiscard]] bool is_proposal_due(const HeightRounds& rounds) const;
+    [[nodiscard]] PaymentBytes proposal_bytes(const HeightRounds& rounds) const;
     bool cast(Turn& turn, HeightRounds& rounds, Ballot ballot);
     void propose(Turn& turn, HeightRounds& rounds);
     void time_out(Turn& turn, HeightRounds& rounds);
@@ -107,6 +114,12 @@ private:
     std::variant<FixedChoice, HeightRounds> choice_;
     RoundNumber timed_round_ = 0;  ///< the one for which the alarms run
     Time gathers_until_;           ///< no new block is made before
+    bool has_timed_out_ = false;
+    std::size_t recent_payments_ = 0;  ///< of the largest of the last few blocks
+    ProposalSize size_;
+    /// The first block that it has made in this height's rounds, and when.
+    std::optional<std::pair<BlockIndex, Time>> proposed_;
+    std::optional<Time> works_since_;  ///< when the key first had work in this height's rounds
     Alarm sign_alarm_{TimerKind::sign};
     Alarm round_alarm_{TimerKind::end_round};
 };

@@ -27,7 +27,7 @@ bool Consensus::is_proposal_due(const FixedChoice& choice) const {
 /// of the block.
 void Consensus::propose(Turn& turn, FixedChoice& choice) {
     if (!is_proposal_due(choice)) return;
-    if (const auto made = make_block(turn))
+    if (const auto made = make_block(turn, {}))
         choice.open = {made->block, {made->decision}, made->approvals};
 }
 
@@ -56,7 +56,7 @@ bool Consensus::learn_votes(Turn& turn, FixedChoice& choice, const Certificate& 
         Certificate news = certificate;
         for (const auto& [position, vote] : choice.open->votes.votes) news.votes.erase(position);
         if (news.votes.empty()) return true;
-        if (!chain_.epochs().has_valid_signatures(news)) return false;
+        if (!chain_.has_valid_signatures(news)) return false;
         turn.effects.charge(
             {.signatures = static_cast<std::uint32_t>(news.votes.size()), .bytes = 0});
         voter_.note_seals(turn, news);
@@ -68,7 +68,7 @@ bool Consensus::learn_votes(Turn& turn, FixedChoice& choice, const Certificate& 
     // A proposer from a backup must learn of its proposal before it makes another.
     const bool is_forgotten = !choice.open && voter_.position() == 0U && !voter_.covers(decision);
     if (!is_forgotten && (!choice.open || choice.rival)) return true;
-    if (!chain_.epochs().has_valid_signatures(certificate)) return false;
+    if (!chain_.has_valid_signatures(certificate)) return false;
     voter_.note_seals(turn, certificate);
     if (!choice.open) return true;
     choice.rival = certificate;

@@ -34,6 +34,19 @@ bool Consensus::is_proposal_due(const HeightRounds& rounds) const {
     return voter_.check_vote(proposal, rounds.tally()).has_value();
 }
 
+/// Returns how many bytes of payments a new block gets. A retry never costs more than the try
+/// before it: each round halves the limit, and no block outgrows the held ones.
+PaymentBytes Consensus::proposal_bytes(const HeightRounds& rounds) const {
+    const RoundNumber round = rounds.round(voter_.position());
+    if (round == 0) return {.enough = size_.limit()};
+    const std::size_t halved = size_.limit() >> std::min<RoundNumber>(round, 31);
+    if (rounds.blocks().empty()) return {.most = halved};
+    std::size_t largest = 0;
+    for (const auto& [subject, held] : rounds.blocks())
+        largest = std::max(largest, payment_bytes_in(held.block));
+    return {.most = std::min(halved, largest)};
+}
+
 /// Returns whether the Voter has signed the ballot.
 bool Consensus::cast(Turn& turn, HeightRounds& rounds, Ballot ballot) {
     if (!voter_.vote(turn, rounds, std::move(ballot))) return false;
@@ -49,7 +62,8 @@ void Consensus::propose(Turn& turn, HeightRounds& rounds) {
     std::optional<Decision> decision;
     if (const Ballot* const prepared = rounds.highest_quorum(VotePhase::prepare)) {
         decision = prepared->decision;
-    } else if (auto made = make_block(turn)) {
+    } else if (auto made = make_block(turn, proposal_bytes(rounds))) {
+        if (!proposed_) proposed_ = {made->block, turn.now};
         decision = made->decision;
         rounds.hold(*std::move(made));
     } else if (const ProposedBlock* const held = rounds.any_held()) {
@@ -64,12 +78,12 @@ void Consensus::propose(Turn& turn, HeightRounds& rounds) {
 void Consensus::time_out(Turn& turn, HeightRounds& rounds) {
     const auto own = active_position();
     const auto wish = own && has_work() ? rounds.wish_to_leave(*own) : std::nullopt;
-    if (!wish ||
-        (rounds.any_held() == nullptr && handovers_.ready_change() == nullptr &&
-         next_block(self_, turn.now, {.only = floods_.passing()}).transactions.size() == 1))
+    if (!wish || (rounds.any_held() == nullptr && handovers_.ready_change() == nullptr &&
+                  next_block(self_, turn.now, {.only = floods_.passing(), .bytes = {.most = 0}})
+                          .transactions.size() == 1))
         return;
     cast(turn, rounds, *wish);
-    agenda_.is_flush_due = true;
+    has_timed_out_ = agenda_.is_flush_due = true;
 }
 
 /// In the event that moved the tip, the Voter signs only wishes; an alarm brings the other votes.
@@ -90,6 +104,7 @@ void Consensus::advance(Turn& turn, HeightRounds& rounds) {
 void Consensus::set_alarms(Turn& turn, const HeightRounds& rounds) {
     const auto own = active_position();
     if (!own || !has_work()) return round_alarm_.cancel();
+    if (!works_since_) works_since_ = turn.now;
     const RoundNumber round = rounds.round(own);
     if (std::exchange(timed_round_, round) != round) {
         round_alarm_.cancel();
@@ -114,7 +129,8 @@ Consensus::Verdict Consensus::take_ballot(Turn& turn, const Ballot& ballot) {
     const auto own = voter_.position();
     const Ballot news = rounds.tally().news_in(ballot, own);
     if (news.votes.empty()) return Verdict::skipped;
-    if (!has_valid_signatures(news, chain_.signers())) return Verdict::invalid;
+    if (!has_valid_signatures(news, chain_.signers(), self_.archive.signatures()))
+        return Verdict::invalid;
     turn.effects.charge({.signatures = static_cast<std::uint32_t>(news.votes.size()), .bytes = 0});
     const Ballot* const last = own ? rounds.tally().highest(news.phase, *own) : nullptr;
     const bool is_unknown =

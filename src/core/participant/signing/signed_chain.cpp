@@ -192,6 +192,7 @@ void SignedChain::advance(Turn& turn) {
     if (peers_.forget_gone()) agenda_.is_presence_due = true;
     block_gossip_.fetch(turn);
     recovery_.advance_start(turn);
+    if (agenda_.is_presence_due) vote_gossip_.forget_routes();
     presence_.tell(turn);
     handovers_.advance(turn);
     vote_gossip_.relay(turn);

@@ -52,7 +52,8 @@ public:
     /// Returns the keys whose next vote or proposal is missing. The list is never empty.
     [[nodiscard]] Signers awaited() const;
     /// Returns the present signers whose nodes are at most three connections away, whose keys are
-    /// not stopped and, with rounds, who have voted in the last block or since.
+    /// not stopped and, with rounds, who have voted in the last block or since. A follower
+    /// gets heartbeats only after a block that a signer has missed; without any, all have voted.
     [[nodiscard]] Signers reachable() const;
     /// Returns how many more signers may fail, whichever they are, before payments wait. It is
     /// negative if they would wait already.

@@ -94,12 +94,17 @@ Signers SignedChain::reachable() const {
     const Signers voters = rounds == nullptr && tip && presence_.sees_old_node()
                                ? epochs().voters_of(*tip)
                                : Signers{};
+    // A follower without heartbeats knows only of signers who sent none for the last block.
+    const auto is_silent = [&](std::size_t signer) {
+        const bool has_no_votes = !voter_.position() && rounds->tally().ballots().empty();
+        return rounds->silence_of(signer) > (has_no_votes ? 1 : 0);
+    };
     Signers keys;
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool runs = running.distances.contains(all[i])
                               ? !running.stopped.contains(all[i])
                               : position_in(voters, all[i]).has_value();
-        if (runs && (rounds == nullptr || rounds->silence_of(i) == 0)) keys.push_back(all[i]);
+        if (runs && (rounds == nullptr || !is_silent(i))) keys.push_back(all[i]);
     }
     return keys;
 }

@@ -225,6 +225,23 @@ TEST(BlockTemplate, WithAFullTreeHasAPowerOfTwoOfTransactions) {
     }
 }
 
+TEST(BlockTemplate, NoLimitOnBytesKeepsALongPaymentOutForEver) {
+    PoolWorld world;
+    for (std::uint32_t i = 0; i < 4; ++i)
+        ASSERT_TRUE(world.offer(world.payment({world.coin(i)}, 700, bob)));
+    const auto payments_within = [&](PaymentBytes bytes) {
+        const Block block =
+            make_block_template(world.archive, world.pool, genesis_index, world.miner.key,
+                                world.miner.owner, Time{}, {.bytes = bytes});
+        return block.transactions.size() - 1;
+    };
+    const std::size_t one = world.pool.bytes() / 4;
+    EXPECT_EQ(payments_within({.most = 0}), 1U);
+    EXPECT_EQ(payments_within({.most = 2 * one + 1}), 2U);
+    EXPECT_EQ(payments_within({.enough = 2 * one}), 2U);
+    EXPECT_EQ(payments_within({.enough = 2 * one + 1}), 3U);
+}
+
 TEST(BlockTemplate, HasNoOutputWithoutSubsidyAndFees) {
     PoolWorld world{{}, 1, [](Parameters& parameters) { parameters.initial_subsidy = {}; }};
     const Block block = make_block_template(world.archive, world.pool, genesis_index,

@@ -44,7 +44,14 @@ void BlockGossip::greet(Turn& turn, const Peer& peer) const {
 }
 
 void BlockGossip::send_status(Turn& turn) {
+    if (const auto& ahead = chain_.ahead(); ahead && agenda_.is_ahead_untold) {
+        if (chain_.is_next(ahead->decision) && peers_.greatest_height() > chain_.tip().height)
+            alarm_.set(turn, fetching_patience);
+        else
+            agenda_.is_status_due = true;
+    }
     if (!std::exchange(agenda_.is_status_due, false)) return;
+    agenda_.is_ahead_untold = false;
     const bool with_handovers = std::exchange(agenda_.has_new_epoch, false);
     for (const Peer& peer : turn.self.peers.greeted())
         turn.send(peer, SigningMessage{status_for(peer, with_handovers)});
@@ -155,7 +162,9 @@ void BlockGossip::take(Turn& turn, Peer& peer, const SignedBlocks& answer) {
 }
 
 void BlockGossip::on_timer(const Timer& timer) {
-    if (alarm_.rings(timer)) asked_.reset();
+    if (!alarm_.rings(timer)) return;
+    asked_.reset();
+    if (agenda_.is_ahead_untold) agenda_.is_status_due = true;
 }
 
 // While an accepted epoch is ahead, a peer that has led to another branch stays exhausted.

@@ -28,7 +28,8 @@ public:
     void begin_height();
     /// Learns again from the last status of each peer.
     void review(Turn& turn);
-    /// Sends all peers the status, if it has changed.
+    /// Sends all peers the status, if it has changed. A certificate of the next block waits up to a
+    /// second while a peer offers that block, so that a follower sends one status for each block.
     void send_status(Turn& turn);
     /// Asks one peer for the blocks above the tip. A new peer, and one whose answer has not helped,
     /// are at the end of the queue. One that does not answer is not asked again.

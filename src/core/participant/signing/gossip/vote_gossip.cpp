@@ -15,16 +15,11 @@ namespace {
 constexpr Duration flush_interval = milliseconds(250);
 /// For each signer and height, a peer may send so many messages without news and without charge.
 constexpr std::size_t free_repeats = 8;
-
-/// Returns the signers that a peer claims to be, or to be connected to.
-SignerSet direct_signers(const RunningKeys& keys, const Signers& signers) {
-    SignerSet direct;
-    for (std::size_t i = 0; i < signers.size(); ++i) {
-        const auto found = keys.distances.find(signers[i]);
-        direct[i] = found != keys.distances.end() && found->second <= 1;
-    }
-    return direct;
-}
+/// A height is late after so many flushes, which last as long as its first round.
+constexpr std::size_t flushes_until_late = 4;
+/// If a round times out without a prepare quorum, a peer may have claimed a route and dropped the
+/// votes. All peers then get those of so many further heights, too.
+constexpr std::size_t heights_of_distrust = 16;
 
 SignedBlock assembled(const ProposedBlock& held, const Archive& archive) {
     return {archive.assemble(held.block), {held.decision}, held.approvals};
@@ -53,12 +48,15 @@ void VoteGossip::take(Turn& turn, Peer& peer, const RoundVotes& message) {
     const HeightRounds* const rounds = consensus_.rounds();
     if (rounds == nullptr || chain_.mode() != CertifiedChain::Mode::following)
         return charge_repeat(turn, peer, *view);
-    agenda_.is_relay_due = true;
     bool has_helped = false;
     for (const Ballot& ballot : message.ballots) {
         const Consensus::Verdict verdict = consensus_.take_ballot(turn, ballot);
         if (verdict == invalid) return penalise(turn, peer, Misconduct::invalid_block);
         relays_[peer.id].note_received(ballot, rounds->tally());
+        // A repeated vote makes nothing due, unless it shows who has a missing block.
+        if (verdict == taken || (ballot.phase != VotePhase::wish &&
+                                 rounds->held(vote_message(ballot.decision)) == nullptr))
+            agenda_.is_relay_due = true;
         if (verdict != taken) continue;
         if (ballot.round <= rounds->round(voter_.position()) + 1)
             has_helped = true;
@@ -75,7 +73,7 @@ void VoteGossip::take(Turn& turn, Peer& peer, const RoundVotes& message) {
         if (consensus_.take_proposed(turn, *message.block) != taken)
             return penalise(turn, peer, Misconduct::invalid_block);
         peer.block_at = turn.now;
-        has_helped = true;
+        has_helped = agenda_.is_relay_due = true;
     }
     if (!has_helped) charge_repeat(turn, peer, *view);
 }
@@ -91,37 +89,65 @@ void VoteGossip::take(Turn& turn, Peer& peer, const GetProposedBlock& request) {
 }
 
 void VoteGossip::on_timer(const Timer& timer) {
-    if (flush_alarm_.rings(timer)) agenda_.is_relay_due = agenda_.is_flush_due = true;
+    if (!flush_alarm_.rings(timer)) return;
+    agenda_.is_relay_due = agenda_.is_flush_due = true;
+    ++flushes_;
 }
 
 void VoteGossip::begin_height() {
     relays_.clear();
     flush_alarm_.cancel();
+    flushes_ = 0;
+    if (distrusted_heights_ > 0) --distrusted_heights_;
     for (auto& [id, view] : peers_.all()) view.repeats = 0;
+}
+
+/// Whether a height is under way in which something is amiss: it is late, a signer is silent, or
+/// the routes are not enough. Followers then carry the votes, and see for whom the chain waits.
+bool VoteGossip::is_amiss(const HeightRounds& rounds, const VoteRoutes& routes) const {
+    if (!rounds.has_begun()) return false;
+    for (std::size_t signer = 0; signer < chain_.signers().size(); ++signer)
+        if (rounds.silence_of(signer) > 0) return true;
+    const bool is_late =
+        flushes_ >= flushes_until_late ||
+        (rounds.tally().wished_by(1) > 0 && rounds.highest_quorum(VotePhase::prepare) == nullptr);
+    return is_late || distrusted_heights_ > 0 || !routes.reaches_all || routes.has_old_peer;
+}
+
+/// Whether all peers get the heartbeats. Followers then see who has missed the last height, and who
+/// is back.
+bool VoteGossip::are_heartbeats_news(const HeightRounds& rounds, const VoteRoutes& routes) const {
+    return routes.has_old_peer || (rounds.was_missed() && chain_.tip().height > Height{0});
 }
 
 void VoteGossip::relay(Turn& turn) {
     const HeightRounds* const rounds = consensus_.rounds();
-    if (rounds == nullptr || !agenda_.is_relay_due ||
+    if (rounds == nullptr || !agenda_.is_relay_due || rounds->tally().ballots().empty() ||
         chain_.mode() != CertifiedChain::Mode::following)
         return;
     std::erase_if(relays_, [&](const auto& each) { return !peers_.all().contains(each.first); });
     const BlockName tip = chain_.tip();
     const auto own = voter_.position();
+    const VoteRoutes& routes =
+        routes_ ? *routes_ : routes_.emplace(self_, peers_, chain_.signers(), own);
+    if (consensus_.has_timed_out() && rounds->highest_quorum(VotePhase::prepare) == nullptr)
+        distrusted_heights_ = 1 + heights_of_distrust;
+    const bool is_for_all = is_amiss(*rounds, routes);
+    const bool sends_heartbeats = are_heartbeats_news(*rounds, routes);
     for (const auto& [id, view] : peers_.all()) {
         const Peer& peer = *self_.peers.find(id);
         const std::optional<Certificate>& shown = view.status.tip;
         if (!peers_.is_current(peer) ||
             (shown ? shown->decision.block != tip : tip.height != Height{0}))
             continue;
-        VoteRelay& relay = relays_[id];
-        VoteRelay::Due due =
-            relay.take_due(*rounds, own, direct_signers(view.keys, chain_.signers()));
-        send_votes(turn, peer, std::move(due.ballots));
-        if (due.has_withheld && agenda_.is_flush_due)
-            send_votes(turn, peer, relay.flush(*rounds).ballots);
-        else if (due.has_withheld)
-            flush_alarm_.set(turn, flush_interval);
+        if (const auto route = routes.recipients.find(id); route != routes.recipients.end()) {
+            relay_to(turn, peer, route->second);
+        } else if (is_for_all) {
+            relay_to(turn, peer, {});
+        } else {
+            if (sends_heartbeats) send_votes(turn, peer, relays_[id].take_heartbeats(*rounds));
+            if (rounds->has_begun()) flush_alarm_.set(turn, flush_interval);
+        }
     }
     std::set<Hash256> wanted;
     for (const auto& [topic, ballot] : rounds->tally().ballots()) {
@@ -132,17 +158,31 @@ void VoteGossip::relay(Turn& turn) {
     agenda_.is_relay_due = agenda_.is_flush_due = false;
 }
 
-/// Sends ballots. The own proposal of the present round brings its block, which saves a request.
-void VoteGossip::send_votes(Turn& turn, const Peer& peer, std::vector<Ballot> ballots) {
+/// Sends a peer the votes that it lacks. Those of the `direct` signers wait for a flush.
+void VoteGossip::relay_to(Turn& turn, const Peer& peer, SignerSet direct) {
     const HeightRounds& rounds = *consensus_.rounds();
-    const RoundNumber round = rounds.round(voter_.position());
-    const std::size_t proposer = rounds.proposer(round);
+    VoteRelay& relay = relays_[peer.id];
+    VoteRelay::Due due = relay.take_due(rounds, voter_.position(), direct);
+    send_votes(turn, peer, std::move(due.ballots));
+    if (due.has_withheld && agenda_.is_flush_due)
+        send_votes(turn, peer, relay.flush(rounds).ballots);
+    else if (due.has_withheld)
+        flush_alarm_.set(turn, flush_interval);
+}
+
+/// Sends ballots. The own proposal of the present round brings its block, which saves a request,
+/// unless a quorum has that block already.
+void VoteGossip::send_votes(Turn& turn, const Peer& peer, std::vector<Ballot> ballots) {
+    if (ballots.empty()) return;
+    const HeightRounds& rounds = *consensus_.rounds();
+    const auto own = voter_.position();
     RoundVotes message;
     for (Ballot& ballot : ballots) {
-        if (ballot.phase == VotePhase::prepare && ballot.round == round &&
-            proposer == voter_.position() && ballot.votes.contains(proposer)) {
+        if (ballot.phase == VotePhase::prepare && own == rounds.proposer(ballot.round) &&
+            ballot.votes.contains(*own) && ballot.round == rounds.round(own)) {
             const Hash256 subject = vote_message(ballot.decision);
-            if (!agenda_.is_flush_due && !relays_[peer.id].holds(subject))
+            if (!agenda_.is_flush_due && !relays_[peer.id].holds(subject) &&
+                !rounds.tally().has_quorum_since({VotePhase::prepare, 0, subject}))
                 message.block = assembled(*rounds.held(subject), self_.archive);
         }
         message.ballots.push_back(std::move(ballot));

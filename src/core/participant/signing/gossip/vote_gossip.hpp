@@ -2,13 +2,16 @@
 #pragma once
 
 #include "core/participant/signing/consensus.hpp"
-#include "core/participant/signing/gossip/vote_relay.hpp"
+#include "core/participant/signing/gossip/vote_routes.hpp"
 
 namespace bezant {
 
-/// Carries the votes and proposed blocks of rounds. A signer sends her vote to each peer once.
-/// Other nodes pass it on at once only to peers that are not connected to her, and to all others if
-/// the height lasts. Only peers with the same tip get votes, so none is lost for coming too early.
+/// Carries the votes and proposed blocks of rounds. While all is well, votes take the VoteRoutes,
+/// and followers learn only of the certificate. Otherwise all peers get them.
+///
+/// A signer sends her vote to each such peer once. Other nodes pass it on at once only to peers
+/// that do not get it from her, and to the others if the height lasts. Only peers with the same tip
+/// get votes, so none is lost for coming too early.
 class VoteGossip {
 public:
     VoteGossip(const ParticipantState& self, Agenda& agenda, const CertifiedChain& chain,
@@ -21,11 +24,17 @@ public:
     void on_timer(const Timer& timer);
 
     void begin_height();
+    /// Must be called when the peers, their running keys, the signers or the own key have changed.
+    void forget_routes() { routes_.reset(); }
     /// Sends each peer the votes that are due, and asks for the blocks that votes have named.
     void relay(Turn& turn);
 
 private:
     void charge_repeat(Turn& turn, Peer& peer, PeerView& view) const;
+    [[nodiscard]] bool is_amiss(const HeightRounds& rounds, const VoteRoutes& routes) const;
+    [[nodiscard]] bool are_heartbeats_news(const HeightRounds& rounds,
+                                           const VoteRoutes& routes) const;
+    void relay_to(Turn& turn, const Peer& peer, SignerSet direct);
     void send_votes(Turn& turn, const Peer& peer, std::vector<Ballot> ballots);
     void fetch_proposed(Turn& turn, const Hash256& subject);
 
@@ -37,6 +46,9 @@ private:
     PeerViews& peers_;
 
     std::map<PeerId, VoteRelay> relays_;  ///< of this height
+    std::optional<VoteRoutes> routes_;
+    std::size_t flushes_ = 0;             ///< at this height
+    std::size_t distrusted_heights_ = 0;  ///< in which the routes are not used, this one too
     Alarm flush_alarm_{TimerKind::flush_votes};
 };
 

@@ -6,14 +6,6 @@
 
 namespace bezant {
 
-namespace {
-
-bool only_shows_presence(const BallotTopic& topic) {
-    return topic.phase == VotePhase::wish && topic.round == 0;
-}
-
-}  // namespace
-
 void VoteRelay::note_received(const Ballot& ballot, const VoteTally& tally) {
     std::erase_if(known_, [&](const auto& each) { return tally.find(each.first) == nullptr; });
     const BallotTopic topic = ballot.topic();
@@ -42,8 +34,7 @@ VoteRelay::Due VoteRelay::take(const HeightRounds& rounds, const auto& is_due) {
         known.has_whole_quorum = known.has_whole_quorum || tally.is_quorum(part);
         const bool lacks_votes = std::ranges::any_of(
             ballot.votes, [&](const auto& vote) { return !known.voters.test(vote.first); });
-        if (!only_shows_presence(topic) &&
-            (lacks_votes || (lacks_quorum && !known.has_whole_quorum)))
+        if (!topic.is_heartbeat() && (lacks_votes || (lacks_quorum && !known.has_whole_quorum)))
             due.has_withheld = true;
         if (!part.votes.empty()) due.ballots.push_back(std::move(part));
     }
@@ -58,10 +49,17 @@ VoteRelay::Due VoteRelay::take_due(const HeightRounds& rounds, std::optional<std
     });
 }
 
+std::vector<Ballot> VoteRelay::take_heartbeats(const HeightRounds& rounds) {
+    const auto is_due = [](const BallotTopic& topic, std::size_t, bool is_known, bool) {
+        return topic.is_heartbeat() && !is_known;
+    };
+    return take(rounds, is_due).ballots;
+}
+
 VoteRelay::Due VoteRelay::flush(const HeightRounds& rounds) {
     return take(rounds,
                 [](const BallotTopic& topic, std::size_t, bool is_known, bool lacks_quorum) {
-                    return !only_shows_presence(topic) && (!is_known || lacks_quorum);
+                    return !topic.is_heartbeat() && (!is_known || lacks_quorum);
                 });
 }
 

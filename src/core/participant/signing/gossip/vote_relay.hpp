@@ -29,9 +29,11 @@ public:
     /// beyond the next round, of which a dishonest one can make any number.
     [[nodiscard]] Due take_due(const HeightRounds& rounds, std::optional<std::size_t> own,
                                SignerSet direct);
+    /// Does that for heartbeats only.
+    [[nodiscard]] std::vector<Ballot> take_heartbeats(const HeightRounds& rounds);
     /// Returns all that the peer lacks, and counts it as sent. That has each quorum once as a
     /// whole, because the peer may have dropped the second vote of a signer who has made two.
-    /// Wishes for round 0 are left out, since they only show that a signer runs.
+    /// Heartbeats are left out.
     [[nodiscard]] Due flush(const HeightRounds& rounds);
 
     /// Whether the peer has shown that it holds the block, and was not asked for it yet.

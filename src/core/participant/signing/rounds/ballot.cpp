@@ -31,11 +31,12 @@ Hash256 BallotTopic::message() const {
     return tagged_hash("bezant/round", bytes);
 }
 
-bool has_valid_signatures(const Ballot& ballot, const Signers& signers) {
+bool has_valid_signatures(const Ballot& ballot, const Signers& signers,
+                          SignatureVerifier& verifier) {
     const Hash256 message = ballot.topic().message();
     return std::ranges::all_of(ballot.votes, [&](const auto& vote) {
         return vote.first < signers.size() &&
-               verify(signers[vote.first], message.view(), vote.second);
+               verifier.is_valid(signers[vote.first], message, vote.second);
     });
 }
 

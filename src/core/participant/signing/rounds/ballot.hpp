@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/ledger/certificate.hpp"
+#include "core/rules/signature_verifier.hpp"
 
 namespace bezant {
 
@@ -25,6 +26,8 @@ struct BallotTopic {
 
     /// Returns the hash that each vote signs. That of a seal is the subject itself.
     [[nodiscard]] Hash256 message() const;
+    /// Whether it is the wish for round 0, with which a signer only shows that she runs.
+    [[nodiscard]] bool is_heartbeat() const { return phase == VotePhase::wish && round == 0; }
 
     friend auto operator<=>(const BallotTopic&, const BallotTopic&) = default;
 };
@@ -45,8 +48,9 @@ struct Ballot {
 /// A message or a record has at most so many ballots.
 inline constexpr std::size_t ballots_max = 128;
 
-/// Whether each vote is the signature of the key at its position. Verifies each of them.
-[[nodiscard]] bool has_valid_signatures(const Ballot& ballot, const Signers& signers);
+/// Whether each vote is the signature of the key at its position.
+[[nodiscard]] bool has_valid_signatures(const Ballot& ballot, const Signers& signers,
+                                        SignatureVerifier& verifier);
 
 void encode(Encoder& out, const Ballot& ballot);
 /// Reads a list of ballots that have the form described above, and at least one vote each.

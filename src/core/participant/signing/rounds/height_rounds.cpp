@@ -70,6 +70,10 @@ bool HeightRounds::is_split() const {
     return subjects.size() > 1;
 }
 
+bool HeightRounds::has_begun() const {
+    return !tally_.ballots().empty() && !tally_.ballots().rbegin()->first.is_heartbeat();
+}
+
 bool HeightRounds::may_have_lock() const {
     return std::ranges::any_of(
         tally_.ballots(), [](const auto& each) { return each.first.phase == VotePhase::prepare; });
@@ -160,11 +164,12 @@ std::size_t HeightRounds::silence_of(std::size_t signer) const {
 
 HeightRounds::Silence HeightRounds::silence_after(const Certificate& certificate) const {
     Silence after{};
+    // A node that has got no vote at all cannot tell a silent signer from a slow one.
+    const std::size_t most = tally_.ballots().empty() ? 1 : signers_;
     for (std::size_t signer = 0; signer < signers_; ++signer) {
         if (!certificate.votes.contains(signer) &&
             !tally_.has_vote_from(VotePhase::prepare, signer))
-            after.at(signer) =
-                static_cast<std::uint8_t>(std::min(silence_of(signer) + 1, signers_));
+            after.at(signer) = static_cast<std::uint8_t>(std::min(silence_of(signer) + 1, most));
     }
     return after;
 }

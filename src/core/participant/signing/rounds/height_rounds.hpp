@@ -37,6 +37,7 @@ public:
 
     /// Returns the held block whose decision has this `vote_message`, or null.
     [[nodiscard]] const ProposedBlock* held(const Hash256& subject) const;
+    [[nodiscard]] const std::map<Hash256, ProposedBlock>& blocks() const { return blocks_; }
     /// Returns any held block, or null.
     [[nodiscard]] const ProposedBlock* any_held() const;
     /// Whether it lacks a block that has a quorum, or that a proposer has proposed in her turn up
@@ -53,6 +54,8 @@ public:
     [[nodiscard]] bool is_decided() const { return highest_quorum(VotePhase::commit) != nullptr; }
     /// Whether two blocks have seals or commit quorums, which only a faulty signer causes.
     [[nodiscard]] bool is_split() const;
+    /// Whether it has any vote but heartbeats.
+    [[nodiscard]] bool has_begun() const;
     /// Whether any signer has prepared, so that one may be locked.
     [[nodiscard]] bool may_have_lock() const;
 
@@ -70,6 +73,8 @@ public:
 
     /// Returns for how many heights a signer has been silent; 0 if she has any vote at this one.
     [[nodiscard]] std::size_t silence_of(std::size_t signer) const;
+    /// Whether the height before has ended without some signer's vote, as far as it knows.
+    [[nodiscard]] bool was_missed() const { return silence_ != Silence{}; }
     /// Returns the silence with which the next height begins, after this certificate.
     [[nodiscard]] Silence silence_after(const Certificate& certificate) const;
     /// Whether the height waits for this signer: she has not sealed a decided block, or has neither

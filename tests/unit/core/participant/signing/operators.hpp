@@ -224,6 +224,8 @@ public:
 
     std::string story;
     std::function<void()> after_action;
+    std::set<std::string_view>
+        only;  ///< the actions beside paying; if empty, the seed chooses them
 
 private:
     struct Action {
@@ -266,10 +268,13 @@ private:
             {"pay", &History::pay, true},
         });
         // A seed leaves out about half of the actions, so that rare ones meet more often.
+        const auto is_left_out = [&](std::size_t i) {
+            return only.empty() ? (left_out_ >> i & 1U) != 0 : !only.contains(actions.at(i).name);
+        };
         std::size_t drawn = 0;
         do {
             drawn = random_.index_below(actions.size());
-        } while ((left_out_ >> drawn & 1U) != 0 && actions.at(drawn).run != &History::pay);
+        } while (is_left_out(drawn) && actions.at(drawn).run != &History::pay);
         const Action& action = actions.at(drawn);
         const std::size_t member = random_.chance(1, 3) ? 0 : random_.index_below(Club::size);
         if (club_.members.at(member).is_gone || (action.needs_node && !club_.is_up(member))) return;

@@ -22,10 +22,14 @@ TEST(Operators, NoHistoryUndoesAFinalBlockOrNeedsMoreThanItsAdvice) {
     RecordProperty("forces", std::to_string(forces));
 }
 
-/// Tries a thousand seeds, beginning with one that is known to be near a find.
-bool is_found(Club::Faults faults, std::string_view breach, std::uint64_t first = 0) {
-    for (std::uint64_t seed = first; seed < first + 1'000; ++seed)
-        if (History{seed, faults}.live() == breach) return true;
+/// Tries a thousand seeds. With all actions, a rare breach needs several thousand.
+bool is_found(Club::Faults faults, std::string_view breach,
+              const std::set<std::string_view>& actions = {}) {
+    for (std::uint64_t seed = 0; seed < 1'000; ++seed) {
+        History history{seed, faults};
+        history.only = actions;
+        if (history.live() == breach) return true;
+    }
     return false;
 }
 
@@ -36,7 +40,8 @@ TEST(Operators, TheGeneratorFindsABackupThatSignsAtOnce) {
 
 TEST(Operators, TheGeneratorFindsAWithdrawalThatHasLostItsProposal) {
     EXPECT_TRUE(is_found({.forgets_left_proposals = true},
-                         "only force is left, although nothing was lost", 7444));
+                         "only force is left, although nothing was lost",
+                         {"stop", "force by mistake", "accept", "withdraw"}));
 }
 
 std::string refusal_of_change(Club& club, const std::vector<std::size_t>& list) {

@@ -204,6 +204,7 @@ TEST(Voter, VotesOnceInEachPhaseAndNeverInAnEarlierRound) {
     const Decision one = ada.new_block();
     const Decision other = ada.new_block();
     EXPECT_EQ(ada.vote(prepare, 1, one), std::nullopt);
+    EXPECT_EQ(ada.vote(commit, 1, one), no_quorum);
     ada.restart();
     EXPECT_EQ(ada.vote(prepare, 1, other), round_passed);
     ada.add_quorum(prepare, 0, other);
