@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/base/random.hpp"
 #include "core/participant/signing/vote_record.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
