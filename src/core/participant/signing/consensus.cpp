@@ -36,11 +36,7 @@ void Consensus::begin_height_after(Time now, BlockIndex block, const Certificate
                        proposed_->first == block);
     else if (works_since_)
         size_.note_other(payment_bytes_in(block), now - *works_since_);
-    // The mempool still has the payments of this block.
-    const bool is_next_full =
-        rounds() != nullptr && self_.pool.bytes() >= payment_bytes_in(block) + size_.limit();
-    const Duration gathering =
-        milliseconds(is_next_full ? 0 : static_cast<std::int64_t>(payments) - 1);
+    const Duration gathering = milliseconds(static_cast<std::int64_t>(payments) - 1);
     gathers_until_ = now + std::min(gathering, gathering_time_max);
     const HeightRounds* const ended = certificate.decision.is_handover() ? nullptr : rounds();
     reset_choice(ended != nullptr ? std::optional{ended->silence_after(certificate)}

@@ -13,7 +13,7 @@ inline constexpr Duration round_timeout = seconds(1);
 /// Learns how many bytes of payments a signer can propose, so that her block does not outlast its
 /// round (docs/design/signed.md, "Overload"). It is a policy of each signer, and no rule.
 ///
-/// Like TCP Vegas (Brakmo and Peterson, 1995), it tells the delay that a block causes from the
+/// It tells the delay that a block causes from the
 /// delay that distance causes: a small block shows the *base time* of a height, and what a larger
 /// one takes beyond that is its transfer. So far signers get large blocks, and narrow links small
 /// ones.
