@@ -2,6 +2,7 @@
 #include "core/participant/signing/voter.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace bezant {
 
@@ -228,7 +229,12 @@ bool Voter::has_passed(const Decision& decision) const {
 }
 
 bool Voter::has_closed_epoch() const {
-    return record_ && record_->is_closed(chain_.epochs().current().id);
+    if (const auto last = last_seal(chain_.epochs().current().id)) return last->is_closed;
+    for (const Certificate& handover : std::views::reverse(chain_.epochs().handovers())) {
+        if (handover.decision.is_forced()) break;
+        if (const auto last = last_seal(handover.decision.epoch)) return last->is_closed;
+    }
+    return false;
 }
 
 std::map<EpochId, LastSeal> Voter::seals_elsewhere() const {

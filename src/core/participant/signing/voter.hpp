@@ -103,7 +103,8 @@ public:
     [[nodiscard]] bool covers(const Decision& decision) const;
     /// Whether the key has voted at a later height of the decision's epoch.
     [[nodiscard]] bool has_passed(const Decision& decision) const;
-    /// Whether the key has left the present epoch by a consent.
+    /// Whether the key has left the present epoch by a consent, or the one from which ordinary
+    /// handovers have led here.
     [[nodiscard]] bool has_closed_epoch() const;
     /// Returns the key's last seals in the epochs that the chain does not have.
     [[nodiscard]] std::map<EpochId, LastSeal> seals_elsewhere() const;

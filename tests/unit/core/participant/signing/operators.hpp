@@ -157,7 +157,8 @@ private:
         const EpochId& epoch = chain.epochs().current().id;
         return std::ranges::count(club_.members, false, &Club::Member::is_gone) == 1 &&
                chain.voter().signs_alone() && chain.recovery().lost_epoch() &&
-               chain.voter().last_seal(epoch).value().height.value <= club_[i].height();
+               chain.voter().last_seal(epoch).value_or(LastSeal{}).height.value <=
+                   club_[i].height();
     }
 
     /// The member with the longest chain forces, as the manual says.

@@ -160,6 +160,20 @@ TEST(Voter, SignsNothingWithoutItsRecordOrOutsideTheList) {
     }
 }
 
+TEST(Voter, AHandoverOfSignersThatTheKeyHasLeftDoesNotBringItBack) {
+    OneKey ada;
+    Decision handover = ada.chain.next_decision();
+    ada.load({.key = OneKey::key(), .seals = {{handover.epoch, {{}, {}, true}}}});
+    handover.next = keys_of_members({0});
+    Block block = next_block(ada.state, ada.turn.now, {});
+    bind_block(block, handover);
+    ada.chain.connect(ada.turn, ada.chain.validate(ada.turn, {block, {handover}}).value(),
+                      OneKey::certificate_of(handover));
+    EXPECT_EQ(ada.voter.check_active(), unexpected{epoch_closed});
+    ada.voter.resume(ada.turn, {});
+    EXPECT_TRUE(ada.voter.check_active());
+}
+
 TEST(Voter, VotesOnlyForTheChildOfAStoredTip) {
     OneKey ada;
     const Decision old = ada.new_block();
