@@ -51,6 +51,12 @@ Summary::Stalls stalls_among(std::span<const Wait> waits, Time end, Duration sta
         ++stalls.count;
         stalls.total = stalls.total + span;
     };
+    // Signers end a stall with a small block, and confirm the older payments in the next ones.
+    for (auto later = oldest.rbegin(); later != oldest.rend(); ++later) {
+        const auto earlier = std::next(later);
+        if (earlier != oldest.rend() && later->first - earlier->first < seconds(5))
+            earlier->second = std::min(earlier->second, later->second);
+    }
     std::optional<Time> previous;
     for (const auto& [until, since] : oldest) {
         add(until - std::max(since, previous.value_or(since)));

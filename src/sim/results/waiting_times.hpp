@@ -21,9 +21,9 @@ struct Wait {
 [[nodiscard]] Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end);
 
 /// Finds the spans in which no wait ends, and counts those of `stall_min` or more. A span begins
-/// with the oldest of the waits that end it, but not before the previous end. The last one begins
-/// with the first wait after all ends. So a wait that others overtake makes no stall of their idle
-/// time.
+/// with the oldest of the waits that end it, or that follow with pauses below five seconds, but not
+/// before the previous end. The last one begins with the first wait after all ends. So a wait that
+/// others overtake makes no stall of their idle time.
 [[nodiscard]] Summary::Stalls stalls_among(std::span<const Wait> waits, Time end,
                                            Duration stall_min);
 

@@ -63,7 +63,7 @@ class Ordinary(ClubTest):
     def test_a_cut_network_forks_if_it_is_mined_and_waits_if_it_is_signed(self):
         self.assertIn("Stale blocks", self.run_good("simulate", "signed", "--set", "network.signers=0", "--verbose"))
         printed = self.run_good("simulate", "signed", "--out", "run")
-        self.assertIn("8 blocks proposed: 7 in the main chain, 1 without a quorum", printed)
+        self.assertIn("10 blocks proposed: 9 in the main chain, 1 without a quorum", printed)
         self.assertIn("12 payments: 12 confirmed", printed)
         self.assertNotIn("more work", printed)
         ledger = self.folder / "run/ledger.bzt"

@@ -64,6 +64,11 @@ TEST(Stalls, LastFromTheFirstPaymentOfAnOutageUntilItsEnd) {
               std::tuple(3U, seconds(30 + 7 + 20), seconds(30)));
 }
 
+TEST(Stalls, AreNotShortenedByASmallBlockThatHasOnlyAYoungPayment) {
+    const std::array waits{wait_of(10, 902), wait_of(500, 901), wait_of(890, 900)};
+    EXPECT_EQ(stalls_among(waits, Time{} + seconds(1'000), seconds(5)).longest, seconds(890));
+}
+
 TEST(Stalls, AreNotMadeOfIdleTimeByPaymentsThatOthersOvertake) {
     Random random{1};
     std::vector<Wait> waits;
