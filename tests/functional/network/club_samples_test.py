@@ -100,12 +100,7 @@ class ClubOf5295e556(SignedClub):
         again = self.wallet(f"send Mia 10 --idempotency-key top-up {ADA}")
         self.assert_contains(again, {"repeated": True, "txid": self.txid_of(ADA, "Top-up")}, "top-up")
         self.assertTrue(self.wallet(f"refund {self.txid_of(ADA, 'Beer')} {ADA}")["repeated"])
-        # After 300 days, the command cannot tell a repeat from a new year, and stops.
-        table = bezant(*f"wallet send --table expenses.csv --run May --json {ADA}".split(), *PASSWORD, folder=self.folder)
-        if table.returncode == 0:
-            self.assertEqual(json.loads(table.stdout)["txids"], [])
-        else:
-            self.assertIn("expenses.csv:2: a run of this name has paid this row", table.stderr)
+        self.assertEqual(self.wallet(f"send --table expenses.csv --run May {ADA}")["txids"], [])
         for each, link in zip(self.wallet(f"vouchers members.csv {ADA}"), self.links["vouchers"].values(), strict=True):
             self.assertIn(link.rpartition("&")[2], each["link"])  # the field `voucher`
         self.assert_released(ADA, "balance", "statement", "requests", "members")

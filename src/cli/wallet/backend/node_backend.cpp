@@ -121,7 +121,10 @@ public:
     Result<RunFacts> run_facts() override {
         const auto state = ask("getwalletinfo");
         if (!state) return unexpected{state.error()};
+        const auto chain = ask("getblockchaininfo");
+        if (!chain) return unexpected{chain.error()};
         RunFacts facts{.now = system::time_of_day(),
+                       .has_signed_blocks = !member_of(*chain, "signers").is_null(),
                        .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit")),
                        .currency = currency_in(*state)};
         if (member_of(*state, "time").is_null()) {

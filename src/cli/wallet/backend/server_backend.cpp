@@ -107,6 +107,7 @@ public:
         const std::optional<light::Finality>& finality = wallet_.stored().finality;
         return RunFacts{.now = time_of_day(),
                         .has_undone_blocks = finality && finality->epochs.is_forced_from({}),
+                        .has_signed_blocks = finality.has_value(),
                         .requests_left = decider().requests_left(),
                         .gap_limit = wallet_.keyring().gap_limit(),
                         .currency = rules().currency};

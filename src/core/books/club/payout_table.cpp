@@ -124,13 +124,18 @@ Error error_of_old_match(const std::string& where, const StatementRow& paid, con
 }
 
 /// Refuses an unpaid row whose amount its address got lately outside any known run: by a command
-/// without a name, on another device, or before the wallet was restored.
+/// without a name, on another device, or before the wallet was restored. A signed block may be
+/// misdated, so there all payouts since the last named one count, too.
 Result<void> check_nameless_payouts(std::span<const ListedPayout> table, const TablePlan& plan,
                                     const EarlierPayouts& all, const RunFacts& facts) {
     const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
     std::map<std::pair<std::string, Amount>, const StatementRow*> nameless;
+    const StatementRow* last_named = nullptr;  // the rows are in one statement, oldest first
     for (const auto& [key, each] : all)
-        if (each->run.empty() && each->time >= recent)
+        if (!each->run.empty()) last_named = std::max(last_named, each, std::less{});
+    for (const auto& [key, each] : all)
+        if (each->run.empty() &&
+            (each->time >= recent || (facts.has_signed_blocks && std::less{}(last_named, each))))
             nameless.insert({{each->address, each->amount}, each});
     for (const std::size_t position : plan.rows) {
         const auto& [where, payout] = table[position];
@@ -205,7 +210,8 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
         if (const auto found = newest_like(payout, earlier, facts); found != earlier.end()) {
             const StatementRow& paid = *found->second;
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
-            if (paid.time < earliest) return unexpected{error_of_old_match(where, paid, run)};
+            if (paid.time < earliest && (run.name.empty() || !facts.has_signed_blocks))
+                return unexpected{error_of_old_match(where, paid, run)};
             plan.remarks +=
                 fmt::format("{}: paid on {}, {}\n", where, paid.time, status_text(paid));
             earlier.erase(found);

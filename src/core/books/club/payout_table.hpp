@@ -48,7 +48,8 @@ struct TablePlan {
 ///
 /// It fails if a matched payment is stuck, if the wallet has too little money, and if it cannot
 /// tell whether a row was paid:
-/// - a matched payout is too old for a repeat (RunTerms::earliest);
+/// - a matched payout is too old for a repeat (RunTerms::earliest), unless the run has a name, and
+/// blocks are signed;
 /// - the row is unpaid and for a single request, whose address has got anything;
 /// - with a name, the row is unpaid, and the run has a payout that the table lacks. Or its address
 ///   got the same amount lately outside any run, unless the treasurer `may_repeat`;

@@ -160,6 +160,10 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
     EXPECT_EQ(rows_to_pay({}, 31), std::nullopt);
     EXPECT_EQ(rows_to_pay({"May"}, 31), 0U);
     EXPECT_EQ(rows_to_pay({"May"}, 365), std::nullopt);
+    const RunFacts misdated{.now = treasurer.world.now + seconds(86'400) * 400,
+                            .has_signed_blocks = true};
+    EXPECT_TRUE(plan_table(table, treasurer.statement(), {"May"}, misdated).value().rows.empty())
+        << "a signer's wrong clock has led to the advice to pay again";
     EXPECT_EQ(rows_to_pay({"June"}, 31), 2U);
     table[1].payout.amount = bezants(8);
     EXPECT_EQ(rows_to_pay({.may_repeat = true}, 31), std::nullopt);
@@ -172,6 +176,7 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
     EXPECT_EQ(rows_to_pay({"June"}, 1), std::nullopt) << "the same table, now with a name";
     EXPECT_EQ(rows_to_pay({"June", true}, 1), 1U);
     EXPECT_EQ(rows_to_pay({"June"}, 31), 1U);
+    EXPECT_FALSE(plan_table(table, treasurer.statement(), {"June"}, misdated));
 
     table = {{"1", {treasurer.member(3), bezants(3), "Refund"}}};
     const RunFacts forced{.now = treasurer.world.now, .has_undone_blocks = true};
