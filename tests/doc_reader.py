@@ -77,8 +77,7 @@ SCENES: dict[str, dict[str, list[str]]] = {
                 "bezant wallet balance": [until("bezant rpc --data two getbalance | grep 1.5")],
                 "bezant verify": [until("[ ! -e one/rpc.address ]")], "bezant replay": [until("[ ! -e three/rpc.address ]")]},
     "signed.md": {"bezant signers add": [CLUB, machine("ben", 7441), machine("cy", 7442), machine("dee", 7443),
-                                         "printf %s $PWD/chess > .bezant/last-club.txt"],
-                  "bezant signers show": [until("bezant signers show | grep 'reachable *4 of 4'")]},
+                                         "printf %s $PWD/chess > .bezant/last-club.txt"]},
 }
 
 

@@ -115,13 +115,32 @@ class ReleasedSignerTest(ClubTest):
             self.assert_lists_all_events(f"{name}.bzr")
             nodes[name] = self.start(name, follower, *nodes.values())
             self.wait_for(nodes[name], state="up_to_date", may_fail=1)
+            self.wait_for_status(nodes[name], 0)
         self.pay(nodes["ada"], 1, height=height + 1)
         self.wait_for(follower, blocks=height + 1, may_fail=1)
         self.assertNotIn("invalid", "".join(node.log() for node in nodes.values()))
         nodes["ben"].stop()
         with released("5295e556"):
-            self.assert_refused(INPUT, "own.key.votes", "node", "--data", "other", "--network", "club.toml",
+            self.assert_refused(INPUT, "own.key.", "node", "--data", "other", "--network", "club.toml",
                                 "--sign", "ben/own.key")
+
+    def test_an_upgraded_lone_signer_still_awaits_the_peer_that_she_has_had(self):
+        with released("5295e556"):
+            self.found("ada")
+            ada = self.start("ada")
+            ben = self.start("ben", ada)
+            self.join(ben)
+            self.pay(ada, 1, height=1)
+            self.wait_for(ben, blocks=1)
+            ben.stop()
+            ada.stop()
+        ada = self.start("ada")
+        self.wait_for(ada, state="alone", way_out="connect")
+        self.assertEqual([each["role"] for each in self.ask(ada, "getsigninginfo")["machines"]], ["signer", "admitted"])
+        with released("5295e556"):
+            self.start("ben", ada)
+        self.pay(ada, 1, height=2)
+        self.wait_for_status(ada, 0, "lone_signer")
 
     def test_old_and_new_signers_hand_over_in_both_directions_and_upgrade(self):
         with released("50e74a1"):

@@ -7,6 +7,7 @@
 
 #include "core/participant/messages/message_codec.hpp"
 #include "node/key_file.hpp"
+#include "system/entropy.hpp"
 #include "system/file_lock.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/private_file.hpp"
@@ -28,8 +29,14 @@ bool is_public(const Parameters& parameters) {
 NetworkLimits limits_for(const NodeOptions& options) {
     NetworkLimits limits = options.limits;
     limits.connection.message_bytes_max = message_bytes_max(options.parameters);
-    // A signer that starts must hear of later blocks within its `listening_time`.
-    if (options.parameters.is_signed()) limits.redial.unanswered = limits.redial.first;
+    if (options.parameters.is_signed()) {
+        // A signer that starts must hear of later blocks within its `listening_time`.
+        limits.redial.unanswered = limits.redial.first;
+        // Payments may wait for a dead link. The participant sends on each link in each
+        // `watch_interval`, so the link is gone, and can be made anew, ten seconds after it has
+        // died.
+        limits.connection.unacknowledged_time_max = seconds(7);
+    }
     // Connections beyond the participant's slots are peers for which it has not decided yet whom to
     // evict, and peers that are leaving. There must be more of them than one network group may
     // have, so that no group can keep others out.
@@ -40,6 +47,14 @@ NetworkLimits limits_for(const NodeOptions& options) {
 }
 
 std::filesystem::path store_folder(const NodeOptions& options) { return options.folder / "store"; }
+
+/// Whether a path's disk has less than 100 MB left, and less than a twentieth of its size.
+bool has_little_room(const std::filesystem::path& path) {
+    constexpr std::uintmax_t room_min = 100'000'000;
+    std::error_code unknown;
+    const std::filesystem::space_info space = std::filesystem::space(path, unknown);
+    return !unknown && space.available < std::min(room_min, space.capacity / 20);
+}
 
 /// Whether the book is saved whenever its `book_progress` changes.
 bool is_small(const AddressBook& book) { return book.size() <= addresses_per_message_max; }
@@ -64,6 +79,7 @@ DriverOptions driver_options(const NodeOptions& options, const Acceptors& accept
                          .hashes_per_second = options.hashes_per_second,
                          .hurries_when_overdue = options.hurries_when_overdue,
                          .role = options.role,
+                         .are_peers_named = options.are_peers_named,
                          .signing = {options.folder, options.signing_key}};
     chosen.has_met_other_miner = [&log] {
         log.of(LogCategory::node)
@@ -146,15 +162,17 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
              .listens_at = {}},
       ban_length_(options.ban_length),
       stopped_(std::move(stopped)),
-      tls_(identity, options.allowed_peers,
-           [this](const PublicKey& key) { log_.not_allowed(key); }),
+      tls_(
+          identity, options.allowed_peers, [this](const PublicKey& key) { log_.not_allowed(key); },
+          options.parameters.is_signed() ? system::fresh_number() | 1U : 1),
       driver_(std::move(driver)),
       bans_(driver_->database()),
       log_(log, driver_->archive()),
       network_(std::make_unique<Network>(executor, tls_, limits_for(options), *driver_,
                                          hooks(options.dial))),
       tidying_(executor),
-      watching_(executor) {}
+      watching_(executor),
+      signing_key_(options.signing_key) {}
 
 Node::~Node() { close(); }
 
@@ -162,6 +180,7 @@ Result<void> Node::begin(const NodeOptions& options) {
     about_.listens_at = network_->listens_at();
     log_.started(about_, participant().chain().height());
     if (driver_->database().was_torn()) log_.lost_last_write();
+    for (const std::filesystem::path& file : driver_->damaged_files()) log_.set_aside(file);
     if (const Recorder* recorder = driver_->recorder()) log_.recording_started(*recorder);
     driver_->add_listener(log_);
     if (options.index)
@@ -177,6 +196,7 @@ Result<void> Node::begin(const NodeOptions& options) {
         wallet_ = *std::move(wallet);
     }
     driver_->begin(*network_);
+    watch_disks();
     restore_pool();
     for (const PeerName& name : options.dial) network_->keep_dialling(name);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
@@ -211,6 +231,10 @@ Network::Hooks Node::hooks(const std::vector<PeerName>& named) {
                 [this, named](const PeerName& name, bool is_itself) {
                     if (!named.empty() && name == named.front())
                         driver_->note_first_peer(is_itself);
+                },
+            .copied =
+                [this](const PublicKey& key) {
+                    tell_of_machine(SigningInput::Kind::copy_seen, key, true);
                 }};
 }
 
@@ -310,14 +334,32 @@ void Node::watch_later() {
     watching_.expires_after(real(seconds(1)));
     watching_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive || is_closed_) return;
+        watch_disks();
         const Participant& unflushed = driver_->participant();
-        log_.note_status(status_of(unflushed, driver_->archive(), now(), role()));
+        const NodeStatus status = status_of(unflushed, driver_->archive(), now(), role());
+        log_.note_status(status);
+        log_.note_conditions(conditions_of(unflushed, status, now(), is_disk_low()));
+        if (const SignedChain* const chain = unflushed.signed_chain();
+            chain != nullptr && status.stall_reason != StallReason::listening)
+            log_.note_signers(summary_of_signers(*chain));
         if (wallet_) wallet_->watch();
         const std::size_t known = book_progress(unflushed.addresses());
         if (is_small(unflushed.addresses()) && std::exchange(saved_addresses_, known) != known)
             driver_->save_addresses();
         watch_later();
     });
+}
+
+/// The first look also tells the participant of a signed network which machine it is.
+void Node::watch_disks() {
+    const bool is_low = has_little_room(about_.data_folder) || has_little_room(signing_key_);
+    if (std::exchange(is_disk_low_, is_low) != is_low)
+        tell_of_machine(SigningInput::Kind::own_machine, about_.identity, is_low);
+}
+
+void Node::tell_of_machine(SigningInput::Kind kind, const PublicKey& identity, bool flag) {
+    if (driver_->archive().parameters().is_signed())
+        driver_->handle(SigningInput::of_machine(kind, Decoder{identity.view()}.u64("id"), flag));
 }
 
 void Node::stop() {

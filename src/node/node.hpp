@@ -30,7 +30,8 @@ struct NodeOptions {
     std::vector<NetworkAddress> listen_at;
     /// Whether peers are told where it listens, if `participant` has no address to advertise.
     bool advertises = false;
-    std::vector<PeerName> dial;  ///< peers to which connections are kept up
+    std::vector<PeerName> dial;    ///< peers to which connections are kept up
+    bool are_peers_named = false;  ///< by the operator, and not by the network file
     std::optional<std::vector<PublicKey>> allowed_peers;  ///< by default all peers are allowed
     ParticipantOptions participant{};
     NetworkLimits limits{};
@@ -73,6 +74,7 @@ public:
         driver_->ledger().each_coin(visit);
     }
     [[nodiscard]] NodeRole role() const override { return driver_->role(); }
+    [[nodiscard]] bool is_disk_low() const override { return is_disk_low_.value_or(false); }
     [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }
     void verify_together(std::span<const Transaction> payments) override {
@@ -120,6 +122,8 @@ private:
     void report_end(const PeerReport& peer, std::string_view why);
     void tidy_up_later();
     void watch_later();
+    void watch_disks();
+    void tell_of_machine(SigningInput::Kind kind, const PublicKey& identity, bool flag);
     void close();
 
     boost::asio::any_io_executor executor_;
@@ -137,6 +141,8 @@ private:
     std::optional<KeptPool> pool_;  ///< from when the node has begun
     boost::asio::steady_timer tidying_;
     boost::asio::steady_timer watching_;
+    std::filesystem::path signing_key_;
+    std::optional<bool> is_disk_low_;  ///< from the first look on
     std::size_t saved_addresses_ = 0;
     Lifetime lifetime_;
     bool is_closed_ = false;

@@ -3,6 +3,7 @@
 
 #include <spdlog/logger.h>
 
+#include <cctype>
 #include <cstdlib>
 
 #include "core/base/hex.hpp"
@@ -18,6 +19,13 @@ std::string key_text(const PublicKey& key) { return to_hex(key.view()); }
 
 std::string sender_text(const std::optional<PeerId>& from) {
     return from ? " of peer " + std::to_string(from->value) : "";
+}
+
+/// Returns a condition's name in capitals.
+std::string label_of(ConditionKind kind) {
+    std::string label{StandingCondition{kind}.name()};
+    for (char& each : label) each = static_cast<char>(std::toupper(each));
+    return label;
 }
 
 /// A peer that is to blame is disconnected. Other refusals cost it nothing, so they could fill the
@@ -171,9 +179,9 @@ void NodeLog::write(const TipMoved& notice) const {
 }
 
 void NodeLog::write(const BlockMined& notice) const {
-    log_.of(LogCategory::mining)
-        .info("{} block {}", archive_.parameters().is_signed() ? "proposed" : "mined",
-              name_of_block(notice.block));
+    const bool is_signed = archive_.parameters().is_signed();
+    log_.of(is_signed ? LogCategory::chain : LogCategory::mining)
+        .info("{} block {}", is_signed ? "proposed" : "mined", name_of_block(notice.block));
 }
 
 void NodeLog::write(const BlockRefused& notice) const {
@@ -225,26 +233,48 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
               name_of_payment(notice.held));
 }
 
-/// Warns every ten minutes while a flood lasts.
-void NodeLog::note_flood(std::size_t held_payments) {
-    seconds_to_flood_warning_ = std::max(seconds_to_flood_warning_ - 1, 0);
-    if (held_payments == 0 || seconds_to_flood_warning_ > 0) return;
-    seconds_to_flood_warning_ = 600;
+// A condition is logged once it has lasted for three looks, and again only after it was gone for
+// ten. `note_status` tells of a stall.
+void NodeLog::note_conditions(const std::vector<StandingCondition>& conditions) {
+    constexpr int looks_to_begin = 3;
+    constexpr int looks_to_end = 10;
+    spdlog::logger& log = log_.of(LogCategory::node);
+    auto earlier = std::exchange(conditions_, {});
+    for (const StandingCondition& each : conditions) {
+        if (each.kind == ConditionKind::stalled) continue;
+        auto before = earlier.extract({each.kind, each.machines});
+        Sightings seen = before ? before.mapped() : Sightings{};
+        if (!seen.is_logged && ++seen.count >= looks_to_begin) {
+            log.log(is_problem(each.kind) ? spdlog::level::warn : spdlog::level::info, "{}: {}",
+                    label_of(each.kind), each.advice);
+            seen.is_logged = true;
+            has_logged_problem_ = has_logged_problem_ || is_problem(each.kind);
+        }
+        conditions_[{each.kind, each.machines}] = seen.is_logged ? Sightings{0, true} : seen;
+    }
+    for (auto& [key, seen] : earlier)
+        if (seen.is_logged && ++seen.count < looks_to_end) conditions_[key] = seen;
+    const bool has_problem =
+        std::ranges::any_of(conditions, is_problem, &StandingCondition::kind) ||
+        std::ranges::any_of(conditions_,
+                            [](const auto& each) { return is_problem(each.first.first); });
+    if (!has_problem && std::exchange(has_logged_problem_, false)) log.info("all is well again");
+}
+
+// What has changed back by the next look is not worth a line.
+void NodeLog::note_signers(const std::string& summary) {
+    if (std::exchange(seen_signers_, summary) == summary &&
+        std::exchange(logged_signers_, summary) != summary)
+        log_.of(LogCategory::node).info(summary);
+}
+
+void NodeLog::set_aside(const std::filesystem::path& damaged) const {
     log_.of(LogCategory::node)
-        .warn(
-            "FLOOD: free payments have used up this signer's budget, so it holds {} of them; "
-            "each passes when its coins are old enough, and the newest blocks show who pays "
-            "so often",
-            held_payments);
+        .warn("a damaged file is now {}: check the disk; 'bezant status' says what else is needed",
+              damaged.string());
 }
 
 void NodeLog::note_status(const NodeStatus& status) {
-    note_flood(status.held_payments);
-    // What has changed back by the next look is not worth a line.
-    if (std::exchange(seen_signers_, status.signers) == status.signers &&
-        status.stall_reason != StallReason::listening &&
-        std::exchange(logged_signers_, status.signers) != status.signers)
-        log_.of(LogCategory::node).info(status.signers);
     // A node needs a moment to connect, and then to learn of newer blocks.
     const bool may_pass =
         status.state == NodeState::old_tip || status.state == NodeState::catching_up;
@@ -254,7 +284,6 @@ void NodeLog::note_status(const NodeStatus& status) {
     const bool is_news = !logged_ || logged_->state != status.state ||
                          logged_->stop != status.stop ||
                          logged_->stall_reason != status.stall_reason ||
-                         logged_->is_disputed != status.is_disputed ||
                          logged_->has_early_blocks != status.has_early_blocks;
     if (!is_news || same_states_ < patience || status.stall_reason == StallReason::listening)
         return;
@@ -264,9 +293,8 @@ void NodeLog::note_status(const NodeStatus& status) {
     if (had_other_clock && status.state != NodeState::alone &&
         status.state != NodeState::clock_differs)
         log.info("this machine's clock agrees with those of the peers again");
-    log.log(status.needs_operator || status.is_disputed ? spdlog::level::warn : spdlog::level::info,
-            "state {}{}{}", to_text(status.state), status.advice.empty() ? "" : ": ",
-            status.advice);
+    log.log(status.needs_operator ? spdlog::level::warn : spdlog::level::info, "state {}{}{}",
+            to_text(status.state), status.advice.empty() ? "" : ": ", status.advice);
     logged_ = status;
 }
 

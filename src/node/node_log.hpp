@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <filesystem>
 #include <map>
 #include <set>
 
@@ -25,8 +26,11 @@ public:
     void wallet_password_refused() override;
 
     void started(const NodeAbout& about, Height height) const;
-    /// Logs a status that has changed. Call it once a second.
+    // These three log what has changed, and lasts. Call them once a second.
     void note_status(const NodeStatus& status);
+    void note_conditions(const std::vector<StandingCondition>& conditions);
+    void note_signers(const std::string& summary);
+    void set_aside(const std::filesystem::path& damaged) const;
     void stopped() const;
     void recording_started(const Recorder& recorder) const;
     /// Logs that the previous run's last write was incomplete and has been discarded.
@@ -51,7 +55,6 @@ public:
     void banned(const PeerReport& peer, Misconduct why) const;
 
 private:
-    void note_flood(std::size_t held_payments);
     void write(const TipMoved& notice) const;
     void write(const BlockMined& notice) const;
     void write(const BlockRefused& notice) const;
@@ -79,7 +82,13 @@ private:
     std::string seen_signers_;
     std::string logged_signers_;
     NodeState seen_state_{};
-    int seconds_to_flood_warning_ = 0;
+    /// How often in a row a condition was seen or, once it is logged, was not.
+    struct Sightings {
+        int count = 0;
+        bool is_logged = false;
+    };
+    std::map<std::pair<ConditionKind, std::vector<MachineId>>, Sightings> conditions_;
+    bool has_logged_problem_ = false;
     int same_states_ = 0;             ///< how often in a row it was seen
     std::set<std::string> refusing_;  ///< peers whose last connection ended at once
 };

@@ -4,24 +4,15 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
-#include <cstdlib>
 #include <optional>
 
 #include "core/base/hex.hpp"
 #include "core/books/node_policy.hpp"
 #include "core/rules/header_rules.hpp"
+#include "node/signed_advice.hpp"
 
 namespace bezant::node {
 namespace {
-
-/// Returns "40 s", "3 min" or "23 h 59 min", without the sign.
-std::string span_text(std::int64_t signed_seconds) {
-    const std::int64_t count = std::abs(signed_seconds);
-    const std::int64_t minutes = (count + 30) / 60;
-    if (count < 120) return fmt::format("{} s", count);
-    return minutes < 60 ? fmt::format("{} min", minutes)
-                        : fmt::format("{} h {} min", minutes / 60, minutes % 60);
-}
 
 std::string clock_text(Time now) {
     return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC",

@@ -43,9 +43,7 @@ struct NodeStatus {
     bool has_early_blocks = false;
     SigningStop stop = SigningStop::none;
     StallReason stall_reason = StallReason::none;
-    bool is_disputed = false;  ///< a peer follows a forced handover that was not accepted here
-    std::string signers{};     ///< for the log: the epoch, who is reachable, and what is pending
-    std::size_t held_payments = 0;  ///< see FloodGate
+    bool is_disputed = false;  ///< see Disputes::has_second_chain
 
     /// Whether blocks are not signed, but those that the node has are not in doubt.
     [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }

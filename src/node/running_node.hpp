@@ -14,7 +14,7 @@
 #include "core/participant/effects.hpp"
 #include "core/participant/event.hpp"
 #include "core/participant/participant.hpp"
-#include "node/node_status.hpp"
+#include "node/conditions.hpp"
 #include "node/peers/peer_name.hpp"
 
 namespace bezant::store {
@@ -55,6 +55,7 @@ struct PeerReport {
     bool has_accepted = false;
     /// How many young inbound connections with this key have replaced each other before it.
     std::uint32_t replacements = 0;
+    std::uint64_t serial = 0;  ///< see OpenStream
 };
 
 /// A banned host.
@@ -107,6 +108,11 @@ public:
     [[nodiscard]] virtual NodeRole role() const { return NodeRole::member; }
     [[nodiscard]] NodeStatus status() const {
         return status_of(participant(), archive(), now(), role());
+    }
+    /// Whether the disk of its data or of its key is nearly full.
+    [[nodiscard]] virtual bool is_disk_low() const { return false; }
+    [[nodiscard]] std::vector<StandingCondition> conditions() const {
+        return conditions_of(participant(), status(), now(), is_disk_low());
     }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.

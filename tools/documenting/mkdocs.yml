@@ -56,6 +56,7 @@ nav:
       - Promises and their tests: safety.md
       - Consensus: design/consensus.md
       - Signed blocks: design/signed.md
+      - The club's machines: design/machines.md
       - Network: design/network.md
       - Relay: design/relay.md
       - Mempool and mining: design/pool-and-mining.md

@@ -75,7 +75,7 @@ function Standing({ state, isSilent }: Watched): ReactNode {
   if (!state) return null;
   const { blocks, headers } = state.chain;
   const notes = {
-    up_to_date: state.chain.signers && state.chain.advice ? "the node has a warning" : "",
+    up_to_date: state.chain.conditions.some(({ problem }) => problem) ? "the node has a warning" : "",
     catching_up: state.chain.signers ? "catching up" : `catching up: ${Math.floor((100 * blocks) / headers)} %`,
     alone: lacksPeers(state.chain) ? "no peer" : "",
     old_tip: "no new blocks",

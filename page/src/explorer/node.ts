@@ -46,12 +46,20 @@ export interface ChainInfo {
   /** These three are only on a signed network. */
   signers?: string[];
   reachable?: string[];
-  /** How many more signers may fail; negative if payments would wait. */
+  /** How many more machines may fail; negative if payments would wait. */
   may_fail?: number;
   /** These are only on a network with a unit of its own. */
   title?: string;
   unit?: string;
   reserve?: string;
+  advice: string;
+  conditions: Condition[];
+}
+
+/** What an operator should know for as long as it lasts. One that is no problem is only a note. */
+export interface Condition {
+  name: string;
+  problem: boolean;
   advice: string;
 }
 

@@ -24,7 +24,11 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
       <section className="card">
         <h2>{titleOf(state)}</h2>
         <p>{storyOf(state)}</p>
-        {chain.advice !== "" && <p className="advice">{sentenceOf(chain.advice)}</p>}
+        {chain.conditions.map(({ problem, advice }) => (
+          <p key={advice} className={problem ? "advice is-problem" : "advice"}>
+            {sentenceOf(advice)}
+          </p>
+        ))}
       </section>
       <section className="card" aria-label="The node">
         <dl className="values">

@@ -18,15 +18,12 @@
 #include "core/text/shell_word.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
-#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::cli {
 
 namespace {
-
-constexpr Duration answer_wait_max = seconds(900);
 
 std::filesystem::path data_folder(const NodeLocation& location, const ChosenNetwork& network) {
     return location.data.empty() ? network.data_folder() : std::filesystem::path{location.data};
@@ -37,7 +34,7 @@ rpc::CallTarget target_of(const NodeLocation& location, const ChosenNetwork& net
                           const std::string& cookie) {
     rpc::CallTarget target{.host = "127.0.0.1", .port = network.call_port(), .cookie = cookie};
     if (const auto written = rpc::AddressFile::read(data_folder(location, network))) {
-        target.host = rpc::to_text(written->host);
+        target.host = to_text(written->host);
         target.port = written->port;
     }
     if (!location.host.empty()) target.host = location.host;
@@ -94,7 +91,8 @@ Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwor
             cookie.error().what,
             "check that the node is running, and name its --network, or its folder with --data");
     }
-    auto node = rpc::HttpClient::connect(target_of(location, network, *cookie), answer_wait_max);
+    auto node =
+        rpc::HttpClient::connect(target_of(location, network, *cookie), location.answer_wait_max);
     if (node) return *std::move(node);
     return environment(node.error().what,
                        "check that the node is running, and name its port with --rpc-port");

@@ -23,6 +23,7 @@ struct NodeLocation {
     std::string host;
     std::uint16_t port = 0;
     std::uint32_t wait = 0;
+    Duration answer_wait_max = seconds(900);  ///< no flag
 };
 void add_node_location(CLI::App& app, NodeLocation& location);
 

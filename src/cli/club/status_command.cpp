@@ -2,12 +2,14 @@
 // `bezant status`: says on one screen whether a node is well, and what to do if not.
 #include <fmt/format.h>
 
+#include <chrono>
+
 #include "cli/client/node_answer.hpp"
 #include "cli/client/node_call.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/network/club_folder.hpp"
-#include "cli/network/signers/signer_list.hpp"
+#include "cli/network/signers/signers.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "study/report/wrapped_text.hpp"
@@ -15,6 +17,8 @@
 namespace bezant::cli {
 
 namespace {
+
+constexpr std::int64_t patience_seconds = 10;
 
 /// What a node says. A part that it does not have, such as a wallet, is null.
 struct NodeAnswers {
@@ -28,7 +32,12 @@ struct NodeAnswers {
 };
 
 Result<NodeAnswers> answers_of(rpc::HttpClient& node) {
+    const auto began = std::chrono::steady_clock::now();
     const auto chain = call(node, "getblockchaininfo");
+    if (!chain && chain.error().kind == ErrorKind::environment &&
+        std::chrono::steady_clock::now() - began >= std::chrono::seconds{patience_seconds})
+        return unexpected{environment_error("the node runs, but does not answer",
+                                            "check its machine, and restart it")};
     if (!chain) return unexpected{chain.error()};
     const auto ask = [&](std::string_view method) {
         return json_or_null(call(node, method).value_or(""));
@@ -40,22 +49,26 @@ Result<NodeAnswers> answers_of(rpc::HttpClient& node) {
                         {},
                         {},
                         call(node, "getconnectioncount").value_or("?")};
-    if (!text_in(answers.chain, "reserve").empty()) answers.coins = ask("gettxoutsetinfo");
     if (!member_of(answers.chain, "signers").is_null()) answers.signing = ask("getsigninginfo");
+    if (!text_in(answers.chain, "reserve").empty()) answers.coins = ask("gettxoutsetinfo");
     return answers;
 }
 
-/// Returns what is wrong, each with what to do.
+/// Returns the advice on the node's conditions that are problems, or on those that are not.
+json::array advice_on_conditions(const json::value& chain, bool of_problems) {
+    json::array texts;
+    for (const json::value& each : items_of(member_of(chain, "conditions")))
+        if (member_of(each, "problem") == json::value(of_problems))
+            texts.push_back(member_of(each, "advice"));
+    return texts;
+}
+
+/// Returns what is wrong with the node or its wallet, each with what to do.
 json::array problems_in(const NodeAnswers& answers) {
-    json::array problems;
+    json::array problems = advice_on_conditions(answers.chain, true);
     const std::string advice = text_in(answers.chain, "advice");
-    if (!advice.empty()) problems.emplace_back(advice);
-    if (advice.empty() && text_in(answers.chain, "state") != "up_to_date")
-        problems.emplace_back("the node is not up to date; look again in a minute");
-    if (const auto held = count_in(answers.chain, "held_payments"); held > 0)
-        problems.emplace_back(fmt::format(
-            "somebody makes too many free payments, so {} are held; they pass by themselves",
-            held));
+    // An older node has no list of conditions.
+    if (problems.empty() && !advice.empty()) problems.emplace_back(advice);
     // The wallet repeats the node's advice.
     for (const json::value& warning : items_of(member_of(answers.wallet, "warnings")))
         if (warning.is_string() &&
@@ -67,7 +80,7 @@ json::array problems_in(const NodeAnswers& answers) {
 std::string signers_text(const json::value& chain) {
     const std::size_t all = items_of(member_of(chain, "signers")).size();
     const std::int64_t spare = count_in(chain, "may_fail");
-    if (all == 1 && spare == 0) return "1; payments wait while its machine is off";
+    if (all == 1 && spare == 0) return "1";
     const std::string reachable =
         fmt::format("{} of {} answer", items_of(member_of(chain, "reachable")).size(), all);
     if (spare < 0) return reachable + "; payments wait";
@@ -85,6 +98,8 @@ void print_facts(const NodeAnswers& answers) {
     if (!member_of(chain, "signers").is_null()) print_fact("signers", signers_text(chain));
     if (const std::string key = text_in(answers.signing, "key"); !key.empty())
         print_fact("signer key", key);
+    print_machines(answers.signing);
+    print_changes(answers.signing);
     const json::value& mine = member_of(answers.balances, "mine");
     if (const auto own = amount_in(mine, "trusted")) {
         const Amount change = amount_in(mine, "change").value_or(Amount{});
@@ -96,6 +111,8 @@ void print_facts(const NodeAnswers& answers) {
     }
     if (const auto others = amount_in(answers.coins, "in_circulation"))
         print_fact("members have", fmt::format("{} {}", to_text(*others), unit));
+    for (const json::value& each : advice_on_conditions(chain, false))
+        print_fact("note", each.get_string());
     if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())
         print_fact("invitation", link);
 }
@@ -109,9 +126,13 @@ ExitCode show_status(const NodeLocation& location, bool is_json) {
     if (!answers) return print_failure(answers.error());
     const json::array problems = problems_in(*answers);
     if (is_json) {
-        print_result(
-            true, {{"well", problems.empty()}, {"problems", problems}, {"chain", answers->chain}},
-            {});
+        print_result(true,
+                     {{"well", problems.empty()},
+                      {"problems", problems},
+                      {"notes", advice_on_conditions(answers->chain, false)},
+                      {"machines", member_of(answers->signing, "machines")},
+                      {"chain", answers->chain}},
+                     {});
     } else {
         fmt::print("{}\n", problems.empty() ? "All is well." : "Something needs you:");
         for (const json::value& each : problems)
@@ -128,10 +149,13 @@ Command add_status(CLI::App& program) {
     CLI::App* app = program.add_subcommand(
         "status", "Say whether a club or a node is well, and what to do if not");
     const auto location = std::make_shared<NodeLocation>();
+    location->answer_wait_max = seconds(patience_seconds);
     const auto is_json = std::make_shared<bool>();
     add_json_flag(*app, *is_json);
     add_node_location(*app, *location);
-    app->footer("It ends with the exit code 1 if something is wrong.\nExample: bezant status");
+    app->footer(
+        "It ends with the exit code 1 if something stops or endangers payments now.\nExample: "
+        "bezant status");
     return {app, [location, is_json] { return show_status(*location, *is_json); }};
 }
 

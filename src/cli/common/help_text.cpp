@@ -20,7 +20,8 @@ struct CommandGroup {
 };
 
 /// The headings under which --help lists commands. The first three are those of the README. A
-/// command that is not named here stands under "Commands".
+/// command that is not named here stands under "Commands". Those with an empty heading are not
+/// listed.
 constexpr auto command_groups = std::to_array<CommandGroup>({
     {"bezant", "Teach and learn", "simulate site class lab"},
     {"bezant", "Do research", "sweep verify show bench"},
@@ -34,10 +35,11 @@ constexpr auto command_groups = std::to_array<CommandGroup>({
     {"wallet", "Back up and repair", "backup recover rescan"},
     {"wallet", "Sign offline", "export prepare sign submit"},
     {"wallet", "Prove an address", "sign-message verify-message"},
-    {"signers", "Look and set up", "show key"},
-    {"signers", "Change the signers", "add remove renew"},
-    {"signers", "Approve a change in a file", "change approve submit"},
-    {"signers", "After an accident", "resume force accept"},
+    {"signers", "Look", "show"},
+    {"signers", "Change the signers", "add replace remove"},
+    {"signers", "Say which other machines count", "admit drop"},
+    {"signers", "After an accident", "resume force accept return"},
+    {"signers", "", "key renew change approve submit"},
 });
 
 /// Prints --help: descriptions are wrapped to fit the terminal, and options show only a placeholder
@@ -102,7 +104,7 @@ private:
             for (const std::string& name : CLI::detail::split(group.names, ' ')) {
                 if (std::erase(left, name) > 0) present.push_back(name);
             }
-            add(group.title, present);
+            if (!group.title.empty()) add(group.title, present);
         }
         add("Commands", left);
         return text;

@@ -25,7 +25,6 @@
 #include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/client/address_file.hpp"
-#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
 #include "node/rpc/http/http_server.hpp"
 #include "node/stratum/stratum_server.hpp"
@@ -123,8 +122,7 @@ Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, nod
     access.cookie = cookie->text();
     options->guessed = [&log](const Host& host, std::uint64_t count) {
         log.of(node::LogCategory::rpc)
-            .warn("a call from {} had a wrong password or cookie; {} so far", rpc::to_text(host),
-                  count);
+            .warn("a call from {} had a wrong password or cookie; {} so far", to_text(host), count);
     };
     auto server = rpc::serve_node(loop, node, access, *options);
     if (!server) {

@@ -187,8 +187,9 @@ void print_signing_key(const node::RunningNode& node) {
     std::string text = fmt::format("Key of this machine: {}\n", to_hex(key.view()));
     if (!position_in(chain->epochs().current().signers, key)) {
         text += fmt::format(
+            "To make it one of the club's machines, a signer runs: bezant signers admit {}\n"
             "To make it a signer, each signer who approves runs: bezant signers add {}\n",
-            to_hex(key.view()));
+            machine_id_text(chain->machines().own().value().id), to_hex(key.view()));
     }
     node::NonblockingOutput{stdout}.write(text);
 }

@@ -147,6 +147,7 @@ Result<void> add_addresses(const NodeFlags& flags, const ChosenNetwork& network,
     if (listen->empty() && !flags.no_listen && !flags.empty_lists.contains("listen"))
         options.listen_at = default_listening(network);
     if (!flags.connect.empty() || flags.empty_lists.contains("connect")) options.dial.clear();
+    options.are_peers_named = !flags.connect.empty();
     for (const std::string& text : flags.connect) {
         const auto name = peer_named(text, network.peer_port());
         if (!name)

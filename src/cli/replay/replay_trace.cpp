@@ -28,10 +28,11 @@ std::string name_of(const Archive& archive, TransactionIndex payment) {
 
 std::string_view name_of(TimerKind kind) {
     constexpr std::array names{
-        "announce_payments", "request_timeout", "ping",        "refresh_template", "fee_floor",
-        "tend_peers",        "send_addresses",  "sign",        "fetch_signed",     "listen",
-        "tell_keys",         "end_round",       "flush_votes", "end_hold"};
-    static_assert(names.size() == static_cast<std::size_t>(TimerKind::end_hold) + 1);
+        "announce_payments", "request_timeout", "ping",           "refresh_template",
+        "fee_floor",         "tend_peers",      "send_addresses", "sign",
+        "fetch_signed",      "listen",          "tell_keys",      "end_round",
+        "flush_votes",       "end_hold",        "watch_peers",    "tell_reports"};
+    static_assert(names.size() == static_cast<std::size_t>(TimerKind::tell_reports) + 1);
     return names[static_cast<std::size_t>(kind)];
 }
 
@@ -115,9 +116,10 @@ struct EventWords {
                            name_of(archive, event.block));
     }
     std::string operator()(const SigningInput& event) const {
-        constexpr std::array names{"conflict", "record", "consent", "change",  "force", "resume",
-                                   "evidence", "notes",  "await",   "approve", "serve"};
-        static_assert(names.size() == static_cast<std::size_t>(SigningInput::Kind::serve) + 1);
+        constexpr std::array names{"conflict", "record",      "consent", "change",   "force",
+                                   "resume",   "evidence",    "notes",   "await",    "approve",
+                                   "serve",    "own_machine", "admit",   "copy_seen"};
+        static_assert(names.size() == static_cast<std::size_t>(SigningInput::Kind::copy_seen) + 1);
         return fmt::format("signing: {}", names.at(static_cast<std::size_t>(event.kind)));
     }
     std::string operator()(const LedgerTimeSet& event) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
 #include <type_traits>
 #include <vector>
 
@@ -29,6 +30,19 @@ template <class Read>
     std::vector<std::invoke_result_t<Read, Decoder&>> items;
     for (std::uint64_t left = in.number(field, count_max); left > 0 && !in.failed(); --left)
         items.push_back(read(in));
+    return items;
+}
+
+/// Reads a count and so many pairs, whose keys must rise.
+template <class Read>
+[[nodiscard]] auto read_map(Decoder& in, std::string_view field, std::size_t count_max, Read read) {
+    using Pair = std::invoke_result_t<Read, Decoder&>;
+    std::map<typename Pair::first_type, typename Pair::second_type> items;
+    for (std::uint64_t left = in.number(field, count_max); left > 0 && !in.failed(); --left) {
+        Pair pair = read(in);
+        if (items.lower_bound(pair.first) != items.end()) in.fail(DecodeReason::bad_value, field);
+        items.insert(std::move(pair));
+    }
     return items;
 }
 

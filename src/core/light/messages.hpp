@@ -85,7 +85,7 @@ struct Status {
         std::optional<std::vector<Certificate>> handovers{};  ///< all, unless it is in that epoch
         std::vector<Certificate> evidence{};
         std::optional<Signers> awaited{};  ///< if payments have waited too long
-        bool is_disputed = false;          ///< a peer of the server follows a forced handover
+        bool is_disputed = false;          ///< the server has seen signs of a second chain
     };
     std::optional<Signing> signing{};
 };

@@ -73,9 +73,9 @@ constexpr auto wordings = std::to_array<Wording>({
     {"no_server", phrase_id("this wallet has no server; open an invitation")},
     {"conflict",
      phrase_id("signers have signed two different chains, so this wallet counts no further block; "
-               "tell your club, which must name new signers"),
-     "{detail}, so this wallet counts no further block; tell your club, which must name new "
-     "signers"},
+               "ask your club for its newest invitation, and accept that"),
+     "{detail}, so this wallet counts no further block; ask your club for its newest invitation, "
+     "and accept that"},
     {"weak_chain",
      phrase_id("the chain has too little work, less than the invitation names or the wallet has "
                "seen, so no payment counts as confirmed; use another server")},

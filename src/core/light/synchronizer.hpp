@@ -133,6 +133,10 @@ public:
     [[nodiscard]] std::optional<HandoverTerms> handover() const;
     /// Follows that chain, unless it undoes more payments than the owner has seen.
     [[nodiscard]] Result<void> accept_handover(std::size_t undone);
+    /// Returns the terms of leaving the last forced handover, if the chain has one.
+    [[nodiscard]] std::optional<HandoverTerms> withdrawal() const;
+    /// Leaves that handover, and fetches the chain of the signers before it anew.
+    void withdraw_handover();
     [[nodiscard]] std::optional<ConflictProof> proof() const;
 
 private:
@@ -196,6 +200,8 @@ private:
     [[nodiscard]] GetStatus::Shown shown() const;
     [[nodiscard]] Verdict take_epochs(Server server, const GetStatus& question,
                                       const Status& status);
+    [[nodiscard]] std::vector<TransactionId> payments_above(Height height,
+                                                            const HeaderChain* kept) const;
     void look_for_conflict(std::vector<Certificate> known, std::span<const Certificate> given);
     [[nodiscard]] std::optional<ProblemKind> objection_to(const Epochs& theirs,
                                                           const GetStatus& question,

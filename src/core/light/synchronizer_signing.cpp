@@ -172,16 +172,23 @@ void Synchronizer::consider(const std::string& epoch) {
         if (!session.has_lied()) session = {};
 }
 
+/// Returns the payments in the chain's blocks above a height, but for the blocks that are `kept`.
+std::vector<TransactionId> Synchronizer::payments_above(Height height,
+                                                        const HeaderChain* kept) const {
+    const auto is_above = [&](const Sighting& seen) {
+        return seen.height > height && chain().has({seen.height, seen.block}) &&
+               (kept == nullptr || !kept->has({seen.height, seen.block}));
+    };
+    std::vector<TransactionId> ids;
+    for (const auto& [id, payment] : stored_.payments)
+        if (std::ranges::any_of(payment.sightings, is_above)) ids.push_back(id);
+    return ids;
+}
+
 std::optional<HandoverTerms> Synchronizer::handover() const {
     if (!offer_) return std::nullopt;
-    HandoverTerms terms{offer_->finality.epochs.current().signers, {}};
-    const auto is_undone = [&](const Sighting& seen) {
-        return seen.height > offer_->fork && chain().has({seen.height, seen.block}) &&
-               !offer_->chain.has({seen.height, seen.block});
-    };
-    for (const auto& [id, payment] : stored_.payments)
-        if (std::ranges::any_of(payment.sightings, is_undone)) terms.undone.push_back(id);
-    return terms;
+    return HandoverTerms{offer_->finality.epochs.current().signers,
+                         payments_above(offer_->fork, &offer_->chain)};
 }
 
 Result<void> Synchronizer::accept_handover(std::size_t undone) {
@@ -193,6 +200,26 @@ Result<void> Synchronizer::accept_handover(std::size_t undone) {
     forget_above(Height{0});
     consider({});
     return {};
+}
+
+std::optional<HandoverTerms> Synchronizer::withdrawal() const {
+    const Certificate* const forced =
+        stored_.finality ? stored_.finality->epochs.last_forced() : nullptr;
+    if (forced == nullptr) return std::nullopt;
+    return HandoverTerms{stored_.finality.value().epochs.find(forced->decision.epoch)->signers,
+                         payments_above(Height{forced->decision.block.height.value - 1}, nullptr)};
+}
+
+// It begins like a wallet that was invited to the earlier epoch, so retired keys cannot fool it.
+void Synchronizer::withdraw_handover() {
+    Finality& own = stored_.finality.value();
+    const Epoch& earlier = *own.epochs.find(own.epochs.last_forced()->decision.epoch);
+    own = {.epochs = Epochs{stored_.parameters},
+           .invited = earlier.first == Height{1} ? "" : epoch_name(earlier.id),
+           .conflict = own.conflict};
+    stored_.chain = HeaderChain{stored_.parameters};
+    consider({});
+    rescan();
 }
 
 std::optional<ConflictProof> Synchronizer::proof() const {

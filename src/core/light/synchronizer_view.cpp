@@ -195,7 +195,10 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
     add(keyring_.has_old_gap_limit(), ProblemKind::old_gap_limit);
     add(books().has_cheap_confirmations(), ProblemKind::cheap_confirmations);
-    add(books().has_held_payment(now), ProblemKind::held);
+    const bool awaits_signers = std::ranges::any_of(sessions_, [](const Session& each) {
+        return each.status && each.status->signing && each.status->signing->awaited;
+    });
+    add(!awaits_signers && books().has_held_payment(now), ProblemKind::held);
     add(std::ranges::any_of(books().waiting(),
                             [&](const PaymentFacts* payment) {
                                 return payment->sightings.empty() && !is_delivered(payment->id) &&

@@ -11,6 +11,7 @@
 #include "core/base/strong_integer.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/block.hpp"
+#include "core/ledger/codec.hpp"
 #include "core/participant/addresses/network_address.hpp"
 #include "core/participant/message.hpp"
 
@@ -35,6 +36,8 @@ enum class TimerKind : std::uint8_t {
     end_round,          ///< wish to leave a round of signers
     flush_votes,        ///< send the votes that were withheld from peers
     end_hold,           ///< look whether a payment that was held in a flood may pass
+    watch_peers,        ///< ask the peers of a signed network for their clocks
+    tell_reports,       ///< tell them the reports of machines that have changed
 };
 
 struct Timer {
@@ -66,7 +69,7 @@ struct PeerConnected {
     /// peer are ignored.
     std::optional<NetworkAddress> address{};
     /// The same in all connections with one node, also after a restart; 0 if the driver cannot tell
-    /// nodes apart. Only a signer uses it.
+    /// nodes apart. Only a signed network uses it.
     std::uint64_t identity = 0;
 };
 struct PeerDisconnected {
@@ -133,9 +136,15 @@ struct LedgerTimeSet {
 /// Whom a lone signer must hear after a start, before it signs.
 enum class AwaitedPeer : std::uint8_t {
     nobody,  ///< its operator says that there is no other node
-    known,   ///< a peer of an earlier run, if it has had any
+    known,   ///< a machine of the club that it has had as a peer, if there is any
     named,   ///< one of those, or a peer that its operator has named
     any,     ///< a named peer has answered, perhaps on a connection that it has made itself
+};
+
+/// What a driver knows of its machine.
+struct OwnMachine {
+    std::uint64_t id = 0;  ///< as its peers have it in PeerConnected
+    bool is_disk_low = false;
 };
 
 /// What a driver gives a participant of a signed network
@@ -158,6 +167,9 @@ struct SigningInput {
                 ///< say
         approve,  ///< an order: the Signers of a list that the key is to approve
         serve,    ///< the URL at which the node serves wallets, or no bytes; whenever it changes
+        own_machine,  ///< the fields of an OwnMachine, after all files, and whenever they change
+        admit,        ///< an order: a machine's id, and a flag that is 0 to drop it
+        copy_seen,    ///< a machine's id, and a flag that is 1: two running nodes have that id
     };
 
     Kind kind{};
@@ -165,6 +177,12 @@ struct SigningInput {
 
     [[nodiscard]] static SigningInput awaiting(AwaitedPeer peer) {
         return {Kind::await, {static_cast<Byte>(peer)}};
+    }
+    /// Returns an input of the kind `own_machine`, `admit` or `copy_seen`.
+    [[nodiscard]] static SigningInput of_machine(Kind kind, std::uint64_t id, bool flag) {
+        SigningInput input{kind};
+        Encoder{input.bytes}.fields(id, static_cast<std::uint8_t>(flag));
+        return input;
     }
 };
 

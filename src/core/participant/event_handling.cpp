@@ -62,6 +62,8 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
         case TimerKind::end_round:
         case TimerKind::flush_votes:
         case TimerKind::end_hold:
+        case TimerKind::watch_peers:
+        case TimerKind::tell_reports:
             return;
     }
 }

@@ -2,6 +2,7 @@
 #include "core/rules/epochs.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace bezant {
 
@@ -46,6 +47,12 @@ bool Epochs::is_forced_from(Height height) const {
     return std::ranges::any_of(handovers_, [&](const Certificate& each) {
         return each.decision.is_forced() && each.decision.block.height >= height;
     });
+}
+
+const Certificate* Epochs::last_forced() const {
+    for (const Certificate& each : std::views::reverse(handovers_))
+        if (each.decision.is_forced()) return &each;
+    return nullptr;
 }
 
 std::span<const PublicKey> Epochs::list_for(const Decision& decision) const {

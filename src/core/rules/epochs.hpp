@@ -41,6 +41,8 @@ public:
     [[nodiscard]] const Epoch* named(std::string_view name) const;
     /// Whether a handover at or above this height is forced.
     [[nodiscard]] bool is_forced_from(Height height) const;
+    /// Returns the last forced handover, or null.
+    [[nodiscard]] const Certificate* last_forced() const;
 
     // These three take a certificate of any of the epochs, and refuse others.
     /// Whether it has enough votes, true or not.

@@ -66,9 +66,15 @@ SignerChange decode_signer_change(Decoder& in) {
     return SignerChange::decode(in, read_flag(in, "has rounds") ? 2 : 1);
 }
 
-void Consent::encode(Encoder& out) const { write_list(out, handovers); }
+void Consent::encode(Encoder& out) const {
+    write_list(out, handovers);
+    if (withdrawn) out.fields(*withdrawn);
+}
 
-Consent Consent::decode(Decoder& in) { return {decode_handovers(in)}; }
+Consent Consent::decode(Decoder& in, std::uint32_t version) {
+    return {decode_handovers(in),
+            version > 1 ? std::optional{in.fixed<EpochId>("withdrawn")} : std::nullopt};
+}
 
 Signers ConflictProof::culprits() const {
     const auto epochs = Epochs{parameters}.replaced_by(handovers);

@@ -50,10 +50,14 @@ void encode(Encoder& out, const SignerChange& change);
 struct Consent {
     static constexpr FileMagic magic{0x89, 'B', 'Z', 'A', '\r', '\n', 0x1a, '\n'};
 
-    std::vector<Certificate> handovers;
+    static constexpr std::uint32_t latest_version = 2;
 
+    std::vector<Certificate> handovers;
+    std::optional<EpochId> withdrawn{};  ///< a later forced epoch, which the node is to leave
+
+    [[nodiscard]] std::uint32_t version() const { return withdrawn ? 2 : 1; }
     void encode(Encoder& out) const;
-    [[nodiscard]] static Consent decode(Decoder& in);
+    [[nodiscard]] static Consent decode(Decoder& in, std::uint32_t version);
 };
 
 /// All that a stranger needs to see that keys have signed two blocks for one height.

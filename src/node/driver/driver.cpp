@@ -126,11 +126,10 @@ void Driver::begin(PeerLinks& links) {
     links_ = &links;
     handle(Started{});
     const bool signs = !options_.signing.key.empty();
-    const NodeRole role = options_.role;
     if (signs)
-        handle(SigningInput::awaiting(role == NodeRole::only_node  ? AwaitedPeer::nobody
-                                      : role == NodeRole::newcomer ? AwaitedPeer::named
-                                                                   : AwaitedPeer::known));
+        handle(SigningInput::awaiting(options_.role == NodeRole::only_node ? AwaitedPeer::nobody
+                                      : options_.are_peers_named           ? AwaitedPeer::named
+                                                                           : AwaitedPeer::known));
     for (const SigningInput& file : std::exchange(kept_files_, {})) handle(file);
     if (signs) handle(MiningSwitched{true});
 }

@@ -38,6 +38,7 @@ struct DriverOptions {
     /// difficulty most, so limited miners recover from a fast one, and never raise it by this.
     bool hurries_when_overdue = false;
     NodeRole role = NodeRole::member;  ///< at its start
+    bool are_peers_named = false;      ///< so a lone signer awaits one of them
     /// Called when a block of a peer ends the role `only_node`.
     std::function<void()> has_met_other_miner = [] {};
     /// Where to record what enters the participant; by default nothing is recorded.
@@ -100,6 +101,9 @@ public:
     void mine(unsigned threads);
     /// See RunningNode.
     [[nodiscard]] bool withholds_work() const;
+    [[nodiscard]] const std::vector<std::filesystem::path>& damaged_files() const {
+        return options_.signing.damaged;
+    }
     [[nodiscard]] NodeRole role() const;
     /// Notes that the first of the named peers has answered. Only with it does a chain begin.
     void note_first_peer(bool is_itself);

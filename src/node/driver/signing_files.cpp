@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/driver/signing_files.hpp"
 
+#include <algorithm>
+
 #include "core/participant/signing/signer_notes.hpp"
 #include "core/participant/signing/vote_record.hpp"
 #include "core/rules/signer_files.hpp"
@@ -16,15 +18,35 @@ bool belongs_to_key(SigningInput::Kind kind) {
     return kind == SigningInput::Kind::record || kind == SigningInput::Kind::notes;
 }
 
-bool is_intact(const SigningInput& file, const PublicKey& signer) {
-    if (file.kind == SigningInput::Kind::conflict)
-        return content_in<ConflictProof>(file.bytes).has_value();
-    if (file.kind == SigningInput::Kind::consent)
-        return content_in<Consent>(file.bytes).has_value();
-    if (file.kind == SigningInput::Kind::notes)
-        return content_in<SignerNotes>(file.bytes).has_value();
-    const auto record = content_in<VoteRecord>(file.bytes);
-    return record && record->key == signer;
+/// Returns whether a file is whole. It fails for one that an operator must not lose.
+template <class Content>
+Result<bool> is_intact(const std::filesystem::path& path, ByteView file) {
+    const auto content = content_in<Content>(file);
+    if (content || content.error().reason != DecodeReason::bad_version) return content.has_value();
+    return unexpected{
+        input_error(path.string() + " is of a newer release", "start that release again")};
+}
+
+/// Returns the bytes that the participant gets of a file, or nothing if it is damaged.
+Result<std::optional<Bytes>> read_intact(const std::filesystem::path& path,
+                                         SigningInput::Kind kind) {
+    using enum SigningInput::Kind;
+    auto bytes = system::read_file(path, signing_file_bytes_max * (kind == record ? 3 : 1));
+    if (!bytes) return unexpected{bytes.error()};
+    if (kind == record && !is_newer_vote_file(*bytes))
+        bytes = record_in_vote_file(*bytes).value_or(Bytes{});
+    const auto intact = kind == conflict  ? is_intact<ConflictProof>(path, *bytes)
+                        : kind == consent ? is_intact<Consent>(path, *bytes)
+                        : kind == notes   ? is_intact<SignerNotes>(path, *bytes)
+                                          : is_intact<VoteRecord>(path, *bytes);
+    if (!intact) return unexpected{intact.error()};
+    return *intact ? std::optional{*std::move(bytes)} : std::nullopt;
+}
+
+Result<void> rename_damaged(const std::filesystem::path& from, const std::filesystem::path& to) {
+    if (system::rename_file(from, to, system::Existing::replace)) return {};
+    return unexpected{environment_error(from.string() + " is damaged, and cannot be renamed",
+                                        "check the file's owner and the disk")};
 }
 
 }  // namespace
@@ -36,28 +58,49 @@ std::filesystem::path SigningFiles::path_of(SigningInput::Kind kind) const {
     return folder / (kind == SigningInput::Kind::conflict ? "conflict.bzc" : "consent");
 }
 
+/// Writes the record of this start, and returns it. A folder that cannot be written must stop the
+/// start, and not the first payment.
+Result<Bytes> SigningFiles::renew_record(const PublicKey& signer, const Bytes& stored,
+                                         bool is_in_doubt) {
+    VoteRecord record = content_in<VoteRecord>(stored).value_or(VoteRecord{signer});
+    if (record.key != signer)
+        return unexpected{
+            input_error(path_of(SigningInput::Kind::record).string() + " is of another key",
+                        "put each key beside its own files")};
+    if ((stored.empty() || is_in_doubt) && record.suspension == Suspension::none)
+        record.suspension = Suspension::no_record;
+    const SigningInput file{SigningInput::Kind::record, file_with(record)};
+    if (const auto written = write(file); !written) return unexpected{written.error()};
+    return file.bytes;
+}
+
+// A missing record suspends the key by itself. Any other damaged file keeps its name until the
+// suspension is on the disk, because it may have been all that stopped the key.
 Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) {
     using enum SigningInput::Kind;
     std::vector<SigningInput> files;
+    std::vector<SigningInput::Kind> broken;
     for (const SigningInput::Kind kind : {conflict, notes, record, consent}) {
         if (belongs_to_key(kind) && key.empty()) continue;
-        const std::filesystem::path path = path_of(kind);
-        if (system::is_taken(path)) {
-            auto bytes = system::read_file(path, signing_file_bytes_max * (kind == record ? 3 : 1));
-            if (!bytes) return unexpected{bytes.error()};
-            if (kind == record) bytes = record_in_vote_file(*bytes).value_or(Bytes{});
-            files.push_back({kind, *std::move(bytes)});
-            if (!is_intact(files.back(), signer))
-                return unexpected{input_error(
-                    path.string() + " is damaged, or of another key",
-                    "move it away; 'bezant signers show' then says what else is needed")};
-        } else if (kind == record) {
-            files.push_back({kind, file_with(VoteRecord{signer, Suspension::no_record})});
-        }
-        // A folder that cannot be written must stop the start, and not the first payment.
-        if (const auto written = kind == record ? write(files.back()) : Result<void>{}; !written)
-            return unexpected{written.error()};
+        const bool exists = system::is_taken(path_of(kind));
+        auto bytes = exists ? read_intact(path_of(kind), kind) : std::optional<Bytes>{};
+        if (!bytes) return unexpected{bytes.error()};
+        if (exists && !*bytes) broken.push_back(kind);
+        if (*bytes || kind == record) files.push_back({kind, std::move(*bytes).value_or(Bytes{})});
     }
+    const auto set_aside = [this](SigningInput::Kind kind) {
+        return rename_damaged(path_of(kind), damaged.emplace_back(path_of(kind) += ".damaged"));
+    };
+    if (std::erase(broken, record) > 0)
+        if (const auto renamed = set_aside(record); !renamed) return unexpected{renamed.error()};
+    if (const auto kept = std::ranges::find(files, record, &SigningInput::kind);
+        kept != files.end()) {
+        auto renewed = renew_record(signer, kept->bytes, !broken.empty());
+        if (!renewed) return unexpected{renewed.error()};
+        kept->bytes = *std::move(renewed);
+    }
+    for (const SigningInput::Kind kind : broken)
+        if (const auto renamed = set_aside(kind); !renamed) return unexpected{renamed.error()};
     return files;
 }
 

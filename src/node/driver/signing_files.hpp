@@ -19,13 +19,21 @@ struct SigningFiles {
     std::filesystem::path folder;     ///< of the node
     std::filesystem::path key{};      ///< empty if the node does not sign
     std::optional<VoteFile> votes{};  ///< from the first write of the record on
+    std::vector<std::filesystem::path>
+        damaged{};  ///< the new names of those that `read` has set aside
 
     [[nodiscard]] std::filesystem::path path_of(SigningInput::Kind kind) const;
     /// Returns what the participant is given after its start. A key without a record gets one that
-    /// suspends it. The record is written again, in the newest version.
+    /// suspends it. The record is written again, in the newest version. A damaged file gets the
+    /// ending .damaged, counts as missing, and suspends the key, too. A file of another key or of a
+    /// newer release is an error.
     [[nodiscard]] Result<std::vector<SigningInput>> read(const PublicKey& signer);
     /// When this succeeds, the file is on the disk.
     [[nodiscard]] Result<void> write(const SigningInput& file);
+
+private:
+    [[nodiscard]] Result<Bytes> renew_record(const PublicKey& signer, const Bytes& stored,
+                                             bool is_in_doubt);
 };
 
 /// Reads a signer's key, which must exist.

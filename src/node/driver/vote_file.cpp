@@ -102,4 +102,11 @@ std::optional<Bytes> record_in_vote_file(ByteView file) {
     return Bytes{newest->record.begin(), newest->record.end()};
 }
 
+bool is_newer_vote_file(ByteView file) {
+    Decoder in{file};
+    read_beginning(in, file, VoteRecord::magic, slotted_version);
+    return in.failed() && in.error().value().reason == DecodeReason::bad_version &&
+           !decode_slot(file, 1);
+}
+
 }  // namespace bezant::node

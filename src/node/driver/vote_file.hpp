@@ -41,5 +41,7 @@ private:
 /// Returns the newest record in the bytes of such a file, or nothing if they are damaged anywhere
 /// but in the slot of the last write. A file of version 1 or 2 is the record itself.
 [[nodiscard]] std::optional<Bytes> record_in_vote_file(ByteView file);
+/// Whether it has no intact slot, and begins like a record of a version that is not known yet.
+[[nodiscard]] bool is_newer_vote_file(ByteView file);
 
 }  // namespace bezant::node

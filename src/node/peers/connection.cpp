@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/peers/connection.hpp"
 
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <array>
 #include <boost/asio/as_tuple.hpp>
@@ -38,6 +41,21 @@ std::string_view text_of(FrameError error) {
                                       : "it sent a message that is too long";
 }
 
+/// Lets the system end a connection on which the peer's host acknowledges nothing for so long, as
+/// when a laptop has a new address. Pings allow a busy node twenty minutes.
+void watch_for_lost_host(int socket, [[maybe_unused]] Duration limit) {
+    const auto set = [&](int level, int name, std::int64_t value) {
+        const int number = static_cast<int>(value);
+        (void)::setsockopt(socket, level, name, &number, sizeof(number));
+    };
+    set(SOL_SOCKET, SO_KEEPALIVE, 1);
+#ifdef TCP_USER_TIMEOUT
+    set(IPPROTO_TCP, TCP_KEEPIDLE, 30);
+    set(IPPROTO_TCP, TCP_KEEPINTVL, 10);
+    set(IPPROTO_TCP, TCP_USER_TIMEOUT, limit.microseconds / 1'000);
+#endif
+}
+
 /// Waits until the timer is cancelled.
 Task<> wait_for(Signal& signal) {
     signal.expires_at(Signal::time_point::max());
@@ -57,6 +75,7 @@ Connection::Connection(TlsStream stream, const PeerReport& about, const Connecti
       watch_timer_(stream_.get_executor()) {}
 
 void Connection::start() {
+    watch_for_lost_host(stream_.next_layer().native_handle(), limits_.unacknowledged_time_max);
     spawn(executor(), [self = shared_from_this()] { return self->read_all(); });
     spawn(executor(), [self = shared_from_this()] { return self->write_all(); });
     spawn(executor(), [self = shared_from_this()] { return self->watch(); });

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "node/peers/frame_reader.hpp"
 #include "node/peers/send_queue.hpp"
@@ -17,6 +18,8 @@ namespace bezant::node {
 
 /// Limits on the memory and time that one connection may cost.
 struct ConnectionLimits {
+    /// How long the peer's host may leave sent bytes unacknowledged.
+    Duration unacknowledged_time_max = seconds(60);
     std::size_t message_bytes_max = 0;  ///< longest message that is accepted
     /// A peer is disconnected when more than this is queued for it, in addition to one message of
     /// the greatest length. An honest peer stays below: queued blocks and payments take only the
@@ -73,6 +76,12 @@ public:
 
     [[nodiscard]] const PeerReport& about() const { return about_; }
     void note_acceptance() { about_.has_accepted = true; }
+    /// Notes that another run of the peer has connected. Returns whether this one has sent anything
+    /// since that happened last, so that both are running.
+    bool note_other_run() {
+        return std::exchange(received_at_other_run_, about_.bytes_received).value_or(UINT64_MAX) <
+               about_.bytes_received;
+    }
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -101,6 +110,7 @@ private:
     ConnectionLimits limits_;
     Owner* owner_;
 
+    std::optional<std::uint64_t> received_at_other_run_;
     FrameReader reader_;
     std::optional<Clock::time_point> message_began_;
 

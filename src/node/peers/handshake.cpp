@@ -28,20 +28,6 @@ void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
 #endif
 }
 
-/// Lets the system end a connection after a minute in which the peer's host has acknowledged
-/// nothing, as when a laptop has a new address. Pings allow a busy node twenty minutes.
-void watch_for_lost_host(tcp::socket& socket) {
-    const auto set = [&](int level, int name, int value) {
-        (void)::setsockopt(socket.native_handle(), level, name, &value, sizeof(value));
-    };
-    set(SOL_SOCKET, SO_KEEPALIVE, 1);
-#ifdef TCP_USER_TIMEOUT
-    set(IPPROTO_TCP, TCP_KEEPIDLE, 30);
-    set(IPPROTO_TCP, TCP_KEEPINTVL, 10);
-    set(IPPROTO_TCP, TCP_USER_TIMEOUT, 60'000);
-#endif
-}
-
 Error failure_to_connect(const boost::system::error_code& failure) {
     namespace error = boost::asio::error;
     if (failure == error::connection_refused)
@@ -68,7 +54,6 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
                             Duration limit) {
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay{true}, ignored);
-    watch_for_lost_host(socket);
     bound_unsent_bytes(socket);
     TlsStream stream = context.stream(std::move(socket));
     const auto role = outbound ? TlsStream::client : TlsStream::server;
@@ -82,7 +67,8 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
     if (*identity == context.identity())
         co_return unexpected{environment_error(
             std::string{context.is_own_connection(stream, outbound) ? is_this_node : is_a_copy})};
-    co_return OpenStream{.stream = std::move(stream), .identity = *identity};
+    const std::uint64_t serial = peer_serial(stream);
+    co_return OpenStream{.stream = std::move(stream), .identity = *identity, .serial = serial};
 }
 
 Task<Handshake> dial(TlsContext& context, tcp::endpoint endpoint, Duration connect_limit,

@@ -14,6 +14,8 @@ namespace bezant::node {
 struct OpenStream {
     TlsStream stream;
     PublicKey identity;
+    std::uint64_t serial =
+        0;  ///< of its certificate; a node of a signed network draws it at each start
 };
 
 /// An open stream, or why the handshake failed, for the log. The reason never contains text that

@@ -137,7 +137,9 @@ const ConnectionRefusal* Network::reason_to_refuse_inbound(const NetworkAddress&
 
 void Network::report_failure(const NetworkAddress& address, std::string_view why) const {
     hooks_.refused(address, why);
-    if (why == is_a_copy) hooks_.turned_down(address, why);
+    if (why != is_a_copy) return;
+    hooks_.turned_down(address, why);
+    hooks_.copied(tls_.identity());
 }
 
 Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
@@ -282,6 +284,8 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
         if (replacements >= 4) hooks_.turned_down(old.address, is_a_copy);
         if (!should_replace(*twin->second, outbound)) {
             hooks_.refused(address, "already connected to this node");
+            if (stream.serial != old.serial && twin->second->note_other_run())
+                hooks_.copied(stream.identity);
             return std::nullopt;
         }
         close_connection(twin->first, replaced);
@@ -296,7 +300,8 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
                                                 .identity = stream.identity,
                                                 .connected_at = system::time_of_day(),
                                                 .dialled_as = name,
-                                                .replacements = replacements},
+                                                .replacements = replacements,
+                                                .serial = stream.serial},
                                      limits_.connection, owner);
     connections_.emplace(peer, connection);
     connection->start();

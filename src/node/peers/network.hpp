@@ -52,6 +52,8 @@ public:
             [](auto&&...) {};
         /// A peer that the operator has named has answered, and may be this node.
         std::function<void(const PeerName&, bool is_itself)> reached = [](auto&&...) {};
+        /// Two running nodes have this key, which may be this node's.
+        std::function<void(const PublicKey&)> copied = [](auto&&...) {};
     };
 
     /// One of the reasons that `closed` gives.

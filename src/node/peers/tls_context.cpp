@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/peers/tls_context.hpp"
 
+#include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
@@ -45,10 +46,10 @@ Key private_key(const SecretSeed& seed) {
 }
 
 /// Makes a minimal certificate, which only states the key and is signed by it.
-Certificate self_signed(EVP_PKEY* key) {
+Certificate self_signed(EVP_PKEY* key, std::uint64_t serial) {
     Certificate made{X509_new()};
     bool good = made != nullptr && X509_set_version(made.get(), certificate_version_3) == 1 &&
-                ASN1_INTEGER_set(X509_get_serialNumber(made.get()), 1) == 1;
+                ASN1_INTEGER_set_uint64(X509_get_serialNumber(made.get()), serial) == 1;
     good = good && ASN1_TIME_set_string_X509(X509_getm_notBefore(made.get()), not_before) == 1 &&
            ASN1_TIME_set_string_X509(X509_getm_notAfter(made.get()), not_after) == 1;
     good = good && X509_set_pubkey(made.get(), key) == 1 && X509_sign(made.get(), key, nullptr) > 0;
@@ -96,19 +97,19 @@ int choose_protocol(SSL* session, const unsigned char** chosen, unsigned char* l
 }  // namespace
 
 TlsContext::TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed,
-                       Refused refused)
+                       Refused refused, std::uint64_t serial)
     : identity_(SigningKey::from_seed(key).public_key()),
       allowed_(std::move(allowed)),
       refused_(std::move(refused)),
       context_(boost::asio::ssl::context::tls) {
-    set_certificate(key);
+    set_certificate(key, serial);
     require_newest_version();
     check_certificates();
 }
 
-void TlsContext::set_certificate(const SecretSeed& key) {
+void TlsContext::set_certificate(const SecretSeed& key, std::uint64_t serial) {
     const Key secret = private_key(key);
-    const Certificate certificate = self_signed(secret.get());
+    const Certificate certificate = self_signed(secret.get(), serial);
     SSL_CTX* context = context_.native_handle();
     const bool good = SSL_CTX_use_certificate(context, certificate.get()) == 1 &&
                       SSL_CTX_use_PrivateKey(context, secret.get()) == 1;
@@ -166,6 +167,14 @@ std::optional<PublicKey> peer_identity(TlsStream& stream) {
     SSL_get0_alpn_selected(session, &name, &length);
     if (!std::ranges::equal(ByteView{name, length}, protocol_name)) return std::nullopt;
     return key_in(SSL_get0_peer_certificate(session));
+}
+
+std::uint64_t peer_serial(TlsStream& stream) {
+    const X509* const certificate = SSL_get0_peer_certificate(stream.native_handle());
+    std::uint64_t serial = 0;
+    if (ASN1_INTEGER_get_uint64(&serial, X509_get0_serialNumber(certificate)) == 1) return serial;
+    ERR_clear_error();
+    return 0;
 }
 
 std::optional<std::string_view> refusal_in(const boost::system::error_code& failure) {

@@ -25,9 +25,9 @@ public:
     using Refused = std::function<void(const PublicKey&)>;
 
     /// If `allowed` is given, the handshake fails with every peer whose key is not in it, and
-    /// `refused` is told the key.
+    /// `refused` is told the key. The certificate has this serial number.
     TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed,
-               Refused refused = {});
+               Refused refused = {}, std::uint64_t serial = 1);
     TlsContext(const TlsContext&) = delete;
     TlsContext& operator=(const TlsContext&) = delete;
     ~TlsContext() = default;
@@ -45,7 +45,7 @@ public:
     [[nodiscard]] bool is_own_connection(TlsStream& stream, bool outbound);
 
 private:
-    void set_certificate(const SecretSeed& key);
+    void set_certificate(const SecretSeed& key, std::uint64_t serial);
     void require_newest_version();
     void check_certificates();
 
@@ -59,6 +59,8 @@ private:
 /// Returns the key that the peer has proved to own in the handshake, or nothing if the peer is not
 /// a Bezant node.
 [[nodiscard]] std::optional<PublicKey> peer_identity(TlsStream& stream);
+/// Returns the serial number of that peer's certificate, or 0 if it is no u64.
+[[nodiscard]] std::uint64_t peer_serial(TlsStream& stream);
 
 /// Returns why a peer has refused this node, if the failure is an alert that says so.
 [[nodiscard]] std::optional<std::string_view> refusal_in(const boost::system::error_code& failure);

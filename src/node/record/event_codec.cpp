@@ -150,7 +150,7 @@ Event read_message(Decoder& in, Archive& archive) {
 
 Event read_timer(Decoder& in) {
     const std::uint8_t kind = in.u8("timer kind");
-    if (kind > static_cast<std::uint8_t>(TimerKind::end_hold))
+    if (kind > static_cast<std::uint8_t>(TimerKind::tell_reports))
         in.fail(DecodeReason::bad_value, "timer kind");
     return TimerFired{{.kind = static_cast<TimerKind>(kind), .peer = PeerId{in.u32("peer")}}};
 }
@@ -193,7 +193,7 @@ Event read_block_set_aside(Decoder& in, const Archive& archive) {
 
 Event read_signing_input(Decoder& in) {
     const auto kind =
-        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::serve));
+        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::copy_seen));
     const ByteView bytes = in.raw(in.size("input length", 1), "input");
     return SigningInput{static_cast<SigningInput::Kind>(kind), {bytes.begin(), bytes.end()}};
 }

@@ -26,7 +26,7 @@ A node answers calls on loopback, over HTTP/1.1 with keep-alive and pipelining. 
 | `GET /api/start` | an object with `kind` (always `node`), `version` and `network`, for this page | none |
 | `GET /rest/…` | [public data](#rest) | none |
 | `GET /metrics` | metrics for Prometheus | none |
-| `GET /health` | status 200 while the node answers, with its [`state` and `advice`](node-reference.md#the-state-of-a-node) | none |
+| `GET /health` | status 200 while the node answers, with its [`state`, `advice` and `conditions`](node-reference.md#the-state-of-a-node) | none |
 
 `HEAD` gets the headers of the answer to `GET`. HTTP/1.0 works, too.
 

@@ -101,8 +101,8 @@ light::Status::Signing Answers::reply_to(const light::GetStatus::Shown& shown) {
     const SignedChain& chain = *participant_.signed_chain();
     light::Status::Signing reply{.evidence = chain.consensus().evidence(shown.certificates)};
     if (shown.epoch != chain.epochs().current().id) reply.handovers = chain.epochs().handovers();
-    if (chain.is_late(node_.now())) reply.awaited = chain.awaited();
-    reply.is_disputed = chain.peers().follow_other_signers();
+    if (chain.awaits_signers(node_.now())) reply.awaited = chain.awaited();
+    reply.is_disputed = chain.disputes().has_second_chain();
     return reply;
 }
 

@@ -73,6 +73,8 @@ public:
     /// Returns whether it knows which of its addresses were paid: it is up to date, or has been
     /// with a peer, and has heard of no missing block since.
     [[nodiscard]] bool knows_its_addresses() const;
+    /// Whether a payment of the wallet waits for the flood gate, and not for signers.
+    [[nodiscard]] bool has_held_payment() const;
     /// Returns sentences that say why the balance may be wrong, and what to do.
     [[nodiscard]] std::vector<std::string> warnings() const;
     /// Returns the fee rate that a stuck payment lacked, if a peer still demands it; otherwise 0.

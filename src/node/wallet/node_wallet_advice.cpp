@@ -45,6 +45,11 @@ std::optional<std::string> NodeWallet::doubt() const {
            "downloaded it or, if that chain no longer exists, run 'bezant wallet rescan'";
 }
 
+bool NodeWallet::has_held_payment() const {
+    return books().has_held_payment(options_.clock()) &&
+           !driver_.participant().signed_chain()->awaits_signers(system::time_of_day());
+}
+
 bool NodeWallet::knows_its_addresses() const {
     return state() <= (was_up_to_date_ ? WalletState::unsure : WalletState::up_to_date);
 }
@@ -56,7 +61,7 @@ std::vector<std::string> NodeWallet::warnings() const {
         node.only_waits() || (node.is_disputed && !node.needs_operator))
         all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
-    if (books().has_held_payment(options_.clock())) all.emplace_back(held_payment_warning);
+    if (has_held_payment()) all.emplace_back(held_payment_warning);
     if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
         all.emplace_back(
             has_secret() ? "there may be more money: keys are missing that this wallet may have "

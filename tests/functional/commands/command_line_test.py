@@ -204,6 +204,7 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         run("signers key", "ben.key")
         run("signers show", "--wallet", "mia.bzw")
         for words in (["show"], ["add", "ben.key", "--yes"], ["remove", "ben.key", "--yes"], ["resume", "--yes"],
+                      ["replace", "01234567", "ada/ada.key", "--yes"], ["admit", "0" * 16], ["drop", "0" * 16],
                       ["change", "next.bzh", "--signer", "ada/ada.key", "--signer", "ben.key"], ["renew", "--yes"],
                       ["force", "--signer", "ada/ada.key", "--yes"]):
             run("signers " + words[0], *words[1:], *node)
@@ -211,6 +212,9 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         epoch = self.rpc("getsigninginfo")["epoch"]
         run("signers accept", epoch, "--yes", *node)
         run("signers accept", epoch, "--yes", "--wallet", "mia.bzw")
+        run("signers return", "--yes", "--wallet", "mia.bzw")
+        self.run_good("signers", "force", "--signer", "ada/ada.key", "--yes", *node)
+        run("signers return", "--yes", *node)
         self.node.stop()
         run("verify", "ada/data")
 

@@ -49,6 +49,11 @@ class TextsTest(ProgramTest):
             self.assertCountEqual(sum(self.groups_in_help(*command).values(), []), names)
         self.assertNotIn("Commands", self.groups_in_help("wallet"), "give each a group in src/cli/common/help_text.cpp")
 
+    def test_the_help_of_signers_lists_only_what_a_club_needs(self):
+        self.assertCountEqual(sum(self.groups_in_help("signers").values(), []),
+                              "show add replace remove admit drop resume force accept return".split())
+        self.assertIn("next.bzh", self.run_good("signers", "submit", "--help"))
+
     def test_help_is_a_command_too(self):
         for command in ([], ["node"], ["wallet"], ["wallet", "send"], ["bench", "sim"], ["help"]):
             self.assertEqual(self.run_good("help", *command), self.run_good(*command, "--help"))

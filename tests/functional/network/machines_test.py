@@ -109,7 +109,7 @@ class Club(MachinesTest):
         self.wait_for(self.member("dee", invitation), epoch=epoch, blocks=2)
         cy = self.machine("cy", "--join", invitation, "--serve-wallets", "127.0.0.1:0", "--connect", ben.address)
         astray = self.member("eve", invitation.replace(epoch, "0" * 32))
-        self.wait_for(cy, disputed=True)
+        wait_until(lambda: self.ask(cy, "getconnectioncount") > 0, "Cy has a peer")
         cy.wait_for(rf"warn.*lacks the epoch {epoch}")
         self.assertEqual(len(self.ask(cy, "getblock", self.at(cy, "rpc", "getbestblockhash").strip())["tx"]), 2)
         self.assertNotEqual(self.ask(cy, "getsigninginfo")["epoch"], epoch)

@@ -19,13 +19,14 @@ from terminal import Terminal  # noqa: E402
 
 
 class LoneSigner(ClubTest):
-    """Ada signs, and names no peer. Ben's node only dials hers."""
+    """Ada signs, and names no peer. Ben's node is admitted, and only dials hers."""
 
     def setUp(self):
         super().setUp()
         self.found("ada")
         self.ada = self.start("ada")
         self.ben = self.start("ben", self.ada)
+        self.admit(self.ada, self.ben)
         self.join(self.ben)
         self.pay(self.ada, 20)
         self.wait_for(self.ben, blocks=1)
@@ -140,7 +141,7 @@ class LoneSigner(ClubTest):
         self.force(ben, "ben")
         ada = self.start("ada", ben)
         self.wait_for(ada, stop="other_signers", way_out="accept")
-        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, .*lacks signed blocks.*signers force")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If the club has not, .*lacks signed blocks")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
 
     def withdraw_beside_a_forced_peer(self):
@@ -155,24 +156,14 @@ class LoneSigner(ClubTest):
 
     def test_a_withdrawn_force_was_advised_to_resume_beside_a_forced_peer(self):
         ada = self.withdraw_beside_a_forced_peer()
-        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If you have withdrawn it, let each peer .* withdraw")
-        self.assert_refused(INPUT, "let that peer withdraw", "signers", "resume", "--yes", "--data", "ada/data")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "If you have withdrawn it, let the owner of .* return")
+        self.assert_refused(INPUT, "let that peer run", "signers", "resume", "--yes", "--data", "ada/data")
 
-    def test_a_signer_who_has_banned_a_forced_peer_resumes_only_with_another_peer(self):
-        cy = self.start("cy", self.ada)
-        self.wait_for(cy, blocks=1)
-        cy.stop()
+    def test_a_signer_resumes_once_she_has_dropped_a_forced_peer(self):
         ada = self.withdraw_beside_a_forced_peer()
-        [peer] = self.ask(ada, "getpeerinfo")
-        self.at(ada, "rpc", "setban", peer["addr"].rpartition(":")[0], "add")
-        self.wait_for(ada, way_out="connect")
-        self.assert_refused(INPUT, "connect it to the other nodes", "signers", "resume", "--yes", "--data", "ada/data")
-        cy = self.start("cy", listen="127.0.0.2:0")  # the ban covers every node at 127.0.0.1
-        self.at(ada, "rpc", "addnode", cy.address, "add")
-        self.wait_for(ada, way_out="accept")
+        self.at(ada, "signers", "drop", self.id_of(self.ben))
         self.at(ada, "signers", "resume", "--yes")
-        self.pay(ada, 5)
-        self.wait_for(cy, blocks=2)
+        self.pay(ada, 5, height=2)
 
     def test_a_signer_was_not_told_of_her_blocks_after_a_lost_handover(self):
         self.ben.stop()
@@ -193,7 +184,7 @@ class LoneSigner(ClubTest):
         self.force(ada, "ada")
         ada = self.restore_data(ada)
         self.wait_for(ada, blocks=1, stop="missing_blocks", way_out="connect")
-        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "forced handover, so this node may lack.*signers force")
+        self.assertRegex(self.ask(ada, "getsigninginfo")["advice"], "forced handover, so this node may lack")
         self.assert_refused(INPUT, "may lack signed blocks", "signers", "resume", "--yes", "--data", "ada/data")
         self.assertNotIn("known to exist", self.prompt_of_force(ada))
 

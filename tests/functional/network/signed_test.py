@@ -85,6 +85,7 @@ class Accidents(ClubTest):
         shutil.copytree(self.folder / "ada", self.folder / "old")
         self.ada = self.start("ada")
         self.ben = self.start("ben", self.ada)
+        self.admit(self.ada, self.ben)
         self.join(self.ben)
         self.pay(self.ada, 20)
         self.wait_for(self.ben, blocks=1)
@@ -105,7 +106,7 @@ class Accidents(ClubTest):
         self.ben.stop()
         old = self.start("old", self.ben)
         self.wait_for(self.start("cy", old), state="up_to_date")
-        self.assert_does_not_pay(old, "waits for a named peer")
+        self.assert_does_not_pay(old, "waits for a node that may have later blocks")
 
     def test_undone_payments_of_the_proposer_come_back_although_she_had_fees(self):
         self.ben.stop()
@@ -131,12 +132,10 @@ class Accidents(ClubTest):
         self.assertIn("a peer follows other signers",
                       bezant("wallet", "balance", "--wallet", self.folder / "mia.bzw", "--server", url_of(ada)).stderr)
         self.ben.stop()
-        shutil.rmtree(self.folder / "ben/data/store")
-        (self.folder / "ben/data/consent").unlink()
         ben = self.start("ben", ada)
-        self.wait_for(ben, stop="missing_blocks", blocks=1)
-        self.at(ben, "signers", "resume", "--yes")
-        self.wait_for(ben, state="up_to_date")
+        self.at(ben, "signers", "return", "--yes")
+        self.wait_for(ben, state="up_to_date", blocks=1)
+        self.wait_for(ada, disputed=False)
 
     def test_a_backup_loses_nothing_with_a_second_node(self):
         self.resume("old", "unknown_vote")
@@ -144,6 +143,28 @@ class Accidents(ClubTest):
     def test_a_key_without_its_record_waits_for_its_owner(self):
         (self.folder / "ada/own.key.votes").unlink()
         self.resume("ada", "no_record")
+
+    def test_a_damaged_file_had_to_be_moved_by_hand(self):
+        for height, name in enumerate(("own.key.votes", "own.key.notes", "data/conflict.bzc"), 2):
+            (self.folder / "ada" / name).write_bytes(b"rubbish")
+            ada = self.start("ada", self.ben)
+            ada.wait_for(f"warn.*{name}.damaged")
+            ada.kill()
+            ada = self.start("ada", self.ben)
+            self.wait_for(ada, stop="no_record", way_out="resume")
+            self.at(ada, "signers", "resume", "--yes")
+            self.pay(ada, 1, height=height)
+            self.wait_for(self.ben, blocks=height)
+            ada.stop()
+
+    def test_a_record_of_another_key_or_a_newer_release_is_not_set_aside(self):
+        votes = self.folder / "ada/own.key.votes"
+        newer = votes.read_bytes()[:8] + bytes([4, 0, 0, 0, 0])
+        for content, why in ((newer, "of a newer release"), ((self.folder / "cy/own.key.votes").read_bytes(), "of another key")):
+            votes.write_bytes(content)
+            self.assert_refused(INPUT, why, "node", "--network", "club.toml", "--data", "ada/data", "--sign", "ada/own.key",
+                                "--no-listen", "--no-rpc")
+            self.assertEqual(votes.read_bytes(), content)
 
     def test_a_signer_without_its_store_goes_on_by_itself(self):
         shutil.rmtree(self.folder / "ada/data")

@@ -5,7 +5,7 @@ import re
 
 from .light_wallets import PASSWORD, SERVING, amounts_in, invitation_of
 from .nodes import Node, wait_until
-from .program import ProgramTest
+from .program import ProgramTest, bezant
 
 
 class ClubTest(ProgramTest):
@@ -39,6 +39,20 @@ class ClubTest(ProgramTest):
 
     def wait_for(self, node, **wanted):
         wait_until(lambda: wanted.items() <= self.ask(node, "getsigninginfo").items(), f"{node.folder.name}: {wanted}", poll=0.05)
+
+    def id_of(self, node):
+        return self.ask(node, "getsigninginfo")["machines"][0]["id"]
+
+    def admit(self, signer, node):
+        self.at(signer, "signers", "admit", self.id_of(node))
+
+    def status(self, node):
+        """The exit code of `bezant status`, and the names of the conditions."""
+        done = bezant("status", "--json", "--data", node.folder / "data")
+        return done.returncode, [each["name"] for each in json.loads(done.stdout)["chain"]["conditions"]]
+
+    def wait_for_status(self, node, code, *conditions):
+        wait_until(lambda: self.status(node) == (code, list(conditions)), f"{node.folder.name}: {conditions}", poll=0.1)
 
     def join(self, node):
         self.run_good("wallet", "create", "mia.bzw", "--server", invitation_of(node), *PASSWORD)

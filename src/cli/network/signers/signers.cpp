@@ -85,6 +85,7 @@ void print_signing_info(const json::value& info) {
     print_fact("epoch", text_in(info, "epoch"));
     print_signers(signers_in(info), proposers_in(info));
     print_safety(info);
+    print_machines(info);
     print_changes(info);
     print_fact("height", std::to_string(count_in(info, "blocks")));
     const auto key = fixed_from_hex<PublicKey>(text_in(info, "key"));
@@ -94,8 +95,6 @@ void print_signing_info(const json::value& info) {
                                                            : ", which is not in the list"));
     print_fact("state", text_in(info, text_in(info, "stop") == "none" ? "state" : "stop"));
     print_advice(info);
-    if (member_of(info, "disputed") == json::value(true))
-        print_fact("warning", "a peer follows a forced handover; ask your club whether it counts");
     if (!text_in(info, "way_out").empty() &&
         std::cmp_less_equal(count_in(info, "handovers_left"), handovers_max / 4))
         print_fact("warning", fmt::format("this chain has room for only {} more handovers",
@@ -141,6 +140,9 @@ constexpr auto signers_commands = std::to_array<SignersCommand>({
     {"add", "Approve further signers; they sign once a quorum has done so", "KEY", add_signer_keys},
     {"remove", "Approve that signers leave; they do once a quorum has done so", "KEY",
      remove_signer_keys},
+    {"replace", "Approve that a new key takes a signer's place", "OLD NEW", replace_signer},
+    {"admit", "Let a member's machine count as one of the club's", "ID", admit_machines},
+    {"drop", "Let a machine no longer count as one of the club's", "ID", drop_machines},
     {"renew", "Approve a new epoch of the same signers, in turns; it voids pending changes",
      "--network club.toml", renew_signers},
     {"change", "Write a new list into a file, for keys that have no running node",
@@ -153,6 +155,8 @@ constexpr auto signers_commands = std::to_array<SignersCommand>({
      "--network club.toml --signer ben.key", force_signers},
     {"accept", "Follow a forced handover with a node or a light wallet",
      "INVITATION --wallet mia.bzw", accept_signers},
+    {"return", "Leave a forced handover, and follow the signers before it", "--network club.toml",
+     return_to_signers},
     {"resume", "Let a key sign again after a backup, a lost record, or lost peers",
      "--network club.toml", resume_signer},
 });
@@ -185,6 +189,15 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
                 "Public keys or their files; the first eight digits of a present signer are enough")
             ->required();
     }
+    CLI::App* const replace = app.get_subcommand("replace");
+    replace
+        ->add_option("OLD", flags.leaving,
+                     "The signer who leaves; the first eight digits are enough")
+        ->required();
+    replace->add_option("NEW", flags.key, "The new public key, or its file")->required();
+    for (CLI::App* each : of({"admit", "drop"}))
+        each->add_option("ID", flags.machines, "Ids of machines, as 'bezant status' shows them")
+            ->required();
     app.get_subcommand("accept")
         ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
         ->required();
@@ -194,16 +207,17 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
     for (CLI::App* each : of({"change", "force"}))
         add_signer_flag(*each, flags.signers, "File or public key of each signer of the new list")
             ->required();
-    for (CLI::App* each : of({"show", "accept"})) {
+    for (CLI::App* each : of({"show", "accept", "return"})) {
         CLI::Option* const wallet =
             each->add_option("--wallet", flags.wallet, "Use this light wallet, and no node")
                 ->option_text("FILE");
         add_server_flag(*each, flags.servers, "Add this server to the wallet")->needs(wallet);
     }
-    for (CLI::App* each : of({"add", "remove", "renew", "approve", "force", "accept", "resume"}))
+    for (CLI::App* each : of({"add", "remove", "replace", "renew", "approve", "force", "accept",
+                              "return", "resume"}))
         each->add_flag("--yes", flags.yes, "Do not ask");
-    for (CLI::App* each :
-         of({"show", "add", "remove", "renew", "change", "submit", "force", "accept", "resume"}))
+    for (CLI::App* each : of({"show", "add", "remove", "replace", "admit", "drop", "renew",
+                              "change", "submit", "force", "accept", "return", "resume"}))
         add_node_location(*each, flags.node);
 }
 
@@ -270,7 +284,9 @@ Command add_signers(CLI::App& program) {
     CLI::App* app =
         program.add_subcommand("signers", "Show and change who signs the blocks of a network");
     app->require_subcommand(1);
-    app->footer("Example: bezant signers show --network club.toml");
+    app->footer(
+        "'bezant man' also has the commands for keys that run no node.\nExample: bezant signers "
+        "show --network club.toml");
     for (const SignersCommand& each : signers_commands)
         app->add_subcommand(each.name, each.help)
             ->footer(fmt::format("Example: bezant signers {} {}", each.name, each.example));

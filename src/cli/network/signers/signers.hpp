@@ -16,8 +16,10 @@ struct SignersFlags {
     std::vector<std::string> servers;
     std::string file;
     std::string key;
-    std::string epoch;  ///< a name or a link
+    std::string leaving;  ///< the signer whom `key` replaces
+    std::string epoch;    ///< a name or a link
     std::vector<std::string> signers;
+    std::vector<std::string> machines;
     bool yes = false;
     bool is_json = false;
 };
@@ -43,6 +45,7 @@ void print_advice(const json::value& info);
 // An ordinary handover, whose approvals the nodes collect (signers_approval.cpp).
 [[nodiscard]] Result<void> add_signer_keys(const SignersFlags& flags);
 [[nodiscard]] Result<void> remove_signer_keys(const SignersFlags& flags);
+[[nodiscard]] Result<void> replace_signer(const SignersFlags& flags);
 [[nodiscard]] Result<void> renew_signers(const SignersFlags& flags);
 /// Returns getsigninginfo once this epoch has ended, the node says what it waits for, no change has
 /// all that it needs, or ten seconds have passed.
@@ -59,5 +62,12 @@ void print_changes(const json::value& info);
 // A forced one (signers_force.cpp).
 [[nodiscard]] Result<void> force_signers(const SignersFlags& flags);
 [[nodiscard]] Result<void> accept_signers(const SignersFlags& flags);
+[[nodiscard]] Result<void> return_to_signers(const SignersFlags& flags);
+
+// The club's machines (signers_machines.cpp).
+[[nodiscard]] Result<void> admit_machines(const SignersFlags& flags);
+[[nodiscard]] Result<void> drop_machines(const SignersFlags& flags);
+/// Prints the machines in an answer of getsigninginfo that do not sign, and the node's own id.
+void print_machines(const json::value& info);
 
 }  // namespace bezant::cli

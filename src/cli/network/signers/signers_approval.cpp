@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant signers add`, `remove` and `renew`.
+// `bezant signers add`, `remove`, `replace` and `renew`.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <thread>
 
 #include "cli/network/signers/signers.hpp"
@@ -33,10 +34,9 @@ bool is_ready(const json::value& change) {
     return signers_in(change, "awaited").empty() && text_in(change, "advice").empty();
 }
 
-/// Returns the keys that the flags name: by file, in full, or by the first digits of a present one.
-Result<Signers> keys_named(const SignersFlags& flags, const Signers& current) {
+/// Returns the keys that are named by file, in full, or by the first digits of a present one.
+Result<Signers> keys_named(std::vector<std::string> names, const Signers& current) {
     constexpr std::size_t digits_min = 8;
-    std::vector<std::string> names = flags.signers;
     for (std::string& name : names) {
         const auto begins = [&](const PublicKey& key) {
             return name.size() >= digits_min && to_hex(key.view()).starts_with(name);
@@ -78,14 +78,17 @@ Result<void> approve_list(const SignersFlags& flags, const json::value& before,
 }
 
 /// Approves the list that `edit` makes of the present one and the named keys.
-Result<void> approve_edited(const SignersFlags& flags,
-                            Signers (*edit)(const Signers&, const Signers&)) {
+Result<void> approve_edited(
+    const SignersFlags& flags, const std::vector<std::string>& names,
+    const std::function<Result<Signers>(const Signers&, const Signers&)>& edit) {
     const auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     const Signers current = signers_in(*info);
-    const auto named = keys_named(flags, current);
+    const auto named = keys_named(names, current);
     if (!named) return unexpected{named.error()};
-    const Signers next = edit(current, *named);
+    const auto edited = edit(current, *named);
+    if (!edited) return unexpected{edited.error()};
+    const Signers& next = *edited;
     if (!is_valid_list(next))
         return unexpected{usage_error(fmt::format("that would leave {} signers", next.size()),
                                       fmt::format("a network has 1 to {}", signers_max))};
@@ -140,7 +143,7 @@ void print_changes(const json::value& info) {
 
 // The new keys are sorted, so that each approver may name them in another order.
 Result<void> add_signer_keys(const SignersFlags& flags) {
-    return approve_edited(flags, [](const Signers& current, const Signers& named) {
+    return approve_edited(flags, flags.signers, [](const Signers& current, const Signers& named) {
         Signers next = keys_only_in(named, current);
         std::ranges::sort(next);
         next.insert(next.begin(), current.begin(), current.end());
@@ -149,7 +152,28 @@ Result<void> add_signer_keys(const SignersFlags& flags) {
 }
 
 Result<void> remove_signer_keys(const SignersFlags& flags) {
-    return approve_edited(flags, keys_only_in);
+    return approve_edited(flags, flags.signers, keys_only_in);
+}
+
+// A signer who comes last, when a quorum has approved already, finds the change made.
+Result<void> replace_signer(const SignersFlags& flags) {
+    const auto edit = [&](const Signers& current, const Signers& named) -> Result<Signers> {
+        const auto old = keys_named({flags.leaving}, current);
+        const auto place = old ? position_in(current, old->front()) : std::nullopt;
+        const bool signs_already = position_in(current, named.front()).has_value();
+        if (!place && signs_already) return current;
+        if (!place || signs_already) {
+            return unexpected{
+                usage_error(place ? "the new key signs already"
+                                  : fmt::format("'{}' is no present signer", flags.leaving),
+                            "name the signer who leaves, and then the new key; 'bezant signers "
+                            "show' lists the signers")};
+        }
+        Signers next = current;
+        next[*place] = named.front();
+        return next;
+    };
+    return approve_edited(flags, {flags.key}, edit);
 }
 
 Result<void> renew_signers(const SignersFlags& flags) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant signers force` and `accept`.
+// `bezant signers force`, `accept` and `return`.
 #include <fmt/format.h>
 
 #include "cli/client/node_answer.hpp"
@@ -15,28 +15,35 @@ namespace {
 constexpr std::string_view question_of_trust =
     "Anybody can make such a handover. Has your club agreed on these signers?";
 
-Result<void> say_accepted(bool was_known) {
-    say(was_known ? "This chain has that epoch already, so nothing has changed. To leave a later "
-                    "one, see \"Force a handover\" in the manual.\n"
-                  : "Accepted. Undone payments are offered again; one that stays undone must be "
-                    "paid anew.\n");
+constexpr std::string_view question_of_return =
+    "Leave the forced handover, and follow these signers again?";
+
+Result<void> say_known() {
+    say("This chain has that epoch already, so nothing has changed. To leave a later one, run "
+        "'bezant signers return'.\n");
     return {};
 }
 
-Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch) {
-    const auto terms = ask_node(flags, "acceptepoch", {epoch});
-    if (!terms) return with_advice_of_wallet(terms.error());
-    if (member_of(*terms, "known") == json::value(true)) return say_accepted(true);
-    print_signers(signers_in(*terms), Proposers::unknown);
-    const auto blocks = count_in(*terms, "undone_blocks");
+Result<void> say_done(std::string_view what, bool has_undone) {
+    say(fmt::format("{}.{}\n", what,
+                    has_undone
+                        ? " Undone payments are offered again; one that stays undone must be "
+                          "paid anew."
+                        : ""));
+    return {};
+}
+
+/// Prints the terms in an answer of acceptepoch or withdrawhandover.
+Result<void> print_terms(const SignersFlags& flags, const json::value& terms) {
     const auto chain = ask_node(flags, "getblockchaininfo", {});
     if (!chain) return unexpected{chain.error()};
     const std::string unit = text_in(*chain, "unit");
-    print_fact("undoes",
-               blocks == 0
-                   ? "no block that this node has, but perhaps some that it has lost"
-                   : fmt::format("at most {} of this node's blocks, with these payments:", blocks));
-    for (const json::value& payment : items_of(member_of(*terms, "undone"))) {
+    print_signers(signers_in(terms), Proposers::unknown);
+    print_fact("undoes", items_of(member_of(terms, "undone")).empty()
+                             ? "no payment that this node has, but perhaps some that it has lost"
+                             : fmt::format("at most {} of this node's blocks, with these payments:",
+                                           count_in(terms, "undone_blocks")));
+    for (const json::value& payment : items_of(member_of(terms, "undone"))) {
         print_fact(fmt::format("block {}", count_in(payment, "height")), text_in(payment, "txid"));
         for (const json::value& output : items_of(member_of(payment, "outputs"))) {
             print_fact("", fmt::format("{} {} to {}",
@@ -44,13 +51,40 @@ Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch)
                                        unit.empty() ? "BZT" : unit, text_in(output, "address")));
         }
     }
+    return {};
+}
+
+Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch) {
+    const auto terms = ask_node(flags, "acceptepoch", {epoch});
+    if (!terms) return with_advice_of_wallet(terms.error());
+    if (member_of(*terms, "known") == json::value(true)) return say_known();
+    if (auto printed = print_terms(flags, *terms); !printed) return printed;
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (const auto done = ask_node(flags, "acceptepoch", {epoch, text_in(*terms, "tip")}); !done)
         return unexpected{done.error()};
-    return say_accepted(false);
+    return say_done("Accepted", !items_of(member_of(*terms, "undone")).empty());
 }
 
-void print_undone(const light::HandoverTerms& terms, const WalletBooks& books) {
+Result<void> return_by_node(const SignersFlags& flags) {
+    const auto terms = ask_node(flags, "withdrawhandover");
+    if (!terms) return with_advice_of_wallet(terms.error());
+    if (auto printed = print_terms(flags, *terms); !printed) return printed;
+    if (member_of(*terms, "signers_go_on") != json::value(true))
+        print_fact(
+            "warning",
+            "no peer shows that these signers go on; if they do not, payments stop at this node");
+    if (auto agreed = ask_consent(flags, question_of_return); !agreed) return agreed;
+    auto info = ask_node(flags, "withdrawhandover", {text_in(*terms, "tip")});
+    if (info) info = settled_info(flags);
+    if (!info) return unexpected{info.error()};
+    print_advice(*info);
+    say("Each other node that has accepted the handover must return, too, and so must each light "
+        "wallet, with --wallet FILE.\n");
+    return say_done("Returned", !items_of(member_of(*terms, "undone")).empty());
+}
+
+void print_terms(const light::HandoverTerms& terms, const WalletBooks& books) {
+    print_signers(terms.signers, Proposers::unknown);
     print_fact("undoes", terms.undone.empty() ? "no payment of this wallet"
                                               : "these payments of this wallet:");
     for (const TransactionId& id : terms.undone) {
@@ -75,21 +109,57 @@ Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link
     if (const auto& own = driver.wallet().stored().finality;
         own && own->epochs.named(link.epoch) != nullptr) {
         print_epoch_as_json(flags, driver.wallet());
-        return say_accepted(true);
+        return say_known();
     }
     const auto terms = source.handover();
     if (!terms) {
         driver.warn();
-        return unexpected{environment_error("no server of this wallet follows that epoch",
-                                            "ask for the newest invitation")};
+        return unexpected{environment_error(
+            "no server of this wallet follows that epoch",
+            "add --server with the URL of a new signer's node, or ask for the newest invitation")};
     }
-    print_signers(terms->signers, Proposers::unknown);
-    print_undone(*terms, source.books());
+    print_terms(*terms, source.books());
     if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
     if (auto accepted = source.accept_handover(terms->undone.size()); !accepted) return accepted;
     if (auto synced = driver.sync(); !synced) return synced;
     print_epoch_as_json(flags, driver.wallet());
-    return say_accepted(false);
+    return say_done("Accepted", !terms->undone.empty());
+}
+
+Result<void> return_by_wallet(const SignersFlags& flags) {
+    const auto opened = LightDriver::open({flags.wallet, flags.servers}, LightDriver::Use::look);
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    light::Synchronizer& source = driver.wallet().source();
+    if (auto synced = driver.sync(); !synced) return synced;
+    const auto terms = source.withdrawal();
+    if (!terms)
+        return unexpected{input_error("this wallet follows no forced handover",
+                                      "there is nothing to return from")};
+    print_terms(*terms, source.books());
+    if (auto agreed = ask_consent(flags, question_of_return); !agreed) return agreed;
+    source.withdraw_handover();
+    if (auto synced = driver.sync(); !synced) return synced;
+    driver.warn();
+    print_epoch_as_json(flags, driver.wallet());
+    return say_done("Returned", !terms->undone.empty());
+}
+
+/// Warns of what a node's answer to getsigninginfo has against a forced handover.
+void warn_of_force(const json::value& info, std::int64_t kept) {
+    if (count_in(info, "peer_blocks") > kept)
+        print_fact("warning",
+                   fmt::format("a peer claims height {}; to keep its payments, force there",
+                               count_in(info, "peer_blocks")));
+    const json::value& spare = member_of(info, "may_fail");
+    const std::string way = text_in(info, "way_out");
+    if (!spare.is_null() && count_in(info, "may_fail") >= 0 && way == "none") {
+        print_fact("warning",
+                   "a quorum of the present signers runs, and will go on. So this handover would "
+                   "begin a second chain; 'bezant signers replace' changes signers without that");
+    } else if (way == "resume" || way == "accept" || way == "refetch") {
+        print_fact("warning", "a milder step may help; 'bezant status' names it");
+    }
 }
 
 }  // namespace
@@ -103,17 +173,14 @@ Result<void> force_signers(const SignersFlags& flags) {
     // An older node keeps only its chain, tells of later blocks by its stop, and names no block.
     const bool is_older = member_of(*info, "last_kept_by_force").is_null();
     const auto kept = count_in(*info, is_older ? "blocks" : "blocks_kept_by_force");
+    const std::string stop = text_in(*info, "stop");
     const bool has_later_blocks =
-        is_older ? text_in(*info, "stop") == "missing_blocks"
+        is_older ? stop == "missing_blocks" || stop == "conflict"
                  : member_of(*info, "later_blocks_proven") == json::value(true);
     print_fact("keeps", fmt::format("the chain of this node, up to height {}", kept));
     print_fact("undoes", has_later_blocks ? "later blocks, which are known to exist"
                                           : "any other block that a node or wallet has");
-    if (count_in(*info, "peer_blocks") > kept)
-        print_fact("warning",
-                   fmt::format("a peer claims height {}; to keep its payments, force there",
-                               count_in(*info, "peer_blocks")));
-    if (text_in(*info, "way_out") != "force") print_advice(*info);
+    warn_of_force(*info, kept);
     if (auto agreed =
             ask_consent(flags, "Each member will have to accept this. Force the handover?");
         !agreed)
@@ -140,6 +207,10 @@ Result<void> accept_signers(const SignersFlags& flags) {
                                       "or the whole new invitation in quotes")};
     return flags.wallet.empty() ? accept_by_node(flags, link->epoch)
                                 : accept_by_wallet(flags, *link);
+}
+
+Result<void> return_to_signers(const SignersFlags& flags) {
+    return flags.wallet.empty() ? return_by_node(flags) : return_by_wallet(flags);
 }
 
 }  // namespace bezant::cli

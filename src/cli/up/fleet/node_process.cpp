@@ -9,7 +9,6 @@
 
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
-#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
 
 namespace bezant::fleet {
@@ -74,7 +73,7 @@ Result<bool> NodeProcess::answers() {
     const auto address = rpc::AddressFile::read(folder_);
     const auto cookie = rpc::read_cookie(folder_);
     if (!address || !cookie) return false;
-    target_ = {.host = rpc::to_text(address->host), .port = address->port, .cookie = *cookie};
+    target_ = {.host = to_text(address->host), .port = address->port, .cookie = *cookie};
     auto client = rpc::HttpClient::connect(target_, answer_wait_max);
     if (client) client_ = *std::move(client);
     return client_.has_value();

@@ -90,6 +90,8 @@ enum class NetworkAddressError : std::uint8_t {
 /// Returns text such as "1.2.3.4:7333" or "[2001:db8::1]:7333". IPv6 addresses have the form of RFC
 /// 5952.
 [[nodiscard]] std::string to_text(const NetworkAddress& address);
+/// Returns a text such as "1.2.3.4" or "2001:db8::1".
+[[nodiscard]] std::string to_text(const Host& host);
 
 /// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2, except one
 /// with an IPv4 address inside. Does not accept host names.

@@ -169,14 +169,13 @@ std::string_view to_text(NetworkAddressError error) {
     CHECK(false, "all errors are listed above");
 }
 
+std::string to_text(const Host& host) {
+    return is_ipv4(host) ? text_of_ipv4(host) : text_of_ipv6(host);
+}
+
 std::string to_text(const NetworkAddress& address) {
-    std::string text;
-    if (is_ipv4(address.host)) {
-        text.append(text_of_ipv4(address.host));
-    } else {
-        text.append("[").append(text_of_ipv6(address.host)).append("]");
-    }
-    return text.append(":").append(std::to_string(address.port));
+    const std::string host = to_text(address.host);
+    return (is_ipv4(address.host) ? host : '[' + host + ']') + ':' + std::to_string(address.port);
 }
 
 Result<NetworkAddress, NetworkAddressError> network_address_from_text(std::string_view text) {

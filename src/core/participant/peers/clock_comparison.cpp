@@ -96,7 +96,8 @@ void process_clock(Turn& turn, Peer& peer, const ClockMessage& message) {
         return believe(turn, peer, std::max(least, std::min(most, Duration{})));
     }
     if (contradicts(turn.self, peer, least)) return ask_time(turn, peer);
-    if (!peer.clock) believe(turn, peer, {});
+    // A signed network tolerates any difference, but dates its blocks by these clocks.
+    if (!peer.clock) believe(turn, peer, turn.self.is_signed ? least : Duration{});
 }
 
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced) {

@@ -13,6 +13,7 @@ struct Agenda {
     bool is_relay_due = false;     ///< votes or blocks may be due for a peer, or from one
     bool is_flush_due = false;     ///< and the votes that were withheld, too
     bool is_presence_due = false;  ///< running keys or servers may have changed
+    bool is_report_due = false;    ///< and so may what is known of the club's machines
 };
 
 }  // namespace bezant

@@ -172,6 +172,16 @@ void CertifiedChain::rejoin(Turn& turn, Epochs target) {
     cut_at(turn, kept);
 }
 
+void CertifiedChain::leave(Turn& turn, const EpochId& forced) {
+    rejoining_.reset();
+    cut_at(turn, height_kept_without(forced));
+}
+
+Height CertifiedChain::height_kept_without(const EpochId& forced) const {
+    const Epoch* const epoch = epochs_.find(forced);
+    return epoch != nullptr ? Height{epoch->first.value - 2} : tip().height;
+}
+
 void CertifiedChain::cut_to_kept_blocks(Turn& turn) {
     cut_at(turn, height_kept_by(rejoining_.value().epochs));
 }

@@ -75,6 +75,11 @@ public:
     /// Turns to the last of these epochs, and undoes the blocks that are known not to lead there.
     /// Only the operator's consent leads here.
     void rejoin(Turn& turn, Epochs target);
+    /// Gives up an accepted epoch that was forced: undoes its handover and all later blocks, and
+    /// rejoins nothing. Only the operator's order leads here.
+    void leave(Turn& turn, const EpochId& forced);
+    /// Returns the height up to which the chain stays if it leaves that epoch.
+    [[nodiscard]] Height height_kept_without(const EpochId& forced) const;
     /// While it rejoins, undoes the blocks that are not known to lead to the accepted epoch.
     void cut_to_kept_blocks(Turn& turn);
     [[nodiscard]] bool is_rejoining() const { return rejoining_.has_value(); }

@@ -19,14 +19,15 @@ constexpr std::size_t backlog_min = 256;
 }  // namespace
 
 Consensus::Consensus(ParticipantState& self, Agenda& agenda, CertifiedChain& chain, Voter& voter,
-                     FloodWatch& floods, const Handovers& handovers, const PeerViews& peers)
+                     FloodWatch& floods, const Advisers& advisers)
     : self_(self),
       agenda_(agenda),
       chain_(chain),
       voter_(voter),
       floods_(floods),
-      handovers_(handovers),
-      peers_(peers) {}
+      handovers_(advisers.handovers),
+      peers_(advisers.peers),
+      links_(advisers.links) {}
 
 void Consensus::begin_height_after(Time now, BlockIndex block, const Certificate& certificate) {
     const std::size_t payments = self_.archive.body(block).size() - 1;
@@ -131,7 +132,8 @@ bool Consensus::learn_from(Turn& turn, const Certificate& certificate) {
 std::optional<ProposedBlock> Consensus::make_block(Turn& turn, PaymentBytes bytes) {
     const SignerChange* const change = handovers_.ready_change();
     floods_.judge(turn);
-    Block block = next_block(self_, turn.now, {.only = floods_.passing(), .bytes = bytes});
+    Block block = next_block(self_, links_.median_time(turn.now),
+                             {.only = floods_.passing(), .bytes = bytes});
     if (change == nullptr && block.transactions.size() == 1) {
         gathers_until_ = turn.now + gathering_time_max;
         return std::nullopt;

@@ -5,6 +5,7 @@
 #include "core/participant/signing/agenda.hpp"
 #include "core/participant/signing/flood_watch.hpp"
 #include "core/participant/signing/handovers.hpp"
+#include "core/participant/signing/machines/club_links.hpp"
 #include "core/participant/signing/rounds/proposal_size.hpp"
 #include "core/participant/signing/voter.hpp"
 
@@ -24,8 +25,15 @@ public:
         Approvals approvals;
     };
 
+    /// The parts that it only asks.
+    struct Advisers {
+        const Handovers& handovers;
+        const PeerViews& peers;
+        const ClubLinks& links;
+    };
+
     Consensus(ParticipantState& self, Agenda& agenda, CertifiedChain& chain, Voter& voter,
-              FloodWatch& floods, const Handovers& handovers, const PeerViews& peers);
+              FloodWatch& floods, const Advisers& advisers);
 
     /// Begins a height in the way of the present epoch, and knows nothing of the one before.
     void begin_height() { reset_choice(std::nullopt); }
@@ -110,6 +118,7 @@ private:
     FloodWatch& floods_;
     const Handovers& handovers_;
     const PeerViews& peers_;
+    const ClubLinks& links_;
 
     std::variant<FixedChoice, HeightRounds> choice_;
     RoundNumber timed_round_ = 0;  ///< the one for which the alarms run

@@ -55,10 +55,7 @@ void Handovers::advance(Turn& turn) {
     }
     for (auto& [id, view] : peers_.all()) {
         const Peer& peer = *turn.self.peers.find(id);
-        const bool has_epoch = view.epochs.empty()
-                                   ? chain_.epochs().handovers().empty()
-                                   : view.epochs.back() == chain_.epochs().current().id;
-        if (!has_epoch || !peers_.is_current(peer)) continue;
+        if (!peers_.has_present_epoch(view) || !peers_.is_current(peer)) continue;
         for (const auto& [change, stamp] : changes_.entries())
             if (stamp > view.changes_told) turn.send(peer, SigningMessage{change});
         view.changes_told = changes_.last_stamp();
@@ -111,6 +108,20 @@ Result<void> Handovers::check_approvals(const SignerChange& change) const {
     return chain_.check_room_for_handover();
 }
 
+/// Returns those of the keys that do not run or, if they are present signers, could not sign now.
+/// Only a signer gets all votes, and so can tell the latter.
+Signers Handovers::absent_of(const Signers& keys) const {
+    Signers off = presence_.absent_of(keys);
+    if (!voter_.position()) return off;
+    const Signers reachable = reachable_();
+    Signers absent = keys;
+    std::erase_if(absent, [&](const PublicKey& key) {
+        return !position_in(off, key) &&
+               (position_in(reachable, key) || !position_in(chain_.signers(), key));
+    });
+    return absent;
+}
+
 // An older node says nothing of its key, and takes no part in rounds. So beside one, a key that may
 // be its own must be known to run before it gets rounds, and is trusted to run without them.
 Result<void> Handovers::check_safe(const SignerChange& change) const {
@@ -122,9 +133,9 @@ Result<void> Handovers::check_safe(const SignerChange& change) const {
                                       "keep these signers, or create a new network")};
     }
     const auto runs_quorum = [&](const Signers& list) {
-        return list.size() - presence_.absent_of(list).size() >= quorum_of(list.size());
+        return list.size() - absent_of(list).size() >= quorum_of(list.size());
     };
-    Signers absent = presence_.absent_of(change.next);
+    Signers absent = absent_of(change.next);
     const bool may_be_old =
         presence_.sees_old_node() && std::ranges::any_of(absent, [&](const PublicKey& key) {
             return !chain_.has_rounds() || !position_in(change.current, key);
@@ -135,7 +146,7 @@ Result<void> Handovers::check_safe(const SignerChange& change) const {
             return {};
     } else if (!may_be_old && runs_quorum(change.next)) {
         if (runs_quorum(change.current)) return {};
-        absent = presence_.absent_of(change.current);
+        absent = absent_of(change.current);
     }
     return unexpected{input_error(
         "payments would wait after this handover, because no node of this release runs with " +

@@ -14,9 +14,14 @@ inline constexpr std::size_t handovers_reserved = 20;
 /// proposes.
 class Handovers {
 public:
+    /// `reachable` returns the present signers who could sign now.
     Handovers(const CertifiedChain& chain, const Voter& voter, PeerViews& peers,
-              const Presence& presence)
-        : chain_(chain), voter_(voter), peers_(peers), presence_(presence) {}
+              const Presence& presence, std::function<Signers()> reachable)
+        : chain_(chain),
+          voter_(voter),
+          peers_(peers),
+          presence_(presence),
+          reachable_(std::move(reachable)) {}
 
     void take(Turn& turn, Peer& peer, const SignerChange& change);
     /// Takes the operator's change, if it has the approvals that it needs.
@@ -46,6 +51,7 @@ public:
     [[nodiscard]] Result<void> check_safe(const SignerChange& change) const;
 
 private:
+    [[nodiscard]] Signers absent_of(const Signers& keys) const;
     [[nodiscard]] bool keeps_rounds(const SignerChange& change) const;
     [[nodiscard]] Result<void> check_approvals(const SignerChange& change) const;
 
@@ -53,6 +59,7 @@ private:
     const Voter& voter_;
     PeerViews& peers_;
     const Presence& presence_;
+    std::function<Signers()> reachable_;
     PendingChanges changes_;
 };
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/ledger/list_codec.hpp"
 #include "core/participant/event_handling.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/peers/conduct.hpp"
@@ -36,7 +37,10 @@ SignedChain::SignedChain(ParticipantState& self)
 CertifiedChain::Hooks SignedChain::chain_hooks() {
     return {.connected =
                 [this](Time now, BlockIndex block, const Certificate& certificate) {
-                    if (certificate.decision.is_handover()) agenda_.has_new_epoch = true;
+                    if (certificate.decision.is_handover()) {
+                        agenda_.has_new_epoch = true;
+                        machines_.drop_removed(certificate.decision);
+                    }
                     floods_.note_block(block, now);
                     consensus_.begin_height_after(now, block, certificate);
                     begin_height();
@@ -71,6 +75,9 @@ void SignedChain::recall() {
 void SignedChain::handle(Turn& turn, const Event& event) {
     chain_.begin_event();
     route(turn, event);
+    // The peer is gone already, so no part may look at its view.
+    if (std::holds_alternative<PeerDisconnected>(event) && peers_.forget_gone())
+        agenda_.is_presence_due = true;
     advance(turn);
 }
 
@@ -85,6 +92,7 @@ void SignedChain::route(Turn& turn, const Event& event) {
     const auto* arrived = std::get_if<MessageArrived>(&event);
     Peer* const peer = arrived != nullptr ? self_.peers.find(arrived->peer) : nullptr;
     const bool was_greeted = peer != nullptr && peer->greeted;
+    if (was_greeted) report_gossip_.note_message(peer->id);
     if (was_greeted && !is_for_any_network(arrived->message)) {
         const auto* message = std::get_if<SigningMessage>(&arrived->message);
         if (message == nullptr) return penalise(turn, *peer, Misconduct::unexpected_message);
@@ -102,7 +110,7 @@ void SignedChain::take(Turn& turn, Peer& peer, const SigningContent& content) {
         [&](const auto& each) {
             return offer(block_gossip_, turn, peer, each) ||
                    offer(vote_gossip_, turn, peer, each) || offer(presence_, turn, peer, each) ||
-                   offer(handovers_, turn, peer, each);
+                   offer(handovers_, turn, peer, each) || offer(report_gossip_, turn, peer, each);
         },
         content);
     CHECK(is_taken, "a part takes each kind of signing message");
@@ -114,6 +122,12 @@ void SignedChain::on_timer(Turn& turn, const Timer& timer) {
     block_gossip_.on_timer(timer);
     presence_.on_timer(timer);
     floods_.on_timer(timer);
+    if (report_gossip_.on_timer(turn, timer)) {
+        disputes_.watch();
+        const bool is_out =
+            stall_reason(turn.now) != StallReason::none || spare_among(reachable()) < 0;
+        outage_ = is_out ? outage_ + watch_interval : Duration{};
+    }
     if (timer.kind != TimerKind::listen) return;
     recovery_.end_listening();
     agenda_.is_review_due = true;
@@ -166,12 +180,30 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             if (input.bytes.size() == 1 && AwaitedPeer{input.bytes[0]} <= AwaitedPeer::any)
                 recovery_.await(AwaitedPeer{input.bytes[0]});
             break;
+        case SigningInput::Kind::own_machine:
+        case SigningInput::Kind::admit:
+        case SigningInput::Kind::copy_seen:
+            obey_about_machine(turn, input);
+            break;
         case SigningInput::Kind::evidence:
             if (const auto shown = whole(input.bytes, decode_evidence))
                 (void)consensus_.learn_from(turn, *shown);
             return;
     }
-    agenda_.is_review_due = true;
+    agenda_.is_review_due = agenda_.is_report_due = true;
+}
+
+void SignedChain::obey_about_machine(Turn& turn, const SigningInput& input) {
+    Decoder in{input.bytes};
+    const MachineId id = in.u64("id");
+    const bool flag = read_flag(in, "flag");
+    if (!in.finish()) return;
+    if (input.kind == SigningInput::Kind::own_machine)
+        report_gossip_.begin(turn, {id, flag});
+    else if (input.kind == SigningInput::Kind::copy_seen)
+        report_gossip_.note_copy(id);
+    else if (machines_.check_admit(id, flag))
+        machines_.admit(id, flag);
 }
 
 /// Does all that is due, whatever the event was. So nothing depends on the order of events. Votes
@@ -180,7 +212,7 @@ void SignedChain::advance(Turn& turn) {
     while (true) {
         floods_.advance(turn);
         consensus_.advance(turn);
-        if (!std::exchange(agenda_.is_review_due, false)) break;
+        if (!std::exchange(agenda_.is_review_due, false) && !recovery_.end_return(turn)) break;
         // The tip or the key's files have changed, so what they and the peers say may mean more.
         consensus_.restore_votes();
         recovery_.take_own_blocks(turn);
@@ -191,9 +223,17 @@ void SignedChain::advance(Turn& turn) {
     floods_.advance(turn);
     if (peers_.forget_gone()) agenda_.is_presence_due = true;
     block_gossip_.fetch(turn);
+    if (agenda_.is_presence_due || report_gossip_.is_outdated()) agenda_.is_report_due = true;
+    const bool reviews_machines = machines_.own() && agenda_.is_report_due;
+    if (reviews_machines) {
+        machines_.review();
+        disputes_.review();
+    }
     recovery_.advance_start(turn);
+    if (reviews_machines) recovery_.remember_machines(turn);
     if (agenda_.is_presence_due) vote_gossip_.forget_routes();
     presence_.tell(turn);
+    report_gossip_.tell(turn);
     handovers_.advance(turn);
     vote_gossip_.relay(turn);
     consensus_.set_alarms(turn);

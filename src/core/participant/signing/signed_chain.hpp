@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/participant/signing/condition.hpp"
 #include "core/participant/signing/gossip/block_gossip.hpp"
+#include "core/participant/signing/gossip/report_gossip.hpp"
 #include "core/participant/signing/gossip/vote_gossip.hpp"
 #include "core/participant/signing/recovery/recovery.hpp"
 #include "core/participant/signing/stall_reason.hpp"
@@ -10,6 +12,8 @@ namespace bezant {
 
 /// Payments that wait for longer are reported.
 inline constexpr Duration signing_patience = seconds(3);
+/// No advice names `force` before an outage has lasted so long.
+inline constexpr Duration outage_before_force = seconds(3'600);
 
 /// Takes the place of the miner, and of the relay of headers and blocks, on a signed network. It
 /// only connects its parts: it gives each event to one of them, and then lets all do what is due.
@@ -31,6 +35,9 @@ public:
     [[nodiscard]] const Voter& voter() const { return voter_; }
     [[nodiscard]] const PeerViews& peers() const { return peers_; }
     [[nodiscard]] const Presence& presence() const { return presence_; }
+    [[nodiscard]] const ClubMachines& machines() const { return machines_; }
+    [[nodiscard]] const ClubLinks& links() const { return links_; }
+    [[nodiscard]] const Disputes& disputes() const { return disputes_; }
     [[nodiscard]] const FloodWatch& floods() const { return floods_; }
     [[nodiscard]] const Handovers& handovers() const { return handovers_; }
     [[nodiscard]] const Consensus& consensus() const { return consensus_; }
@@ -51,13 +58,21 @@ public:
     }
     /// Returns the keys whose next vote or proposal is missing. The list is never empty.
     [[nodiscard]] Signers awaited() const;
-    /// Returns the present signers whose nodes are at most three connections away, whose keys are
-    /// not stopped and, with rounds, who have voted in the last block or since. A follower
-    /// gets heartbeats only after a block that a signer has missed; without any, all have voted.
+    /// Returns the present signers whose nodes answer, and are at most three connections away,
+    /// whose keys sign in this epoch and, with rounds, who have voted in the last block or since. A
+    /// follower gets few votes, and asks for them only of signers who make no reports.
     [[nodiscard]] Signers reachable() const;
-    /// Returns how many more signers may fail, whichever they are, before payments wait. It is
-    /// negative if they would wait already.
+    /// Returns how many more machines may fail, whichever they are, before payments at this node
+    /// wait. It is negative if they would wait already.
     [[nodiscard]] int failures_tolerated() const;
+    /// Whether a payment waits for signers, rather than for the flood gate.
+    [[nodiscard]] bool awaits_signers(Time now) const;
+    /// Returns for how long the node has had a stall or no quorum, since its start at most. No
+    /// clock decides that.
+    [[nodiscard]] Duration outage() const { return outage_; }
+    /// Returns all that stands, by the order of the kinds (signed_chain_conditions.cpp). If none is
+    /// a problem, a payment at this node becomes final.
+    [[nodiscard]] std::vector<Condition> conditions(Time now) const;
 
 private:
     [[nodiscard]] CertifiedChain::Hooks chain_hooks();
@@ -67,7 +82,10 @@ private:
     void obey(Turn& turn, const SigningInput& input);
     void advance(Turn& turn);
     void begin_height();
+    void obey_about_machine(Turn& turn, const SigningInput& input);
     [[nodiscard]] bool lacks_running_signers() const;
+    [[nodiscard]] int spare_among(const Signers& keys) const;
+    [[nodiscard]] std::optional<Condition> condition_of_quorum() const;
 
     ParticipantState& self_;
     Agenda agenda_;
@@ -76,11 +94,18 @@ private:
     PeerViews peers_{self_, chain_};
     Presence presence_{self_, agenda_, chain_, voter_, peers_};
     FloodWatch floods_{self_, chain_};
-    Handovers handovers_{chain_, voter_, peers_, presence_};
-    Consensus consensus_{self_, agenda_, chain_, voter_, floods_, handovers_, peers_};
+    ClubMachines machines_{chain_, voter_, peers_};
+    ClubLinks links_{self_, chain_, peers_, presence_, machines_};
+    Disputes disputes_{chain_, voter_, peers_, machines_, links_};
+    Handovers handovers_{chain_, voter_, peers_, presence_, [this] { return reachable(); }};
+    Consensus consensus_{self_, agenda_, chain_, voter_, floods_, {handovers_, peers_, links_}};
     BlockGossip block_gossip_{self_, agenda_, chain_, consensus_, peers_};
     VoteGossip vote_gossip_{self_, agenda_, chain_, voter_, consensus_, peers_};
-    Recovery recovery_{self_, chain_, voter_, consensus_, peers_, presence_};
+    ReportGossip report_gossip_{self_,  agenda_, chain_,
+                                voter_, peers_,  {machines_, links_, disputes_}};
+    Recovery recovery_{
+        self_, chain_, voter_, consensus_, peers_, presence_, {machines_, links_, disputes_}};
+    Duration outage_;
     std::optional<Time> waits_since_;  ///< when work began to wait at this height
 };
 

@@ -34,8 +34,11 @@ StallReason SignedChain::stall_reason(Time now) const {
     const bool is_asking =
         block_gossip_.is_fetching() || (!peers_.has_heard_any() && !self_.peers.greeted().empty());
     if (lacks_blocks() && is_asking) return fetching;
+    if (recovery_.is_returning() && voter_.wait() == StartWait::listens) return listening;
     // Without a peer of that epoch the operator cannot accept it, so she must be able to resume.
-    const bool can_choose = peers_.follow_other_signers() || recovery_.check_resume();
+    const auto lost = recovery_.lost_epoch();
+    const bool can_choose = recovery_.check_resume() || (lost && peers_.follow(*lost)) ||
+                            !disputes_.followers_of_other_signers().empty();
     if (!chain_.is_rejoining() && voter_.has_closed_epoch() && can_choose) return lost_consent;
     if (recovery_.awaits_operator() && can_choose) return other_signers;
     if (lacks_blocks()) return lost_blocks;
@@ -52,11 +55,11 @@ StallReason SignedChain::stall_reason(Time now) const {
 SigningStop SignedChain::stop(Time now) const {
     using enum SigningStop;
     if (chain_.mode() == CertifiedChain::Mode::halted) return conflict;
-    // Anybody can force a handover. So once the start is over, only a named peer's counts as a
-    // stop.
+    // Once the start is over, only a named peer's handover counts as a stop, and no quorum's.
     if (recovery_.awaits_operator()) return other_signers;
     for (const auto& [id, view] : peers_.all())
-        if (peers_.is_named(id) && peers_.unaccepted_height(view)) return other_signers;
+        if (peers_.is_named(id) && disputes_.other_epoch_of(view) && spare_among(reachable()) < 0)
+            return other_signers;
     if (lacks_blocks()) return missing_blocks;
     if (consensus_.is_split() && is_late(now)) return split;
     if (voter_.position() && voter_.is_suspended())
@@ -94,26 +97,48 @@ Signers SignedChain::reachable() const {
     const Signers voters = rounds == nullptr && tip && presence_.sees_old_node()
                                ? epochs().voters_of(*tip)
                                : Signers{};
-    // A follower without heartbeats knows only of signers who sent none for the last block.
+    // A follower gets only some heartbeats, so it prefers a report. Without any heartbeat it knows
+    // only of signers who sent none for the last block.
     const auto is_silent = [&](std::size_t signer) {
-        const bool has_no_votes = !voter_.position() && rounds->tally().ballots().empty();
-        return rounds->silence_of(signer) > (has_no_votes ? 1 : 0);
+        if (voter_.position()) return rounds->silence_of(signer) > 0;
+        return machines_.report_of(all[signer]) == nullptr &&
+               rounds->silence_of(signer) > (rounds->tally().ballots().empty() ? 1 : 0);
+    };
+    // Any peer can claim that a key is stopped, so the key's own word goes first.
+    const auto signs = [&](const PublicKey& key) {
+        if (key == voter_.key()) return voter_.is_ready();
+        const MachineReport* const report = machines_.report_of(key);
+        return report != nullptr ? report->is_signing && report->epoch == epochs().current().id
+                                 : !running.stopped.contains(key);
     };
     Signers keys;
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool runs = running.distances.contains(all[i])
-                              ? !running.stopped.contains(all[i])
+                              ? signs(all[i])
                               : position_in(voters, all[i]).has_value();
         if (runs && (rounds == nullptr || !is_silent(i))) keys.push_back(all[i]);
     }
     return keys;
 }
 
-int SignedChain::failures_tolerated() const {
+/// Returns how many of these signers are not needed, if all are connected.
+int SignedChain::spare_among(const Signers& keys) const {
     const Signers& all = chain_.signers();
-    const Signers keys = reachable();
     const int spare = static_cast<int>(keys.size()) - static_cast<int>(quorum_of(all.size()));
     return chain_.has_rounds() ? spare : std::min(spare, position_in(keys, all.front()) ? 0 : -1);
+}
+
+// If only strangers connect a quorum, payments go on, but nothing can be promised.
+int SignedChain::failures_tolerated() const {
+    const Signers keys = reachable();
+    const int spare = spare_among(keys);
+    if (spare <= 0 || !machines_.own()) return spare;
+    return std::clamp(links_.tolerance(keys).failures, 0, spare);
+}
+
+bool SignedChain::awaits_signers(Time now) const {
+    return is_late(now) ||
+           (outage_ > watch_interval && self_.pool.size() > 0 && spare_among(reachable()) < 0);
 }
 
 }  // namespace bezant

@@ -32,14 +32,23 @@ void SignerNotes::encode(Encoder& out) const {
     for (const std::uint64_t peer : peers) out.u64(peer);
     write_list(out, blocks);
     write_list(out, changes);
+    bezant::encode(out, machines);
+    write_flag(out, is_record_in_doubt);
 }
 
-SignerNotes SignerNotes::decode(Decoder& in) {
+SignerNotes SignerNotes::decode(Decoder& in, std::uint32_t version) {
     SignerNotes notes;
     for (auto left = in.number("peer count", peers_max); left > 0; --left)
         notes.peers.insert(in.u64("peer"));
     notes.blocks = read_list(in, "block count", blocks_max, decode_signed_block);
     notes.changes = read_list(in, "change count", changes_max, decode_signer_change);
+    if (version > 1) {
+        notes.machines = decode_known_machines(in);
+        notes.is_record_in_doubt = read_flag(in, "is record in doubt");
+    } else {
+        for (const MachineId peer : notes.peers)
+            notes.machines.roster.entries[peer].is_admitted = true;
+    }
     return notes;
 }
 

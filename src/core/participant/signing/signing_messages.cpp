@@ -60,6 +60,8 @@ void encode_content(Encoder& out, const WalletServers& servers) {
     write_list(out, servers.of_signers);
 }
 
+void encode_content(Encoder& out, const MachineReport& report) { encode(out, report); }
+
 }  // namespace
 
 void encode(Encoder& out, const SigningContent& content) {
@@ -81,6 +83,7 @@ SigningContent decode_signing_content(Decoder& in) {
     if (form == 7)
         return WalletServers{read_optional(in, "has server", decode_server_notice),
                              read_list(in, "server count", signers_max, decode_server_notice)};
+    if (form == 8) return decode_machine_report(in);
     return SigningStatus{read_optional(in, "has handovers", decode_handovers),
                          read_optional(in, "has tip", decode_certificate),
                          read_optional(in, "has proposal", decode_certificate),

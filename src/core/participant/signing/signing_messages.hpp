@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "core/participant/signing/rounds/ballot.hpp"
+#include "core/rules/machine_report.hpp"
 #include "core/rules/server_notice.hpp"
 #include "core/rules/signer_files.hpp"
 
@@ -76,8 +77,9 @@ struct WalletServers {
     friend bool operator==(const WalletServers&, const WalletServers&) = default;
 };
 
-using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks, RunningKeys,
-                                    RoundVotes, GetProposedBlock, SignerChange, WalletServers>;
+using SigningContent =
+    std::variant<SigningStatus, GetSignedBlocks, SignedBlocks, RunningKeys, RoundVotes,
+                 GetProposedBlock, SignerChange, WalletServers, MachineReport>;
 
 /// A message may be so much longer than a block.
 inline constexpr std::size_t signing_overhead_max =

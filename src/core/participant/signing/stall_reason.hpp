@@ -44,7 +44,7 @@ enum class WayOut : std::uint8_t {
     connect,  ///< start the other nodes, connect them, and follow their advice
     resume,
     accept,
-    refetch,  ///< move the store and the proof away, and fetch the chain anew
+    refetch,  ///< accept the present invitation, and so fetch the chain anew
     force,
 };
 

@@ -23,11 +23,16 @@ Voter::Verdict Voter::check_active() const {
     if (!position()) return refuse_vote(not_a_signer);
     if (wait_ != StartWait::over) return refuse_vote(starting);
     if (chain_.mode() != CertifiedChain::Mode::following) return refuse_vote(not_following);
-    if (chain_.ahead()) return refuse_vote(behind);
     if (is_suspended()) return refuse_vote(suspended);
     if (has_closed_epoch()) return refuse_vote(epoch_closed);
     if (has_passed(chain_.next_decision())) return refuse_vote(height_passed);
+    if (chain_.ahead()) return refuse_vote(behind);
     return {};
+}
+
+bool Voter::is_ready() const {
+    const Verdict active = check_active();
+    return active || active.error() == VoteRefusal::behind;
 }
 
 Voter::Verdict Voter::check_decision(const Decision& decision) const {

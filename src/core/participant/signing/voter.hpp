@@ -49,6 +49,8 @@ public:
 
     /// Says whether the key may vote at the next height at all.
     [[nodiscard]] Verdict check_active() const;
+    /// Whether it may, or only lacks blocks that are on their way.
+    [[nodiscard]] bool is_ready() const;
     /// Says whether the record allows a seal of this decision, for the first time or again.
     [[nodiscard]] Verdict check_seal(const Decision& decision) const;
     /// Says whether the record and the quorums of this height allow a vote in rounds.

@@ -16,12 +16,6 @@ std::string_view without_full_prefix(std::string_view text, std::string_view pre
 
 }  // namespace
 
-std::string to_text(const Host& host) {
-    std::string text = bezant::to_text(NetworkAddress{.host = host, .port = 1});
-    text.resize(text.size() - no_port.size());
-    return is_ipv4(host) ? text : text.substr(1, text.size() - 2);
-}
-
 std::optional<Host> host_from_text(std::string_view text) {
     const bool is_ipv6 = text.contains(':');
     const std::string_view host = without_full_prefix(text, is_ipv6 ? "/128" : "/32");

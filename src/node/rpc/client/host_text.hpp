@@ -9,9 +9,6 @@
 
 namespace bezant::rpc {
 
-/// The host as text, such as "1.2.3.4" or "2001:db8::1".
-[[nodiscard]] std::string to_text(const Host& host);
-
 /// Reads a host. It may be followed by the length of a prefix that covers all of it ("1.2.3.4/32"),
 /// as bitcoind writes single hosts.
 [[nodiscard]] std::optional<Host> host_from_text(std::string_view text);

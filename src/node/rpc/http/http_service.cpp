@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/rpc/http/http_service.hpp"
+#include "node/rpc/json/ledger_json.hpp"
 
 #include <algorithm>
 #include <boost/beast/websocket/rfc6455.hpp>
@@ -167,8 +168,10 @@ HttpResponse HttpService::read(std::string_view target) const {
     if (target == start_path) return start_of(node_);
     if (target == "/health") {
         const node::NodeStatus status = node_.status();
-        return response_with(
-            {{"status", "ok"}, {"state", to_text(status.state)}, {"advice", status.advice}});
+        return response_with({{"status", "ok"},
+                              {"state", to_text(status.state)},
+                              {"advice", status.advice},
+                              {"conditions", conditions_in_json(node_)}});
     }
     if (target == "/metrics")
         return {.content_type = "text/plain; version=0.0.4; charset=utf-8",

@@ -50,6 +50,16 @@ void add_state(Page& page, node::NodeState state) {
         page.sample(name == to_text(state) ? 1 : 0, fmt::format(R"({{state="{}"}})", name));
 }
 
+void add_conditions(Page& page, const std::vector<node::StandingCondition>& conditions) {
+    page.begin("condition", "gauge", "1 while the condition stands; /health says what to do.");
+    for (const std::string_view name : node::condition_names)
+        page.sample(
+            std::ranges::count(conditions, name, &node::StandingCondition::name) > 0 ? 1 : 0,
+            fmt::format(R"({{name="{}"}})", name));
+    page.gauge("problems", "Conditions that stop or endanger payments now.",
+               std::ranges::count_if(conditions, is_problem, &node::StandingCondition::kind));
+}
+
 void add_signers(Page& page, const SignedChain& chain) {
     const Signers reachable = chain.reachable();
     page.begin("signer_reachable", "gauge", "1 if the signer with this key answers.");
@@ -57,7 +67,7 @@ void add_signers(Page& page, const SignedChain& chain) {
         page.sample(position_in(reachable, key) ? 1 : 0,
                     fmt::format(R"({{key="{}"}})", short_keys({key})));
     page.gauge("signers_may_fail",
-               "Further signers that may fail; negative if payments would wait.",
+               "Further machines that may fail; negative if payments would wait.",
                chain.failures_tolerated());
 }
 
@@ -135,6 +145,7 @@ std::string metrics_text(node::RunningNode& node, const Statistics& statistics,
     Page page;
     add_chain(page, node);
     add_state(page, node.status().state);
+    add_conditions(page, node.conditions());
     if (const SignedChain* const chain = node.participant().signed_chain())
         add_signers(page, *chain);
     add_peers(page, node);

@@ -150,6 +150,19 @@ json::object confirmed_in_json(node::RunningNode& node, BlockIndex block,
     return object;
 }
 
+json::array conditions_in_json(const node::RunningNode& node) {
+    json::array all;
+    for (const node::StandingCondition& each : node.conditions()) {
+        json::array machines;
+        for (const MachineId id : each.machines) machines.emplace_back(machine_id_text(id));
+        all.push_back({{"name", each.name()},
+                       {"problem", is_problem(each.kind)},
+                       {"machines", std::move(machines)},
+                       {"advice", each.advice}});
+    }
+    return all;
+}
+
 json::object chain_in_json(node::RunningNode& node) {
     const LocalChain& chain = node.participant().chain();
     const Archive& archive = node.archive();
@@ -168,7 +181,8 @@ json::object chain_in_json(node::RunningNode& node) {
                         {"initialblockdownload", node.participant().is_catching_up()},
                         {"pruned", false},
                         {"state", to_text(status.state)},
-                        {"advice", status.advice}};
+                        {"advice", status.advice},
+                        {"conditions", conditions_in_json(node)}};
     if (const SignedChain* const signing = node.participant().signed_chain()) {
         object["signers"] = keys_in_json(signing->epochs().current().signers);
         object["reachable"] = keys_in_json(signing->reachable());
@@ -177,7 +191,7 @@ json::object chain_in_json(node::RunningNode& node) {
     if (const Parameters& rules = archive.parameters(); rules.currency) {
         object["title"] = rules.currency->title;
         object["unit"] = rules.currency->unit;
-        object["held_payments"] = status.held_payments;
+        object["held_payments"] = node.participant().signed_chain()->floods().held();
         if (const auto reserve = reserve_of(rules))
             object["reserve"] = address_of(*reserve, rules.address_prefix);
     }

@@ -58,6 +58,7 @@ struct BlockStanding {
 
 /// The participant's best chain: the result of getblockchaininfo.
 [[nodiscard]] json::object chain_in_json(node::RunningNode& node);
+[[nodiscard]] json::array conditions_in_json(const node::RunningNode& node);
 
 enum class Transactions : std::uint8_t { by_id, whole };
 /// A block with its transactions, or only their ids. The participant must have its body.

@@ -111,9 +111,10 @@ std::vector<Method> chain_methods() {
          "`mediantime` of the tip (times in seconds since 1970), `chainwork` (expected number of "
          "hashes, in hexadecimal digits), `supply` (all money, in BZT), `initialblockdownload` "
          "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`, "
-         "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`) "
-         "and "
-         "`advice` (what is wrong and what to do, for a person). A [network with a "
+         "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`), "
+         "`advice` (on that state, for a person) and [`conditions`](node-reference.md#conditions) "
+         "(each with `name`, `problem`, the ids of its `machines`, and `advice`). A [network with "
+         "a "
          "unit](node-reference.md#a-clubs-own-money) also has `title`, `unit`, `reserve` (its "
          "address) and `held_payments` "
          "(that this node holds back in a flood).",

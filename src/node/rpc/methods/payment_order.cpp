@@ -90,7 +90,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
             "pay again with the key, abandon it with abandontransaction",
             to_text(status)));
     }
-    if (status != PaymentStatus::confirmed && wallet.books().has_held_payment(call.node.now()))
+    if (status != PaymentStatus::confirmed && wallet.has_held_payment())
         call.afterwards.warn(std::string{held_payment_warning});
     if (status != PaymentStatus::confirmed)
         warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
@@ -99,7 +99,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
                                                         !call.node.archive().parameters().currency)
         call.afterwards.warn(*warning);
     if (const SignedChain* const signing = call.node.participant().signed_chain();
-        signing != nullptr && signing->peers().follow_other_signers())
+        signing != nullptr && signing->disputes().has_second_chain())
         call.afterwards.warn(call.node.status().advice);
     const std::string id = shown_hash(receipt.payment);
     if (!is_set(call.arguments, "verbose")) return json::value(id);

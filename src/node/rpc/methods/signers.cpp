@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/ledger/address.hpp"
+#include "node/machine_names.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 
@@ -33,6 +34,23 @@ json::array changes_in_json(const SignedChain& chain) {
     return changes;
 }
 
+json::array machines_in_json(const SignedChain& chain) {
+    json::array machines;
+    for (const node::MachineFacts& each : node::all_machines(chain)) {
+        json::object machine{{"id", machine_id_text(each.id)},
+                             {"name", node::name_of(each)},
+                             {"role", each.is_signers    ? "signer"
+                                      : each.is_admitted ? "admitted"
+                                                         : "follower"},
+                             {"own", each.is_own},
+                             {"connected", each.is_connected}};
+        if (each.key) machine["key"] = to_hex(each.key->view());
+        if (!each.address.empty()) machine["address"] = each.address;
+        machines.push_back(std::move(machine));
+    }
+    return machines;
+}
+
 Answer get_signing_info(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const Epoch& epoch = chain.epochs().current();
@@ -46,12 +64,13 @@ Answer get_signing_info(const Call& call) {
         {"blocks_kept_by_force", kept.height.value},
         {"last_kept_by_force", to_hex_reversed(kept.hash.view())},
         {"later_blocks_proven", chain.recovery().has_proof_of_later_blocks()},
-        {"disputed", chain.peers().follow_other_signers()},
+        {"disputed", status.is_disputed},
         {"signers", keys_in_json(epoch.signers)},
         {"quorum", quorum_of(epoch.signers.size())},
         {"rounds", chain.certified().has_rounds()},
         {"reachable", keys_in_json(chain.reachable())},
         {"may_fail", chain.failures_tolerated()},
+        {"machines", machines_in_json(chain)},
         {"changes", changes_in_json(chain)},
         {"state", to_text(status.state)},
         {"stop", node::to_text(status.stop)},
@@ -121,6 +140,15 @@ Answer resume_signing(const Call& call) {
                       {SigningInput::Kind::resume});
 }
 
+Answer admit_machine(const Call& call) {
+    const auto id = machine_id_from_text(call.arguments.text(0));
+    if (!id)
+        return fail(ErrorCode::invalid_address_or_key, "a machine's id has 16 hexadecimal digits");
+    const bool is_admitted = call.arguments.flag(1);
+    return give_order(call, signed_chain_of(call).machines().check_admit(*id, is_admitted),
+                      SigningInput::of_machine(SigningInput::Kind::admit, *id, is_admitted));
+}
+
 json::array payments_above(const Call& call, Height kept) {
     const LocalChain& chain = call.node.participant().chain();
     const Archive& archive = call.node.archive();
@@ -144,6 +172,22 @@ json::array payments_above(const Call& call, Height kept) {
     return payments;
 }
 
+/// Completes the terms of a consent with what it undoes above a height. Gives the consent if the
+/// argument at `tip_at` names the tip.
+Answer offer_consent(const Call& call, const Consent& consent, Height kept, std::size_t tip_at,
+                     json::object terms) {
+    const BlockName tip = signed_chain_of(call).certified().tip();
+    terms["tip"] = to_hex_reversed(tip.hash.view());
+    terms["undone_blocks"] = tip.height.value - kept.value;
+    terms["undone"] = payments_above(call, kept);
+    if (!call.arguments.has(tip_at)) return terms;
+    if (call.arguments.hash<BlockHash>(tip_at) != tip.hash)
+        return fail(ErrorCode::miscellaneous,
+                    "the chain has grown meanwhile; look again at what would be undone");
+    call.node.handle(SigningInput{SigningInput::Kind::consent, file_with(consent)});
+    return terms;
+}
+
 Answer accept_epoch(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const auto target = chain.peers().epochs_up_to(call.arguments.text(0));
@@ -151,20 +195,22 @@ Answer accept_epoch(const Call& call) {
         return fail(
             ErrorCode::miscellaneous,
             "no peer has this epoch; check its name, and connect this node to a new signer");
-    const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
-    const Height kept = chain.certified().height_kept_by(*target);
-    json::object terms{{"known", chain.epochs().find(target->current().id) != nullptr},
-                       {"signers", keys_in_json(target->current().signers)},
-                       {"tip", to_hex_reversed(tip.hash.view())},
-                       {"undone_blocks", tip.height.value - kept.value},
-                       {"undone", payments_above(call, kept)}};
-    if (!call.arguments.has(1)) return terms;
-    if (call.arguments.hash<BlockHash>(1) != tip.hash)
+    return offer_consent(call, {target->handovers()}, chain.certified().height_kept_by(*target), 1,
+                         {{"known", chain.epochs().find(target->current().id) != nullptr},
+                          {"signers", keys_in_json(target->current().signers)}});
+}
+
+Answer withdraw_handover(const Call& call) {
+    const SignedChain& chain = signed_chain_of(call);
+    const auto consent = chain.recovery().withdrawal();
+    if (!consent)
         return fail(ErrorCode::miscellaneous,
-                    "the chain has grown meanwhile; look again at what would be undone");
-    call.node.handle(
-        SigningInput{SigningInput::Kind::consent, file_with(Consent{target->handovers()})});
-    return terms;
+                    "this node follows no forced handover, so there is nothing to return from");
+    const Epochs& accepted = chain.certified().accepted_epochs();
+    return offer_consent(
+        call, *consent, chain.certified().height_kept_without(consent->withdrawn.value()), 0,
+        {{"signers", keys_in_json(accepted.find(accepted.last_forced()->decision.epoch)->signers)},
+         {"signers_go_on", !chain.disputes().witnesses().of_old_signers.empty()}});
 }
 
 }  // namespace
@@ -195,11 +241,14 @@ std::vector<Method> signer_methods() {
          "claims), `blocks_kept_by_force` (`blocks`, and final ones in the key's files), "
          "`last_kept_by_force` (the hash of the last of them), "
          "`later_blocks_proven` (votes prove blocks beyond those), "
-         "`disputed` (a peer follows a forced handover that was not accepted here), "
+         "`disputed` (the condition `other_signers` or `old_signers` holds), "
          "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
          "proposes every block), [`reachable`](node-reference.md#signers) (those of them that "
          "answer), "
          "`may_fail` (how many more, whichever they are; negative if payments would wait), "
+         "`machines` (this one, the club's and all peers, each with `id`, `name`, `role` "
+         "(`signer`, `admitted` or `follower`), `own`, `connected` and, if known, `key` and "
+         "`address`), "
          "`changes` (pending lists, each with `signers`, the `awaited` approvals, the `absent` "
          "keys that are not known to run, and `advice` if something else holds it up), `state` and "
          "`advice` as in getblockchaininfo, "
@@ -221,6 +270,15 @@ std::vector<Method> signer_methods() {
          {cannot_sign},
          "",
          resume_signing},
+        {"admitmachine",
+         signers_group,
+         "Lets a signer admit a machine to the club, or drop it",
+         {{"id", ParameterType::text, "the 16 digits that getsigninginfo has for the machine"},
+          {"admit", ParameterType::boolean, "false drops the machine", "true"}},
+         "That of getsigninginfo. The other nodes follow by themselves.",
+         {cannot_sign, {ErrorCode::invalid_address_or_key, "the id is malformed"}},
+         "00000000000000ff",
+         admit_machine},
     };
 }
 
@@ -267,6 +325,15 @@ std::vector<Method> handover_methods() {
          {cannot_sign},
          "000000000000000000000000000000ff",
          accept_epoch},
+        {"withdrawhandover",
+         signers_group,
+         "Shows what leaving the last forced handover would undo, or leaves it",
+         {{"tip", hash, "leaves it if this is still the tip; without it nothing changes", "null"}},
+         "An object: the earlier `signers`, `signers_go_on` (peers show that), and `tip`, "
+         "`undone_blocks` and `undone` as in acceptepoch.",
+         {cannot_sign},
+         "",
+         withdraw_handover},
     };
 }
 

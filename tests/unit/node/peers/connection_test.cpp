@@ -66,6 +66,21 @@ TEST_F(LoneConnectionTest, EndsWhenAWriteFailsEvenIfReadingGoesOn) {
     EXPECT_EQ(connection->about().bytes_sent, 0U);
 }
 
+TEST_F(LoneConnectionTest, LetsTheSystemWatchForALostHost) {
+    const int socket = (*ours_)->stream.next_layer().native_handle();
+    const auto connection =
+        started({.unacknowledged_time_max = seconds(7), .message_bytes_max = 100});
+    const auto option = [&](int level, int name) {
+        int value = 0;
+        socklen_t size = sizeof(value);
+        EXPECT_EQ(::getsockopt(socket, level, name, &value, &size), 0);
+        return value;
+    };
+    EXPECT_EQ(option(SOL_SOCKET, SO_KEEPALIVE), 1);
+    EXPECT_EQ(option(IPPROTO_TCP, TCP_USER_TIMEOUT), 7'000);
+    connection->close();
+}
+
 // Timers expire in their order, however late the loop runs.
 TEST_F(LoneConnectionTest, IsGoneAsSoonAsItsTimeToLeaveIsOver) {
     const Duration time = milliseconds(100);

@@ -200,7 +200,7 @@ TEST_F(HandshakeTest, FailsOnInvalidData) {
     EXPECT_FALSE(*served_);
 }
 
-TEST_F(HandshakeTest, SendsWithoutDelayAndKeepsTheConnectionAlive) {
+TEST_F(HandshakeTest, SendsWithoutDelay) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     TlsContext bob{seed_of("bob"), std::nullopt};
     serve(alice);
@@ -208,11 +208,8 @@ TEST_F(HandshakeTest, SendsWithoutDelayAndKeepsTheConnectionAlive) {
     ASSERT_TRUE(both_end());
     for (auto* side : {&served_, &dialled_}) {
         tcp::no_delay no_delay;
-        tcp::socket::keep_alive keep_alive;
         (**side)->stream.next_layer().get_option(no_delay);
-        (**side)->stream.next_layer().get_option(keep_alive);
         EXPECT_TRUE(no_delay.value());
-        EXPECT_TRUE(keep_alive.value());
     }
 }
 

@@ -75,7 +75,7 @@ TEST_F(EveryEvent, ThatNoNodeCanHaveIsRefused) {
     EXPECT_EQ(refused_field(bytes_of(BlockGranted{})), "event kind");
     EXPECT_EQ(refused_field(bytes_of(PaymentExpired{payment})), "payment");
     EXPECT_EQ(refused_field(bytes_of(BlockSetAside{block})), "block hash");
-    EXPECT_EQ(refused_field(bytes_of(TimerFired{{TimerKind{14}, peer}})), "timer kind");
+    EXPECT_EQ(refused_field(bytes_of(TimerFired{{TimerKind{16}, peer}})), "timer kind");
     Bytes unknown = bytes_of(Started{});
     unknown.front() = 18;
     EXPECT_EQ(refused_field(unknown), "event kind");

@@ -56,7 +56,7 @@ TEST_F(Server, KeepsTheConnectionAndAnswersInOrder) {
     client.say(call(request(1)) + call(request(2)) + get("/health"));
     EXPECT_TRUE(client.hear_until(result(1)).starts_with("HTTP/1.1 200"));
     EXPECT_TRUE(client.hear_until(result(2)).starts_with("HTTP/1.1 200"));
-    EXPECT_TRUE(client.hear_until("do not arrive\"}\n").starts_with("HTTP/1.1 200"));
+    EXPECT_TRUE(client.hear_until("do not arrive\"}]}\n").starts_with("HTTP/1.1 200"));
     client.say(call(request(3)));
     EXPECT_TRUE(client.hear_until(result(3)).starts_with("HTTP/1.1 200"));
     EXPECT_EQ(server->connections(), 1U);
@@ -150,7 +150,7 @@ TEST_F(Server, HeadGetsTheHeadersOfGet) {
     Line client = line();
     std::string request = get("/health");
     client.say(request);
-    const std::string whole = client.hear_until("do not arrive\"}\n");
+    const std::string whole = client.hear_until("do not arrive\"}]}\n");
     client.say(request.replace(0, 3, "HEAD"));
     client.say(call(ServerTest::request(1), last));
     const std::string heard = client.hear_all();
@@ -162,7 +162,7 @@ TEST_F(Server, AnswersHttp10) {
     start();
     const std::string heard = answer_of_waiting("GET /health HTTP/1.0\r\n\r\n");
     EXPECT_TRUE(heard.starts_with("HTTP/1.0 200 OK\r\n")) << heard;
-    EXPECT_TRUE(heard.ends_with("do not arrive\"}\n")) << heard;
+    EXPECT_TRUE(heard.ends_with("do not arrive\"}]}\n")) << heard;
 }
 
 TEST_F(Server, AnswersExpectContinue) {

@@ -60,6 +60,8 @@ void BlockGossip::send_status(Turn& turn) {
 void BlockGossip::take(Turn& turn, Peer& peer, const SigningStatus& status) {
     PeerView& view = peers_.all()[peer.id];
     if (view.place == 0) {
+        view.id = peer.identity;
+        if (peer.address) view.host = peer.address->host;
         view.place = ++last_place_;
         agenda_.is_presence_due = true;
     }
@@ -72,8 +74,12 @@ void BlockGossip::take(Turn& turn, Peer& peer, const SigningStatus& status) {
         charge_useless_message(turn, peer, status.handovers->size() / 10);
         view.epochs.clear();
         view.checked_epochs.reset();
+        // In another epoch the peer has ignored these.
+        view.changes_told = 0;
+        view.reports_known.reset();
         for (const Certificate& each : *status.handovers)
             view.epochs.push_back(epoch_after(each.decision));
+        agenda_.is_presence_due = true;
     } else {
         view.status.handovers = std::move(before).value_or(std::vector<Certificate>{});
     }
@@ -183,7 +189,8 @@ bool BlockGossip::has_news(const PeerView& view) const {
         view.status.open && !chain_.has_rounds() && consensus_.open_proposal() == nullptr;
     if (view.claimed_height() < tip || (view.claimed_height() == tip && !offers_proposal))
         return false;
-    return peers_.unaccepted_height(view).value_or(Height{UINT32_MAX}) > next(tip);
+    const auto forced = peers_.first_unaccepted(view);
+    return !forced || view.status.handovers.value()[*forced].decision.block.height > next(tip);
 }
 
 void BlockGossip::fetch(Turn& turn) {

@@ -37,18 +37,17 @@ Height PeerViews::greatest_height() const {
     return highest;
 }
 
-std::optional<Height> PeerViews::unaccepted_height(const PeerView& view) const {
+std::optional<std::size_t> PeerViews::first_unaccepted(const PeerView& view) const {
     for (std::size_t i = 0; i < view.epochs.size(); ++i) {
-        const Decision& decision = view.status.handovers.value()[i].decision;
-        if (decision.is_forced() && chain_.accepted_epochs().find(view.epochs[i]) == nullptr)
-            return decision.block.height;
+        if (view.status.handovers.value()[i].decision.is_forced() &&
+            chain_.accepted_epochs().find(view.epochs[i]) == nullptr)
+            return i;
     }
     return std::nullopt;
 }
 
-bool PeerViews::follow_other_signers() const {
-    return std::ranges::any_of(
-        views_, [&](const auto& each) { return unaccepted_height(each.second).has_value(); });
+EpochId PeerViews::epoch_of(const PeerView& view) const {
+    return view.epochs.empty() ? chain_.epochs().at(Height{1}).id : view.epochs.back();
 }
 
 bool PeerViews::follow(const EpochId& epoch) const {
@@ -74,7 +73,7 @@ bool PeerViews::have_settled(const Equivocation& conflict) const {
     const Epochs& own = chain_.epochs();
     return std::ranges::any_of(views_, [&](const auto& each) {
         const PeerView& view = each.second;
-        if (view.epochs.empty() || unaccepted_height(view) ||
+        if (view.epochs.empty() || first_unaccepted(view) ||
             own.find(view.epochs.back()) != nullptr)
             return false;
         if (!view.checked_epochs)

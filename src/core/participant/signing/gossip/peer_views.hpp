@@ -6,8 +6,15 @@
 
 namespace bezant {
 
+/// So often a node asks each peer for its clock, which also shows that the peer still runs.
+inline constexpr Duration watch_interval = seconds(3);
+
 /// What a peer of a signed network has said, and what the parts of a SignedChain note about it.
 struct PeerView {
+    static constexpr int watches_until_quiet = 3;
+
+    MachineId id = 0;
+    std::optional<Host> host;
     SigningStatus status;                  ///< always with its handovers
     std::vector<EpochId> epochs;           ///< that these begin
     std::optional<BlockName> asked_after;  ///< of the request that has no answer yet
@@ -15,14 +22,19 @@ struct PeerView {
     /// false.
     mutable std::optional<Epochs> checked_epochs;
     RunningKeys keys;
-    WalletServers servers;           ///< verified
-    std::uint64_t changes_told = 0;  ///< the last stamp of PendingChanges that it was sent
-    std::size_t repeats = 0;         ///< its messages of votes without news, at this height
-    std::uint64_t place = 0;         ///< in the queue of those to ask
-    bool is_noted = false;           ///< whether the notes have had their chance to remember it
-    bool is_exhausted = false;       ///< to ask it again is useless until it or we have news
-    bool has_caused_cut = false;     ///< on the way to the accepted epoch
+    WalletServers servers;                ///< verified
+    std::uint64_t changes_told = 0;       ///< the last stamp of PendingChanges that it was sent
+    std::size_t repeats = 0;              ///< its messages of votes without news, at this height
+    std::uint64_t place = 0;              ///< in the queue of those to ask
+    std::optional<MachineReport> report;  ///< its own, verified
+    /// The numbers of the reports that it has; nothing until it is told any for its epoch.
+    std::optional<std::map<PublicKey, std::uint64_t>> reports_known;
+    int silent_watches = 0;       ///< since its last message
+    bool is_exhausted = false;    ///< to ask it again is useless until it or we have news
+    bool has_caused_cut = false;  ///< on the way to the accepted epoch
 
+    /// Whether it has stopped answering, so that its links and running keys no longer count.
+    [[nodiscard]] bool is_quiet() const { return silent_watches >= watches_until_quiet; }
     [[nodiscard]] Height claimed_height() const {
         return status.tip ? status.tip->decision.block.height : Height{0};
     }
@@ -44,16 +56,19 @@ public:
 
     /// Whether the connection has the version with rounds, changes, running keys and servers.
     [[nodiscard]] bool is_current(const Peer& peer) const;
-    /// Whether the operator has named this peer, so that it is no stranger.
+    /// Whether the operator has named this peer.
     [[nodiscard]] bool is_named(PeerId peer) const;
     /// Whether a connected peer has sent its status.
     [[nodiscard]] bool has_heard_any() const { return !views_.empty(); }
     /// Returns the greatest height that a peer claims.
     [[nodiscard]] Height greatest_height() const;
-    /// Returns the height of the peer's first forced handover that does not count here.
-    [[nodiscard]] std::optional<Height> unaccepted_height(const PeerView& view) const;
-    /// Whether any peer follows a forced handover that was not accepted here.
-    [[nodiscard]] bool follow_other_signers() const;
+    /// Returns the index of the peer's first forced handover that was not accepted here.
+    [[nodiscard]] std::optional<std::size_t> first_unaccepted(const PeerView& view) const;
+    /// Returns the id of the last epoch that the peer claims.
+    [[nodiscard]] EpochId epoch_of(const PeerView& view) const;
+    [[nodiscard]] bool has_present_epoch(const PeerView& view) const {
+        return epoch_of(view) == chain_.epochs().current().id;
+    }
     /// Whether any peer has this epoch.
     [[nodiscard]] bool follow(const EpochId& epoch) const;
     /// Returns the checked epochs up to the one with this name, if the chain or a peer has them.

@@ -110,10 +110,13 @@ RunningKeys Presence::running_keys() const {
     };
     if (const auto own = voter_.key()) add(*own, 0, voter_.is_suspended());
     for (const auto& [id, view] : peers_.all()) {
+        if (view.is_quiet()) continue;
         const Peer* const peer = self_.peers.find(id);
         if (peer != nullptr && peer->version < window_protocol_version) add({}, 1, false);
+        // A peer that follows other signers passes on no votes.
+        const bool relays = !peers_.first_unaccepted(view);
         for (const auto& [key, distance] : view.keys.distances)
-            add(key, distance + 1, view.keys.stopped.contains(key));
+            if (relays || distance == 0) add(key, distance + 1, view.keys.stopped.contains(key));
     }
     return all;
 }
@@ -124,7 +127,11 @@ void Presence::tell(Turn& turn) {
         agenda_.is_presence_due = true;
     if (alarm_.is_set() || !std::exchange(agenda_.is_presence_due, false)) return;
     const RunningKeys all = running_keys();
+    // The signers go first, so that a stranger's keys cannot crowd them out.
     RunningKeys nearest;
+    for (const auto& [key, distance] : all.distances)
+        if (distance <= RunningKeys::distance_max && position_in(chain_.signers(), key))
+            nearest.distances.emplace(key, distance);
     for (std::uint8_t wanted = 0; wanted <= RunningKeys::distance_max; ++wanted) {
         for (const auto& [key, distance] : all.distances)
             if (distance == wanted && nearest.distances.size() < RunningKeys::count_max)

@@ -28,8 +28,8 @@ public:
     /// otherwise keep telling each other.
     void tell(Turn& turn);
 
-    /// Returns its own key and all that peers have told, however many and however far. The nearest
-    /// report says whether a key is stopped.
+    /// Returns its own key and all that peers have told who still answer, however many and however
+    /// far. The nearest report says whether a key is stopped.
     [[nodiscard]] RunningKeys running_keys() const;
     /// Returns those of the keys that are not known to run with this version of the protocol.
     [[nodiscard]] Signers absent_of(const Signers& keys) const;

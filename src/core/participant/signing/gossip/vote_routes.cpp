@@ -23,7 +23,7 @@ VoteRoutes::VoteRoutes(const ParticipantState& self, const PeerViews& peers, con
             const std::uint8_t distance = found->second;
             direct[i] = distance <= 1;
             takes_part = takes_part || distance == 0;
-            if (distance < nearest[i].distance) nearest[i] = {distance, id};
+            if (distance < nearest[i].distance && !view.is_quiet()) nearest[i] = {distance, id};
         }
         if (takes_part) recipients.emplace(id, direct);
     }

@@ -9,13 +9,16 @@
 namespace bezant {
 
 Recovery::Recovery(ParticipantState& self, CertifiedChain& chain, Voter& voter,
-                   Consensus& consensus, PeerViews& peers, const Presence& presence)
+                   Consensus& consensus, PeerViews& peers, const Presence& presence,
+                   const ClubParts& club)
     : self_(self),
       chain_(chain),
       voter_(voter),
       consensus_(consensus),
       peers_(peers),
-      presence_(presence) {}
+      presence_(presence),
+      machines_(club.machines),
+      disputes_(club.disputes) {}
 
 // On the way to an accepted epoch only forced blocks count, and those that its handovers name,
 // because the others may be of the branch that was left. A lone signer's block is final at once,
@@ -83,9 +86,47 @@ std::vector<SignedBlock> Recovery::final_blocks_in_files() const {
     return found;
 }
 
+std::optional<Consent> Recovery::withdrawal() const {
+    Epochs kept = chain_.accepted_epochs();
+    const Certificate* const last = chain_.accepted_epochs().last_forced();
+    if (last == nullptr) return std::nullopt;
+    kept.cut_at(Height{last->decision.block.height.value - 1});
+    const Certificate* const earlier = kept.last_forced();
+    kept.cut_at(earlier != nullptr ? earlier->decision.block.height : Height{0});
+    return Consent{kept.handovers(), epoch_after(last->decision)};
+}
+
+// The record stays as it is, so the key has still left the earlier epoch. It waits as after a
+// start, because other nodes may have blocks of that epoch which this one has never seen.
+void Recovery::leave(Turn& turn, const Consent& consent) {
+    withdrawn_ = consent.withdrawn;
+    if (chain_.accepted_epochs().find(consent.withdrawn.value()) == nullptr) return;
+    if (const SignedBlock* const last = voter_.last_block()) note_block(turn, *last);
+    turn.effects.keep({SigningInput::Kind::consent, file_with(consent)});
+    if (awaited_peer_) voter_.set_wait(StartWait::awaits_peer);
+    for (auto& [id, view] : peers_.all()) view.is_exhausted = view.has_caused_cut = false;
+    chain_.leave(turn, consent.withdrawn.value());
+}
+
+// Resuming closes the withdrawn epoch.
+bool Recovery::is_returning() const {
+    return withdrawn_ && !voter_.last_seal(*withdrawn_).value_or(LastSeal{{}, {}, true}).is_closed;
+}
+
+bool Recovery::end_return(Turn& turn) {
+    if (!is_returning() || voter_.wait() != StartWait::over || is_record_in_doubt() ||
+        !check_resume())
+        return false;
+    resume(turn);
+    withdrawn_.reset();
+    return true;
+}
+
 void Recovery::accept(Turn& turn, const Consent& consent) {
     auto target = chain_.epochs().replaced_by(consent.handovers);
+    if (target && consent.withdrawn) leave(turn, consent);
     if (!target || chain_.epochs().find(target->current().id) != nullptr) return;
+    withdrawn_ = consent.withdrawn;
     if (const SignedBlock* const last = voter_.last_block()) note_block(turn, *last);
     turn.effects.keep({SigningInput::Kind::consent, file_with(consent)});
     voter_.enter_epoch(turn, *target);
@@ -114,6 +155,7 @@ void Recovery::force(Turn& turn, const Signers& signers) {
     bind_block(
         forced.block, decision,
         signers.size() > 1 && (!presence_.sees_old_node() || presence_.absent_of(signers).empty()));
+    if (voter_.is_suspended() && !std::exchange(notes_.is_record_in_doubt, true)) keep_notes(turn);
     const Voter::Verdict verdict = voter_.force(forced.certificate);
     CHECK(verdict, "the order was checked");
     note_block(turn, forced);
@@ -124,6 +166,7 @@ void Recovery::force(Turn& turn, const Signers& signers) {
 
 void Recovery::resume(Turn& turn) {
     stop_awaiting(turn);
+    if (is_returning() && std::exchange(notes_.is_record_in_doubt, false)) keep_notes(turn);
     has_declined_ = has_declined_ || !other_epochs_.empty();
     voter_.resume(turn, std::exchange(other_epochs_, {}));
 }
@@ -141,17 +184,21 @@ Result<void> Recovery::check_force(const Signers& signers) const {
 Result<void> Recovery::check_resume() const {
     if (!voter_.key())
         return unexpected{input_error("this node has no key to sign with", "start it with --sign")};
-    const bool needs_peer =
-        !voter_.signs_alone() || voter_.has_closed_epoch() || !self_.peers.greeted().empty();
+    const bool needs_peer = !voter_.signs_alone() || voter_.has_closed_epoch() ||
+                            std::ranges::any_of(self_.peers.all(), [this](const Peer& peer) {
+                                return peer.greeted && machines_.has(peer.identity);
+                            });
     if (is_behind() || (needs_peer && !peers_.has_heard_any()))
         return unexpected{
             input_error("this node may lack signed blocks",
                         "connect it to the other nodes; 'bezant signers show' says more")};
-    // A closed epoch opens again for one who has withdrawn her consent, and whose peers have, too.
-    if (voter_.has_closed_epoch() && peers_.follow_other_signers())
-        return unexpected{
-            input_error("this key has left these signers, and a peer has left them, too",
-                        "accept the club's handover, or let that peer withdraw first")};
+    // A closed epoch opens again for one who has withdrawn her consent, if the club's machines
+    // have, too, or a quorum goes on without them.
+    if (voter_.has_closed_epoch() && !disputes_.followers_of_other_signers().empty() &&
+        !disputes_.sees_running_quorum())
+        return unexpected{input_error(
+            "this key has left these signers, and a peer has left them, too",
+            "accept the club's handover, or let that peer run 'bezant signers return'")};
     return {};
 }
 

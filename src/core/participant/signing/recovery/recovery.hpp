@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/participant/signing/consensus.hpp"
+#include "core/participant/signing/recovery/disputes.hpp"
 #include "core/participant/signing/signer_notes.hpp"
 
 namespace bezant {
@@ -11,12 +12,12 @@ namespace bezant {
 inline constexpr Duration listening_time = seconds(3);
 
 /// Brings a node back after a start or an accident: the wait before its key signs, the blocks in
-/// the key's files, and the operator's `force`, `accept` and `resume`. It owns the notes, and
-/// changes the vote record only by asking the Voter.
+/// the key's files, and the operator's `force`, `accept`, `return` and `resume`. It owns the notes,
+/// and changes the vote record only by asking the Voter.
 class Recovery {
 public:
     Recovery(ParticipantState& self, CertifiedChain& chain, Voter& voter, Consensus& consensus,
-             PeerViews& peers, const Presence& presence);
+             PeerViews& peers, const Presence& presence, const ClubParts& club);
 
     // The wait after a start, and the notes (recovery_start.cpp).
 
@@ -24,8 +25,12 @@ public:
     void await(AwaitedPeer peer);
     /// Handles the timer `listen`.
     void end_listening();
-    /// Begins to listen once the awaited peer is there, and remembers peers for the next start.
+    /// Begins to listen once the awaited peer is there.
     void advance_start(Turn& turn);
+    /// Stores what is new about the club's machines, and which of them the next start awaits.
+    void remember_machines(Turn& turn);
+    /// Returns the club's machines of which a lone signer awaits one after a start.
+    [[nodiscard]] std::vector<MachineId> awaited_machines() const;
     /// Always `over` for a node whose key is not in the list.
     [[nodiscard]] StartWait start() const;
     /// Whether a peer's forced handover holds up the start until the operator decides.
@@ -41,12 +46,25 @@ public:
     /// Turns to the epoch that the operator has accepted, closes the others in the record, and
     /// undoes the blocks that are known not to lead there. The stored consent is the point of no
     /// return: what is written before it has no effect, and each start gives it again, and does the
-    /// rest.
+    /// rest. That includes leaving an epoch which the consent has withdrawn.
     void accept(Turn& turn, const Consent& consent);
     /// Makes a forced handover on the last final block that the node holds, and accepts it. The new
     /// list has rounds, unless one of its keys may run on an older node. `check_force` must allow
     /// it.
     void force(Turn& turn, const Signers& signers);
+    /// Returns the consent that withdraws the last accepted forced handover, if there is one. It
+    /// keeps the earlier forced handovers.
+    [[nodiscard]] std::optional<Consent> withdrawal() const;
+    /// Whether the key has yet to take up the signers to whom its node has returned.
+    [[nodiscard]] bool is_returning() const;
+    /// Whether the key is suspended, or was when it forced a handover.
+    [[nodiscard]] bool is_record_in_doubt() const {
+        return voter_.is_suspended() || notes_.is_record_in_doubt;
+    }
+    /// Resumes a key that is returning, once it has waited as after a start, and `check_resume`
+    /// allows it. Only the operator resumes one whose record is in doubt. Returns whether it has
+    /// resumed.
+    bool end_return(Turn& turn);
     /// The operator chooses the present epoch, and lets the key sign. `check_resume` must allow it.
     void resume(Turn& turn);
     [[nodiscard]] Result<void> check_force(const Signers& signers) const;
@@ -73,7 +91,8 @@ public:
 private:
     [[nodiscard]] bool has_met_awaited_peer() const;
     void note_other_epochs();
-    void remember_peers(Turn& turn);
+    [[nodiscard]] bool is_held() const;
+    void leave(Turn& turn, const Consent& consent);
     void stop_awaiting(Turn& turn);
     void note_block(Turn& turn, const SignedBlock& block);
     void keep_notes(Turn& turn);
@@ -88,11 +107,15 @@ private:
     Consensus& consensus_;
     PeerViews& peers_;
     const Presence& presence_;
+    ClubMachines& machines_;
+    const Disputes& disputes_;
 
-    SignerNotes notes_;
+    SignerNotes notes_;            ///< ClubMachines has its `machines`
     bool has_kept_notes_ = false;  ///< false for a key from before notes, or one moved without
     std::optional<AwaitedPeer> awaited_peer_;  ///< empty if the driver has asked for no wait
-    /// Forced epochs that hold up the start until the operator decides, even if their peer leaves.
+    std::optional<EpochId> withdrawn_;         ///< by the last consent
+    /// Forced epochs that hold up the start, even if their peer leaves, until the operator decides
+    /// or a running quorum is seen.
     std::set<EpochId> other_epochs_;
     bool has_declined_ = false;  ///< such epochs; anybody can invent more, so none counts then
 };

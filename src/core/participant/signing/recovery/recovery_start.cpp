@@ -15,70 +15,81 @@ void Recovery::await(AwaitedPeer peer) {
     if (awaited_peer_ != AwaitedPeer::nobody) awaited_peer_ = peer;
 }
 
-// What a peer has shown meanwhile may need the operator.
+// What a peer has shown meanwhile may need the operator. A running quorum must be seen both before
+// and after the listening, because the first reports of a peer may be those of an earlier run.
 void Recovery::end_listening() {
-    if (voter_.wait() == StartWait::listens)
-        voter_.set_wait(other_epochs_.empty() ? StartWait::over : StartWait::awaits_peer);
+    if (voter_.wait() != StartWait::listens) return;
+    if (is_held()) return voter_.set_wait(StartWait::awaits_peer);
+    voter_.set_wait(StartWait::over);
+    other_epochs_.clear();
 }
 
 void Recovery::advance_start(Turn& turn) {
     if (start() != StartWait::over && !has_declined_) note_other_epochs();
-    if (voter_.wait() == StartWait::awaits_peer && has_met_awaited_peer() &&
-        other_epochs_.empty()) {
+    if (voter_.wait() == StartWait::awaits_peer && has_met_awaited_peer() && !is_held()) {
         voter_.set_wait(StartWait::listens);
         turn.effects.set_timer({.kind = TimerKind::listen, .peer = {}}, turn.now + listening_time);
     }
-    // A stranger that comes during the wait must not end the next one.
-    if (voter_.wait() != StartWait::awaits_peer && (awaited_peer_ || voter_.signs_alone()))
-        remember_peers(turn);
+    // Notes without peers tell the next start that no other node has mattered.
+    if (!has_kept_notes_ && voter_.key() && voter_.wait() != StartWait::awaits_peer &&
+        (awaited_peer_ || voter_.signs_alone()))
+        keep_notes(turn);
+}
+
+bool Recovery::is_held() const {
+    return !other_epochs_.empty() && !disputes_.sees_running_quorum();
 }
 
 StartWait Recovery::start() const { return voter_.position() ? voter_.wait() : StartWait::over; }
 
-bool Recovery::awaits_operator() const {
-    return start() != StartWait::over && !other_epochs_.empty();
-}
+bool Recovery::awaits_operator() const { return start() != StartWait::over && is_held(); }
 
 /// One of several signers can sign nothing without peers, so any will do. A lone one needs a peer
-/// that may have its blocks, and not just a new node.
+/// that may have its blocks: a machine of the club that it has had, or one that its operator names.
 bool Recovery::has_met_awaited_peer() const {
     if (!voter_.signs_alone() || awaited_peer_ == AwaitedPeer::any) return peers_.has_heard_any();
     if (awaited_peer_ == AwaitedPeer::nobody) return true;
-    if (awaited_peer_ == AwaitedPeer::known && notes_.peers.empty())
+    const std::vector<MachineId> awaited = awaited_machines();
+    if (awaited_peer_ == AwaitedPeer::known && awaited.empty())
         return peers_.has_heard_any() || has_kept_notes_ || self_.addresses.size() == 0;
-    return std::ranges::any_of(peers_.all(), [this](const auto& each) {
-        return peers_.is_named(each.first) ||
-               notes_.peers.contains(self_.peers.find(each.first)->identity);
+    return std::ranges::any_of(peers_.all(), [&](const auto& each) {
+        return peers_.is_named(each.first) || std::ranges::count(awaited, each.second.id) > 0;
     });
 }
 
-/// Notes the forced epochs that peers follow, and that the operator has neither accepted nor
-/// declined. The club may have replaced this key while it was away, or after its backup was made.
+std::vector<MachineId> Recovery::awaited_machines() const {
+    std::vector<MachineId> ids;
+    std::ranges::copy_if(notes_.peers, std::back_inserter(ids),
+                         [this](MachineId id) { return machines_.has(id); });
+    return ids;
+}
+
+/// Notes the forced epochs that count, and that the operator has neither accepted nor declined. The
+/// club may have replaced this key while it was away, or after its backup was made.
 void Recovery::note_other_epochs() {
     constexpr std::size_t epochs_max = 16;
     for (const auto& [id, view] : peers_.all()) {
-        for (std::size_t i = 0; i < view.epochs.size() && other_epochs_.size() < epochs_max; ++i) {
-            const EpochId& epoch = view.epochs[i];
-            if (!view.status.handovers.value()[i].decision.is_forced() ||
-                chain_.accepted_epochs().find(epoch) != nullptr)
-                continue;
-            if (!voter_.last_seal(epoch)) other_epochs_.insert(epoch);
-            break;
-        }
+        const auto epoch = disputes_.other_epoch_of(view);
+        if (epoch && !voter_.last_seal(*epoch) && other_epochs_.size() < epochs_max)
+            other_epochs_.insert(*epoch);
     }
 }
 
-/// Adds new peers to the notes, as far as these have room.
-void Recovery::remember_peers(Turn& turn) {
-    const std::size_t before = notes_.peers.size();
-    for (auto& [id, view] : peers_.all()) {
-        if (!std::exchange(view.is_noted, true) && notes_.peers.size() < SignerNotes::peers_max)
-            notes_.peers.insert(self_.peers.find(id)->identity);
+// A machine that comes during the wait may be new, and must not end this wait or the next one.
+void Recovery::remember_machines(Turn& turn) {
+    bool has_news = machines_.take_news();
+    for (const auto& [peer, view] : peers_.all()) {
+        if (voter_.wait() == StartWait::awaits_peer || !machines_.has(view.id)) continue;
+        if (notes_.peers.size() == SignerNotes::peers_max)
+            std::erase_if(notes_.peers, [this](MachineId id) { return !machines_.has(id); });
+        if (notes_.peers.size() < SignerNotes::peers_max && notes_.peers.insert(view.id).second)
+            has_news = true;
     }
-    if (notes_.peers.size() != before) keep_notes(turn);
+    if (has_news && voter_.key()) keep_notes(turn);
 }
 
-/// The operator says that the awaited peers are gone, so later starts do not wait for them either.
+/// The operator says that the awaited peers are gone, so later starts do not wait for them either,
+/// until they have connected again.
 void Recovery::stop_awaiting(Turn& turn) {
     if (voter_.wait() != StartWait::awaits_peer || !voter_.signs_alone() || has_met_awaited_peer())
         return;
@@ -88,6 +99,7 @@ void Recovery::stop_awaiting(Turn& turn) {
 }
 
 void Recovery::load_notes(SignerNotes stored) {
+    machines_.load(stored.machines);
     notes_ = std::move(stored);
     has_kept_notes_ = true;
 }
@@ -103,6 +115,7 @@ void Recovery::note_block(Turn& turn, const SignedBlock& block) {
 
 void Recovery::keep_notes(Turn& turn) {
     has_kept_notes_ = true;
+    notes_.machines = machines_.known();
     turn.effects.keep({SigningInput::Kind::notes, file_with(notes_)});
 }
 

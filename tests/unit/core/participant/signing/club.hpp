@@ -5,7 +5,8 @@
 
 namespace bezant::test {
 
-/// Five members with a node and a key each, and what docs/signed.md lets them do. Nobody names a
+/// Five members with a node and a key each, and what docs/signed.md lets them do. Their machines
+/// are admitted at first. A sixth machine is a visitor's, which is off at first. Nobody names a
 /// peer or gives a flag. It knows what they cannot: which blocks are gone for good, and which
 /// running node had a final block when a key voted for its rival.
 class Club {
@@ -13,11 +14,14 @@ public:
     using Machine = Twins::Machine;
     using Kind = SigningInput::Kind;
     static constexpr std::size_t size = 5;
+    static constexpr std::size_t visitor = size;
 
-    /// How release 50e74a1 behaved, so that tests can show that they would notice.
+    /// How earlier releases behaved, so that tests can show that they would notice.
     struct Faults {
         bool signs_at_once = false;
         bool forgets_left_proposals = false;
+        bool counts_strangers = false;
+        bool ignores_links = false;
     };
 
     struct Member {
@@ -26,12 +30,13 @@ public:
         bool is_gone = false;  ///< with her key
         /// The heights up to which the chains of others were within her node's reach in time.
         std::array<std::uint32_t, size> in_reach{};
-        bool has_force_in_reach = false;  ///< the announced one, at her node's start
+        /// A machine that she knew as the club's had the announced one, at her node's start.
+        bool has_force_in_reach = false;
     };
 
-    Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults faults,
+    Club(std::uint64_t seed, const std::vector<std::size_t>& signers, Faults behaviour,
          bool has_rounds = false, const std::vector<Output>& treasury = {})
-        : world(seed, signers, {0, 1, 2, 3, 4}, has_rounds, treasury), faults_(faults) {
+        : world(seed, signers, {0, 1, 2, 3, 4, visitor}, has_rounds, treasury), faults(behaviour) {
         world.names_peers = false;
         world.before_keeping = [this](const Machine& machine, SigningInput& file) {
             inspect(machine, file);
@@ -42,14 +47,47 @@ public:
             back_up(i);
             start(i);
         }
+        world.stop(world.machines[visitor]);
+        for (std::size_t i = 0; i < size; ++i)
+            if (std::ranges::count(signers, i) == 0) admit(signers.front(), i);
+    }
+
+    /// Lets a member admit or drop a machine, if she is a signer.
+    void admit(std::size_t i, std::size_t other, bool is_admitted = true) {
+        if (!is_admitted && other != visitor) leave_reach(other);
+        world.give(
+            world.machines[i],
+            SigningInput::of_machine(Kind::admit, world.machines[other].identity, is_admitted));
+    }
+
+    /// Starts the visitor's node anew, with an empty folder.
+    void visit(Duration clock_ahead = {}) {
+        Machine& machine = world.machines[visitor];
+        world.stop(machine);
+        machine.disk = {{},
+                        {{Kind::record, file_with(VoteRecord{club_member(visitor).public_key})}}};
+        machine.identity = *visitors.insert(++identities_).first;
+        machine.clock_ahead = clock_ahead;
+        world.start(machine, true);
+        for (std::size_t i = 0; i < size && faults.counts_strangers; ++i)
+            if (is_up(i)) admit(i, visitor);
+    }
+
+    void set_port(std::size_t i, bool is_closed) {
+        world.machines[i].has_closed_port = is_closed;
+        leave_reach(i);
+        members[i].in_reach = {};
     }
 
     [[nodiscard]] Machine& operator[](std::size_t i) { return world.machines[i]; }
     [[nodiscard]] bool is_up(std::size_t i) const {
         return world.machines[i].participant && !world.machines[i].is_asleep;
     }
+    [[nodiscard]] Time time_at(std::size_t i) const {
+        return world.now + world.machines[i].clock_ahead;
+    }
     [[nodiscard]] StallReason stall_reason(std::size_t i) const {
-        return world.machines[i].signing().stall_reason(world.now);
+        return world.machines[i].signing().stall_reason(time_at(i));
     }
 
     /// Starts a node, or wakes it.
@@ -57,13 +95,16 @@ public:
         Machine& machine = world.machines[i];
         machine.is_asleep = false;
         if (machine.participant || members[i].is_gone) return;
-        world.start(machine, !faults_.signs_at_once);
+        world.start(machine, !faults.signs_at_once);
         members[i].has_force_in_reach = false;
         for (std::size_t other = 0; other < size; ++other) {
             if (other == i) continue;
             members[other].in_reach.at(i) = 0;
-            members[i].in_reach.at(other) = is_up(other) ? world.machines[other].height() : 0;
-            if (is_up(other) && has_announced(other)) members[i].has_force_in_reach = true;
+            const bool is_near =
+                is_up(other) && !(machine.has_closed_port && world.machines[other].has_closed_port);
+            members[i].in_reach.at(other) = is_near ? world.machines[other].height() : 0;
+            if (is_near && has_announced(other) && knows_as_clubs(machine, world.machines[other]))
+                members[i].has_force_in_reach = true;
         }
     }
 
@@ -77,23 +118,25 @@ public:
         leave_reach(i);
     }
 
-    /// Lets some seconds pass, in which all nodes connect and say all that they have to say.
+    /// Lets nine seconds pass, in which all nodes connect and say all that they have to say.
     void pass_time() {
-        for (int turn = 0; turn < 2; ++turn) {
+        for (int turn = 0; turn < 3; ++turn) {
             world.rewire();
             if (!world.run()) breach = "the network does not come to rest";
             world.now = world.now + listening_time;
-            for (std::size_t i = 0; i < size; ++i)
-                if (is_up(i) && world.listening.erase(&world.machines[i]) > 0)
-                    world.give(world.machines[i],
-                               TimerFired{{.kind = TimerKind::listen, .peer = {}}});
+            for (std::size_t i = 0; i <= visitor; ++i) {
+                Machine& machine = world.machines[i];
+                if (!is_up(i)) continue;
+                if (turn < 2 && world.listening.erase(&machine) > 0)
+                    world.give(machine, TimerFired{{.kind = TimerKind::listen, .peer = {}}});
+                world.give(machine, TimerFired{{.kind = TimerKind::watch_peers, .peer = {}}});
+            }
         }
         world.run();
-        world.now = world.now + signing_patience;
         for (std::size_t i = 0; i < size; ++i) {
             for (std::size_t other = 0; other < size; ++other)
                 if (is_up(i) && is_up(other) &&
-                    world.machines[i].side == world.machines[other].side)
+                    world.are_neighbours(world.machines[i], world.machines[other]))
                     members[i].in_reach.at(other) = world.machines[other].height();
         }
     }
@@ -110,7 +153,7 @@ public:
         replace_disk(i, members[i].backup);
         machine.identity = members[i].identity_in_backup;
         start(i);
-        if (has_new_address && machine.participant && !faults_.signs_at_once &&
+        if (has_new_address && machine.participant && !faults.signs_at_once &&
             !world.listening.contains(&machine))
             machine.side = 1 + i;
     }
@@ -181,11 +224,17 @@ public:
         return true;
     }
 
+    /// Gives `signers return`, if the node follows a forced handover.
+    void go_back(std::size_t i, std::optional<std::size_t> steps_to_crash = {}) {
+        if (const auto consent = world.machines[i].signing().recovery().withdrawal())
+            order(i, {Kind::consent, file_with(*consent)}, steps_to_crash);
+    }
+
     [[nodiscard]] std::string consent_of(std::size_t i) const {
         const auto& files = world.machines[i].disk.files;
         if (!files.contains(Kind::consent)) return {};
-        return epoch_name(
-            epoch_after(content_in<Consent>(files.at(Kind::consent))->handovers.back().decision));
+        const auto handovers = content_in<Consent>(files.at(Kind::consent))->handovers;
+        return handovers.empty() ? "" : epoch_name(epoch_after(handovers.back().decision));
     }
 
     [[nodiscard]] bool has_announced(std::size_t i) const {
@@ -194,7 +243,9 @@ public:
     }
 
     Twins world;
+    Faults faults;
     std::array<Member, size> members;
+    std::set<MachineId> visitors;
     std::string announced;           ///< the forced epoch on which the club has agreed last
     std::set<std::string> mistakes;  ///< forced epochs on which it has not
     bool has_lost_block = false;     ///< that was signed; since the last announced handover
@@ -206,6 +257,25 @@ private:
             member.in_reach.at(i) = 0;
             member.has_force_in_reach = false;
         }
+    }
+
+    /// Whether the other machine is a signer's, or admitted by the notes on this one's disk.
+    [[nodiscard]] static bool knows_as_clubs(const Machine& machine, const Machine& other) {
+        const auto& files = machine.disk.files;
+        return position_in(machine.signing().certified().signers(),
+                           club_member(other.key).public_key) ||
+               (files.contains(Kind::notes) && content_in<SignerNotes>(files.at(Kind::notes))
+                                                   ->machines.roster.admits(other.identity));
+    }
+
+    /// Whether so many other signers of this epoch have gone on that each quorum has one of them.
+    [[nodiscard]] bool has_running_quorum(const Machine& voter) const {
+        const Epoch& epoch = voter.signing().epochs().current();
+        const auto others = std::ranges::count_if(world.machines, [&](const Machine& each) {
+            return &each != &voter && each.participant && each.signing().voter().is_ready() &&
+                   each.signing().epochs().find(epoch.id) != nullptr;
+        });
+        return std::cmp_greater(others, epoch.signers.size() - quorum_of(epoch.signers.size()));
     }
 
     [[nodiscard]] static bool has_block(const Machine& machine, const BlockName& block) {
@@ -265,13 +335,14 @@ private:
             (!disk.files.contains(Kind::record) || disk.files.at(Kind::record) != record))
             blocks.insert(proposal->certificate.decision.block.hash);
         machine.disk = disk;
-        for (const Machine& each : world.machines)
-            for (const BlockHash& block : stored_by(each)) blocks.erase(block);
+        for (std::size_t each = 0; each < size; ++each)
+            for (const BlockHash& block : stored_by(world.machines[each])) blocks.erase(block);
         has_lost_block = has_lost_block || !blocks.empty();
     }
 
     void inspect(const Machine& machine, SigningInput& file) {
-        if (file.kind == Kind::notes && faults_.forgets_left_proposals) {
+        if (machine.key == visitor) return;
+        if (file.kind == Kind::notes && faults.forgets_left_proposals) {
             SignerNotes notes = content_in<SignerNotes>(file.bytes).value();
             std::erase_if(notes.blocks, [](const SignedBlock& each) {
                 return !each.certificate.decision.is_forced();
@@ -280,7 +351,7 @@ private:
         }
         if (file.kind != Kind::record) return;
         if (VoteRecord record = content_in<VoteRecord>(file.bytes).value();
-            faults_.forgets_left_proposals && record.proposal &&
+            faults.forgets_left_proposals && record.proposal &&
             record.is_closed(record.proposal->certificate.decision.epoch)) {
             record.proposal.reset();
             file.bytes = file_with(record);
@@ -293,7 +364,8 @@ private:
 
     void inspect_vote(const Machine& voter, const SignedBlock& proposal) {
         const Decision& decision = proposal.certificate.decision;
-        const Member& member = members.at(voter.key);
+        Member& member = members.at(voter.key);
+        if (has_running_quorum(voter)) member.has_force_in_reach = false;
         if (member.has_force_in_reach && !has_announced(voter.key) &&
             !mistakes.contains(consent_of(voter.key)))
             breach = "a replaced key has signed after its start";
@@ -309,7 +381,6 @@ private:
         }
     }
 
-    Faults faults_;
     std::uint64_t identities_ = 0;
 };
 

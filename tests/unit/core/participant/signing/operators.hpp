@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <functional>
 #include "core/ledger/list_codec.hpp"
-#include "tests/unit/core/participant/signing/club.hpp"
+#include "tests/unit/core/participant/signing/status_check.hpp"
 
 namespace bezant::test {
 
@@ -27,7 +27,9 @@ public:
 
     void recover() {
         for (int round = 0; round < 40 && club_.breach.empty(); ++round) {
-            for (std::size_t i = 0; i < Club::size; ++i) withdraw_mistake(i);
+            // The release with that fault had no `signers return`.
+            for (std::size_t i = 0; i < Club::size; ++i)
+                club_.faults.forgets_left_proposals ? withdraw_by_hand(i) : withdraw_mistake(i);
             if (running().empty()) connect_all();
             if (pays()) return;
             bool has_acted = false;
@@ -40,8 +42,7 @@ public:
 
     /// Returns whether that has changed anything.
     bool follow_advice(std::size_t i) {
-        const SignedChain& chain = club_[i].signing();
-        if (chain.peers().follow_other_signers() && club_.accept(i, club_.announced)) return true;
+        if (club_.accept(i, club_.announced)) return true;
         switch (way_out_of(club_.stall_reason(i))) {
             case WayOut::connect:
                 return connect_all();
@@ -50,9 +51,7 @@ public:
             case WayOut::accept:
                 return connect_all();
             case WayOut::refetch:
-                club_.clear_folder(i, {Kind::conflict});
-                club_.start(i);
-                return true;
+                return accept_present_invitation(i);
             case WayOut::none:
             case WayOut::wait:
             case WayOut::force:
@@ -61,7 +60,17 @@ public:
         return false;
     }
 
-    void withdraw_mistake(std::size_t i) {
+    /// One command leaves one forced handover.
+    void withdraw_mistake(std::size_t i, std::optional<std::size_t> steps_to_crash = {}) {
+        for (std::size_t left = handovers_max;
+             left > 0 && club_.mistakes.contains(club_.consent_of(i)); --left) {
+            club_.start(i);
+            club_.go_back(i, std::exchange(steps_to_crash, std::nullopt));
+        }
+    }
+
+    /// Does what the manual of release 0.3.0 has asked for.
+    void withdraw_by_hand(std::size_t i) {
         if (!club_.mistakes.contains(club_.consent_of(i))) return;
         club_.clear_folder(i, {Kind::consent});
         club_.start(i);
@@ -79,6 +88,7 @@ public:
         for (std::size_t i = 0; i < Club::size; ++i) {
             if (club_.members.at(i).is_gone) continue;
             has_changed = std::exchange(club_[i].side, 0) != 0 || !club_.is_up(i) || has_changed;
+            has_changed = std::exchange(club_[i].has_closed_port, false) || has_changed;
             club_.start(i);
         }
         return has_changed;
@@ -106,6 +116,15 @@ private:
                           club_[i].participant->mempool().size() == 0 &&
                           club_.stall_reason(i) == StallReason::none;
                });
+    }
+
+    bool accept_present_invitation(std::size_t i) {
+        return std::ranges::any_of(running(), [&](std::size_t other) {
+            const SignedChain& chain = club_[other].signing();
+            return chain.certified().mode() == CertifiedChain::Mode::following &&
+                   !club_.mistakes.contains(club_.consent_of(other)) &&
+                   club_.accept(i, epoch_name(chain.epochs().current().id));
+        });
     }
 
     /// A member who is told of a forced handover connects her node, as the manual says. A node that
@@ -213,6 +232,7 @@ public:
             if (random_.chance(1, 2)) club_.world.run(random_.index_below(60));
             if (random_.chance(1, 2)) club_.pass_time();
             if (random_.chance(1, 8)) recover();
+            if (checks_status && random_.chance(1, 3)) story += StatusCheck{club_}.run();
         }
         operator_.connect_all();
         recover();
@@ -225,6 +245,7 @@ public:
 
     std::string story;
     std::function<void()> after_action;
+    bool checks_status = false;
     std::set<std::string_view>
         only;  ///< the actions beside paying; if empty, the seed chooses them
 
@@ -262,8 +283,15 @@ private:
             {"force by mistake", &History::force_by_mistake, true},
             {"accept", &History::accept, true},
             {"withdraw", &History::withdraw, false},
+            {"withdraw by hand", &History::withdraw_by_hand, false},
             {"follow the advice", &History::follow_advice, true},
             {"use or restore a wallet", &History::use_wallet, true},
+            {"admit or drop", &History::admit, true},
+            {"visit", &History::visit, false},
+            {"the visitor forces", &History::force_as_visitor, false},
+            {"close or open the port", &History::switch_port, false},
+            {"close all ports but one", &History::close_other_ports, false},
+            {"set the clock", &History::set_clock, false},
             {"pay", &History::pay, true},
             {"pay", &History::pay, true},
             {"pay", &History::pay, true},
@@ -301,8 +329,43 @@ private:
     void sleep(std::size_t i) { club_.sleep(i); }
     void start(std::size_t i) { club_.start(i); }
     void back_up(std::size_t i) { club_.back_up(i); }
-    void withdraw(std::size_t i) { operator_.withdraw_mistake(i); }
     void follow_advice(std::size_t i) { operator_.follow_advice(i); }
+
+    void admit(std::size_t i) {
+        club_.admit(i, random_.index_below(Club::size), random_.chance(1, 2));
+    }
+    void switch_port(std::size_t i) { club_.set_port(i, !club_[i].has_closed_port); }
+
+    void withdraw(std::size_t i) { operator_.withdraw_mistake(i, crash()); }
+    void withdraw_by_hand(std::size_t i) { operator_.withdraw_by_hand(i); }
+
+    void close_other_ports(std::size_t open) {
+        for (std::size_t i = 0; i < Club::size; ++i) club_.set_port(i, i != open);
+    }
+
+    Duration wrong_clock() {
+        const std::int64_t hours = random_.chance(1, 2) ? 400 * 24 : 3;
+        return seconds(3'600) * (random_.chance(1, 2) ? hours : -hours);
+    }
+
+    /// At most one member's clock is wrong.
+    void set_clock(std::size_t i) {
+        for (std::size_t each = 0; each < Club::size; ++each) club_[each].clock_ahead = {};
+        if (random_.chance(3, 4)) club_[i].clock_ahead = wrong_clock();
+    }
+
+    /// The visitor comes, or leaves for good.
+    void visit(std::size_t /*unused*/) {
+        if (club_.is_up(Club::visitor)) return club_.world.stop(club_[Club::visitor]);
+        club_.visit(random_.chance(1, 2) ? wrong_clock() : Duration{});
+    }
+
+    void force_as_visitor(std::size_t /*unused*/) {
+        club_.visit();
+        club_.pass_time();
+        club_.world.give(club_[Club::visitor],
+                         SigningInput{Kind::force, encoded(keys_of_members({Club::visitor}))});
+    }
 
     void restore(std::size_t i) {
         club_.restore(i, random_.chance(1, 3));

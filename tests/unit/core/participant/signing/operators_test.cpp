@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The generator of operators searches for a breach of the invariants 7 and 8 of
-// docs/design/signed.md.
+// docs/design/signed.md, and of those of docs/design/machines.md.
 #include "tests/unit/core/participant/signing/operators.hpp"
 
 #include "core/mempool/block_template.hpp"
@@ -16,6 +16,7 @@ TEST(Operators, NoHistoryUndoesAFinalBlockOrNeedsMoreThanItsAdvice) {
     std::size_t forces = 0;
     for (std::uint64_t seed = 0; seed < seeds_to_try(50); ++seed) {
         History history{seed, {}};
+        history.checks_status = seed % 2 == 1;
         EXPECT_EQ(history.live(), "") << "seed " << seed << '\n' << history.story;
         forces += history.forces();
     }
@@ -27,7 +28,12 @@ bool is_found(Club::Faults faults, std::string_view breach,
               const std::set<std::string_view>& actions = {}) {
     for (std::uint64_t seed = 0; seed < 1'000; ++seed) {
         History history{seed, faults};
+        // Only several signers with a fixed proposer need a proposal that they have left.
+        const CertifiedChain& chain = history.club()[0].signing().certified();
+        if (faults.forgets_left_proposals && (chain.has_rounds() || chain.signers().size() == 1))
+            continue;
         history.only = actions;
+        history.checks_status = faults.counts_strangers || faults.ignores_links;
         if (history.live() == breach) return true;
     }
     return false;
@@ -41,7 +47,16 @@ TEST(Operators, TheGeneratorFindsABackupThatSignsAtOnce) {
 TEST(Operators, TheGeneratorFindsAWithdrawalThatHasLostItsProposal) {
     EXPECT_TRUE(is_found({.forgets_left_proposals = true},
                          "only force is left, although nothing was lost",
-                         {"stop", "force by mistake", "accept", "withdraw"}));
+                         {"stop", "force by mistake", "accept", "withdraw by hand"}));
+}
+
+TEST(Operators, TheGeneratorFindsAVisitorWhoCounts) {
+    EXPECT_TRUE(is_found({.counts_strangers = true}, "a visitor has caused a warning or a stop"));
+}
+
+TEST(Operators, TheGeneratorFindsClosedPortsThatStatusIgnores) {
+    EXPECT_TRUE(is_found({.ignores_links = true},
+                         "one more may fail, but payments wait without one machine"));
 }
 
 std::string refusal_of_change(Club& club, const std::vector<std::size_t>& list) {
@@ -108,7 +123,7 @@ TEST(Operators, FetchingAnewDoesNotBringBackTheRivalInTheRecord) {
 /// Lets the lone signer force a handover by mistake, withdraw it, and fetch the old epoch's blocks.
 void force_and_withdraw(Club& club) {
     club.mistakes.insert(club.force(0, {0}));
-    AdvisedOperator{club}.withdraw_mistake(0);
+    AdvisedOperator{club}.withdraw_by_hand(0);
     club.pass_time();
 }
 
@@ -325,9 +340,10 @@ TEST(Operators, ASignerWhoLackedBlocksWasAdvisedToResumeAndThenRefused) {
     club.start(1);
     club.mistakes.insert(club.force(1, {1}));
     club.start(0);
+    club.admit(0, 1);
     club.pass_time();
     ASSERT_EQ(club.stall_reason(0), StallReason::other_signers);
-    AdvisedOperator{club}.withdraw_mistake(1);
+    AdvisedOperator{club}.withdraw_by_hand(1);
     club.pass_time();
     ASSERT_FALSE(club[0].signing().recovery().check_resume());
     EXPECT_EQ(last_resort_of(club.stall_reason(0)), WayOut::force);

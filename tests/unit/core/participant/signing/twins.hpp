@@ -16,8 +16,8 @@
 namespace bezant::test {
 
 inline const Person& club_member(std::size_t number) {
-    static const std::array all{Person{"ada"}, Person{"ben"}, Person{"cy"}, Person{"dee"},
-                                Person{"eli"}};
+    static const std::array all{Person{"ada"}, Person{"ben"}, Person{"cy"},
+                                Person{"dee"}, Person{"eli"}, Person{"visitor"}};
     return all.at(number);
 }
 
@@ -63,8 +63,10 @@ public:
         bool censors = false;  ///< it hears of no payment of others
         std::uint32_t version = protocol_version;
         std::size_t side = 0;
-        std::uint64_t identity = 0;
-        bool is_asleep = false;  ///< its connections stay, but nothing happens to it
+        std::uint64_t identity = 0;  ///< unless it is 0, the machine makes reports
+        Duration clock_ahead;
+        bool has_closed_port = false;  ///< it only dials
+        bool is_asleep = false;        ///< its connections stay, but nothing happens to it
         std::optional<std::size_t>
             steps_to_crash;  ///< each write has a step before and one after it
     };
@@ -98,7 +100,7 @@ public:
         try {
             const Bytes& record = machine.disk.files.at(SigningInput::Kind::record);
             const SigningInvariants::Before before{*machine.participant, record};
-            machine.participant->handle(event, now, effects);
+            machine.participant->handle(event, now + machine.clock_ahead, effects);
             invariants_.check(before, event, *machine.participant, record,
                               keys_of_members({trusted_keys.begin(), trusted_keys.end()}));
             const std::vector<BlockIndex>& stored = machine.disk.chain;
@@ -126,6 +128,8 @@ public:
         const auto files = machine.disk.files;
         for (const SigningInput::Kind kind : {conflict, notes, record, consent})
             if (files.contains(kind)) give(machine, SigningInput{kind, files.at(kind)});
+        if (machine.identity != 0)
+            give(machine, SigningInput::of_machine(own_machine, machine.identity, false));
     }
 
     /// What it has sent still arrives.
@@ -217,6 +221,11 @@ public:
                               machine.signing().peers().epochs_up_to(epoch).value().handovers()})});
     }
 
+    [[nodiscard]] bool are_neighbours(const Machine& one, const Machine& other) const {
+        return one.side == other.side && (hub == nullptr || hub == &one || hub == &other) &&
+               !(one.has_closed_port && other.has_closed_port);
+    }
+
     [[nodiscard]] bool do_all_agree() const {
         return std::ranges::all_of(
             machines, [&](const Machine& each) { return each.tip() == machines.front().tip(); });
@@ -286,9 +295,12 @@ private:
                 if (cable.id == peer) close(cable);
         }
         void set_timer(Timer timer, Time at) override {
+            at = at - machine_.clock_ahead;
+            if (timer.kind == TimerKind::watch_peers) return;  // it never ends, so tests fire it
             if (timer.kind == TimerKind::listen)
                 world_.listening.insert(&machine_);
-            else if (timer.kind >= TimerKind::end_round ||
+            else if ((timer.kind >= TimerKind::end_round &&
+                      timer.kind != TimerKind::tell_reports) ||
                      (timer.kind == TimerKind::sign && at - world_.now > milliseconds(20)))
                 machine_.slow_timers.emplace(at, timer);
             else if (!timer.has_peer())
@@ -317,9 +329,6 @@ private:
         if (std::exchange(cable.from, nullptr) != nullptr) cable.messages.emplace_back();
     }
 
-    [[nodiscard]] bool are_neighbours(const Machine& one, const Machine& other) const {
-        return one.side == other.side && (hub == nullptr || hub == &one || hub == &other);
-    }
     static bool is_busy(const Cable& cable) {
         return !cable.messages.empty() && !cable.to->is_asleep;
     }

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one list of standing conditions, from which status, log, explorer and metrics take theirs.
+#include <algorithm>
+
+#include "core/participant/signing/signed_chain.hpp"
+
+namespace bezant {
+
+/// Returns the worst that can be said of the quorum and of its links.
+std::optional<Condition> SignedChain::condition_of_quorum() const {
+    using enum ConditionKind;
+    const Signers& all = chain_.signers();
+    const Signers keys = reachable();
+    const auto of_signers = [this](ConditionKind kind, const Signers& signers) {
+        Condition condition{kind};
+        for (const PublicKey& key : signers) condition.machines.push_back(links_.machine_of(key));
+        return condition;
+    };
+    Signers absent = all;
+    std::erase_if(absent, [&](const PublicKey& key) { return position_in(keys, key); });
+    const int spare = spare_among(keys);
+    if (spare < 0) return of_signers(no_quorum, absent);
+    const LinkGraph::Tolerance tolerance =
+        machines_.own() ? links_.tolerance(keys) : LinkGraph::Tolerance{spare};
+    const bool lacks_links = tolerance.failures < std::min(spare, 1);
+    // A signer of release 0.2.0 tells neither key nor links, and takes no turns.
+    Signers apart = lacks_links ? links_.unlinked_of(keys) : Signers{};
+    std::erase_if(apart, [this](const PublicKey& key) {
+        return !chain_.has_rounds() && !machines_.machine_of(key);
+    });
+    if (!apart.empty()) return of_signers(unlinked, apart);
+    if (all.size() > 1 && (!chain_.has_rounds() || quorum_of(all.size()) == all.size()))
+        return Condition{few_signers};
+    if (lacks_links && all.size() > 1) return Condition{single_point, tolerance.indispensable};
+    if (all.size() == 1) return of_signers(lone_signer, all);
+    if (absent.empty()) return std::nullopt;
+    return of_signers(spare == 0 ? no_spare : absent_signers, absent);
+}
+
+// A stall must be mended before the quorum, unless it is only that payments wait for a missing one.
+std::vector<Condition> SignedChain::conditions(Time now) const {
+    using enum ConditionKind;
+    std::vector<Condition> all;
+    const auto add = [&](ConditionKind kind, std::vector<MachineId> ids) {
+        if (!ids.empty()) all.push_back({kind, std::move(ids)});
+    };
+    const StallReason stall = stall_reason(now);
+    const bool only_lacks_quorum =
+        stall >= StallReason::absent_signers && spare_among(reachable()) < 0;
+    if (stall != StallReason::none && !only_lacks_quorum)
+        all.push_back({stalled});
+    else if (auto of_quorum = condition_of_quorum())
+        all.push_back(*std::move(of_quorum));
+    if (stall != StallReason::other_signers)
+        add(other_signers, disputes_.followers_of_other_signers());
+    const Disputes::Witnesses witnesses = disputes_.witnesses();
+    add(old_signers, witnesses.of_old_signers);
+    if (witnesses.of_old_signers.empty()) add(undone_blocks, witnesses.of_undone_blocks);
+    if (floods_.held() > 0) all.push_back({flood});
+    if (const auto& own = machines_.own()) {
+        std::vector<MachineId> copies = report_gossip_.copies();
+        std::vector<MachineId> full(own->is_disk_low ? 1 : 0, own->id);
+        for (const MachineReport* const report : links_.reached_reports()) {
+            for (const MachineId id : report->copies)
+                if (std::ranges::count(copies, id) == 0) copies.push_back(id);
+            if (report->is_disk_low) full.push_back(report->id);
+        }
+        add(copied_key, std::move(copies));
+        add(disk, std::move(full));
+        for (const auto& [id, ahead] : links_.wrong_clocks(now))
+            all.push_back({clock, {id}, ahead});
+    }
+    std::ranges::stable_sort(all, {}, &Condition::kind);
+    return all;
+}
+
+}  // namespace bezant

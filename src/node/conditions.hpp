@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "node/node_status.hpp"
+
+namespace bezant::node {
+
+/// Programs rely on these. They are in the order of ConditionKind.
+inline constexpr auto condition_names = std::to_array<std::string_view>(
+    {"stalled", "no_quorum", "other_signers", "old_signers", "copied_key", "no_spare",
+     "few_signers", "single_point", "unlinked", "disk", "clock", "flood", "absent_signers",
+     "undone_blocks", "lone_signer"});
+static_assert(condition_names.size() == static_cast<std::size_t>(ConditionKind::lone_signer) + 1);
+
+/// A condition with its words.
+struct StandingCondition {
+    ConditionKind kind{};
+    std::vector<MachineId> machines{};
+    std::string advice{};
+
+    [[nodiscard]] std::string_view name() const {
+        return condition_names.at(static_cast<std::size_t>(kind));
+    }
+};
+
+/// Returns the list that `bezant status`, the log, the explorer, /health and the metrics show. The
+/// participant of a signed network has been told of the disk.
+[[nodiscard]] std::vector<StandingCondition> conditions_of(const Participant& participant,
+                                                           const NodeStatus& status, Time now,
+                                                           bool is_disk_low);
+
+/// Returns a line for the log: the epoch, who is reachable, and what is pending.
+[[nodiscard]] std::string summary_of_signers(const SignedChain& chain);
+
+}  // namespace bezant::node
