@@ -94,11 +94,16 @@ std::vector<Job> jobs_for(const Flags& flags) {
     _exit(0);
 }
 
+/// Answers may name the folder, and the course of a seed depends on their length. So all folders
+/// have paths of one length.
 fs::path new_folder() {
+    constexpr std::size_t path_bytes = 200;
     const char* const chosen = std::getenv("TMPDIR");
     const char* const usual = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
     const fs::path parent = chosen != nullptr && *chosen != 0 ? chosen : usual;
-    std::string folder = parent / "bezant-torture-XXXXXX";
+    std::string folder = fs::weakly_canonical(parent) / "bezant-torture-";
+    folder.resize(std::max(folder.size(), path_bytes - 6), '-');
+    folder += "XXXXXX";
     if (mkdtemp(folder.data()) != nullptr) return fs::canonical(folder);
     throw std::runtime_error{fmt::format("cannot make a folder in {}: {}; name another in TMPDIR",
                                          parent.native(), std::strerror(errno))};

@@ -13,12 +13,12 @@ class TipWatch::Waiter {
 public:
     Waiter(TipWatch& watch, asio::steady_timer& timer) : watch_(watch), timer_(timer) {
         if (watch_.waiting_.empty()) watch_.node_->add_listener(watch_);
-        watch_.waiting_.insert(&timer_);
+        watch_.waiting_.push_back(&timer_);
     }
     Waiter(const Waiter&) = delete;
     Waiter& operator=(const Waiter&) = delete;
     ~Waiter() {
-        watch_.waiting_.erase(&timer_);
+        std::erase(watch_.waiting_, &timer_);
         if (watch_.node_ != nullptr && watch_.waiting_.empty())
             watch_.node_->remove_listener(watch_);
     }

@@ -8,8 +8,8 @@
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <optional>
-#include <set>
 #include <type_traits>
+#include <vector>
 
 #include "core/base/time.hpp"
 #include "node/running_node.hpp"
@@ -56,7 +56,7 @@ private:
     void wake_all();
 
     node::RunningNode* node_;
-    std::set<boost::asio::steady_timer*> waiting_;
+    std::vector<boost::asio::steady_timer*> waiting_;  ///< oldest first
     std::atomic<bool> is_closed_ = false;
     std::optional<boost::asio::thread_pool> background_;  ///< one thread, started on first use
 };

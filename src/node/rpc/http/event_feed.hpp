@@ -2,8 +2,8 @@
 #pragma once
 
 #include <memory>
-#include <set>
 #include <string>
+#include <vector>
 
 #include "core/text/json.hpp"
 #include "node/running_node.hpp"
@@ -36,8 +36,8 @@ public:
     EventFeed& operator=(const EventFeed&) = delete;
     ~EventFeed() override;
 
-    void add(Subscriber& subscriber) { subscribers_.insert(&subscriber); }
-    void remove(Subscriber& subscriber) { subscribers_.erase(&subscriber); }
+    void add(Subscriber& subscriber) { subscribers_.push_back(&subscriber); }
+    void remove(Subscriber& subscriber) { std::erase(subscribers_, &subscriber); }
     /// Stops listening to the node.
     void detach();
 
@@ -50,7 +50,7 @@ private:
     void publish(std::string_view event, Time now, json::object what);
 
     node::RunningNode* node_;
-    std::set<Subscriber*> subscribers_;
+    std::vector<Subscriber*> subscribers_;  ///< oldest first
 };
 
 }  // namespace bezant::rpc
