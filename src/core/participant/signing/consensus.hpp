@@ -25,7 +25,7 @@ public:
         Approvals approvals;
     };
 
-    /// The parts that it only asks.
+    /// The parts that Consensus reads, and never changes.
     struct Advisers {
         const Handovers& handovers;
         const PeerViews& peers;

@@ -55,7 +55,8 @@ StallReason SignedChain::stall_reason(Time now) const {
 SigningStop SignedChain::stop(Time now) const {
     using enum SigningStop;
     if (chain_.mode() == CertifiedChain::Mode::halted) return conflict;
-    // Once the start is over, only a named peer's handover counts as a stop, and no quorum's.
+    // After the start, a forced handover is a stop only if a named peer follows it, and no quorum
+    // is reachable.
     if (recovery_.awaits_operator()) return other_signers;
     for (const auto& [id, view] : peers_.all())
         if (peers_.is_named(id) && disputes_.other_epoch_of(view) && spare_among(reachable()) < 0)

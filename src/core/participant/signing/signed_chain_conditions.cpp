@@ -37,7 +37,8 @@ std::optional<Condition> SignedChain::condition_of_quorum() const {
     return of_signers(spare == 0 ? no_spare : absent_signers, absent);
 }
 
-// A stall must be mended before the quorum, unless it is only that payments wait for a missing one.
+// A stall hides the condition of the quorum, because the operator must mend the stall first. But a
+// payment that only waits for a missing quorum is reported as `no_quorum`.
 std::vector<Condition> SignedChain::conditions(Time now) const {
     using enum ConditionKind;
     std::vector<Condition> all;

@@ -49,7 +49,7 @@ public:
 
     /// Says whether the key may vote at the next height at all.
     [[nodiscard]] Verdict check_active() const;
-    /// Whether it may, or only lacks blocks that are on their way.
+    /// Whether the key may vote, or will once the node has fetched the blocks that it knows of.
     [[nodiscard]] bool is_ready() const;
     /// Says whether the record allows a seal of this decision, for the first time or again.
     [[nodiscard]] Verdict check_seal(const Decision& decision) const;

@@ -6,7 +6,8 @@
 
 namespace bezant {
 
-/// So often a node asks each peer for its clock, which also shows that the peer still runs.
+/// At each *watch*, a node asks each peer for its clock. The answer also shows that the peer still
+/// runs.
 inline constexpr Duration watch_interval = seconds(3);
 
 /// What a peer of a signed network has said, and what the parts of a SignedChain note about it.

@@ -23,7 +23,7 @@ public:
     void take(Turn& turn, Peer& peer, const MachineReport& report);
     /// Returns whether a `watch_interval` has passed.
     bool on_timer(Turn& turn, const Timer& timer);
-    /// Whether its last report is wrong as to the key's signing.
+    /// Whether the key has begun or ceased to sign since the last report.
     [[nodiscard]] bool is_outdated() const {
         return machines_.own() && own_.is_signing != voter_.is_ready();
     }

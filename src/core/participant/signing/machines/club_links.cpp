@@ -25,7 +25,7 @@ std::optional<PublicKey> ClubLinks::older_signer_at(PeerId peer, const PeerView&
 }
 
 // A peer that has just started is no link until its new report has replaced that of its last run.
-// So no node is led to a report which says of a starting key that it signs.
+// Otherwise other nodes could read the old report, and count a starting key as signing.
 bool ClubLinks::is_link(PeerId peer, const PeerView& view) const {
     if (view.is_quiet() || !peers_.has_present_epoch(view)) return false;
     if (self_.peers.find(peer)->version < follower_protocol_version)
@@ -121,8 +121,8 @@ LinkGraph::Tolerance ClubLinks::tolerance(const Signers& keys) const {
     return graph().tolerance(ids, quorum_of(chain_.signers().size()));
 }
 
-// With one wrong clock of two, a clock that is ahead loses as the later one, and one that is behind
-// misdates a block by at most the age of the tip.
+// If one of two clocks is ahead, the earlier one is right. If one is behind, it misdates a block by
+// at most the age of the tip.
 Time ClubLinks::median_time(Time now) const {
     if (!machines_.own()) return now;
     const auto reached = graph().reached();

@@ -23,8 +23,8 @@ public:
 
     /// Returns the links with those of the club's machines that answer, and follow this epoch.
     [[nodiscard]] MachineReport::Links own_links() const;
-    /// Returns the machine of a present signer. Without a report or a connection, that is an id
-    /// which the key stands in for.
+    /// Returns the id of a present signer's machine. If that is unknown, it returns a placeholder
+    /// made of the key's first bytes.
     [[nodiscard]] MachineId machine_of(const PublicKey& key) const;
     /// Returns the reports of the other machines that these links reach.
     [[nodiscard]] std::vector<const MachineReport*> reached_reports() const;

@@ -17,8 +17,8 @@ constexpr std::size_t lowest_index_in(std::uint64_t set) {
     return static_cast<std::size_t>(std::countr_zero(set));
 }
 
-/// Whether `holds` is true for what is left of `present` after each removal of so many of the
-/// `candidates`.
+/// Tries each way to remove `count` of the `candidates` from `present`. Returns whether `holds` is
+/// true for the remaining machines each time.
 template <class Holds>
 bool holds_without_any(int count, std::uint64_t candidates, std::uint64_t present,
                        const Holds& holds) {
@@ -87,8 +87,8 @@ bool LinkGraph::has_quorum(Set present, Set signers, std::size_t quorum) const {
     return false;
 }
 
-/// Returns all machines but those that neither sign nor look, and whose neighbours are all linked
-/// with each other. No path needs such a machine.
+/// Leaves out each relay whose neighbours are all linked with each other, because no path needs it.
+/// The signers and the first machine always stay.
 LinkGraph::Set LinkGraph::without_needless_relays(Set signers) const {
     Set kept = ~Set{0} >> (machines_max - ids_.size());
     for (std::size_t relay = 1; relay < ids_.size(); ++relay) {

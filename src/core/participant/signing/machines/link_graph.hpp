@@ -21,7 +21,7 @@ public:
         std::vector<MachineId> indispensable{};  ///< those that must not even fail alone
     };
 
-    /// The first of these machines is the one that looks.
+    /// The first of these machines is the own one.
     explicit LinkGraph(std::span<const MachineId> machines);
 
     /// Adds a link, with the seconds by which the other's clock is ahead. The first call for two
