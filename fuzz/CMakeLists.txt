@@ -33,7 +33,8 @@ endfunction()
 # The readers of network files and of the configuration are a part of the program, not of a layer.
 set(cli ${PROJECT_SOURCE_DIR}/src/cli)
 bezant_units(units fuzzed_files ${PROJECT_SOURCE_DIR}/src ${cli}/network/chosen_network.cpp ${cli}/network/network_file.cpp
-             ${cli}/node/config_file.cpp ${cli}/node/node_options.cpp)
+             ${cli}/node/config_file.cpp ${cli}/node/node_flags.cpp ${cli}/node/node_options.cpp
+             ${cli}/node/public_name.cpp)
 add_library(bezant_fuzzed_files STATIC ${units})
 target_compile_options(bezant_fuzzed_files PRIVATE -O0)
 target_link_libraries(bezant_fuzzed_files PUBLIC bezant_simulate_command bezant_view bezant_rpc)

@@ -77,7 +77,7 @@ if(BEZANT_QUICK AND NOT BEZANT_SANITIZE)
   set(cases_of_wallet.club "^(?!.*${main_case_of_phone})")
 endif()
 bezant_script_tests(page page/test/*.test.ts ${page}/run FILE ${in_steps})
-foreach(group browser class club lab module truth wallet)
+foreach(group anywhere browser class club lab module truth wallet)
   bezant_script_tests(${group} page/test/${group}/*.test.ts ${page}/run FILE ${in_steps})
 endforeach()
 # Other tests add network interfaces, and Chromium on this host may then drop its requests.

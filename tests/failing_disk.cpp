@@ -4,6 +4,8 @@
 //
 //  BEZANT_FULL_FOLDER       writes to files of this folder fail with ENOSPC ...
 //  BEZANT_FULL_AFTER        ... after this number of successful writes
+//  BEZANT_STICK             a folder whose writes fail, wait or are slow while a file with its name
+//                           and the ending .is_full, .hangs or .is_slow exists
 //  BEZANT_NO_RENAME_FLAGS   if set, renameat2 refuses all flags, as on NFS
 //  BEZANT_FOLDER_SYNC_ERROR if set, fsync of a folder fails with this errno
 #include <dlfcn.h>
@@ -27,8 +29,7 @@ std::string setting(const char* name) {
     return value != nullptr ? value : "";
 }
 
-bool is_in_folder(int file) {
-    static const std::string folder = setting("BEZANT_FULL_FOLDER");
+bool is_in_folder(int file, const std::string& folder) {
     if (folder.empty()) return false;
     std::string path(PATH_MAX, '\0');
     const std::string link = "/proc/self/fd/" + std::to_string(file);
@@ -36,10 +37,20 @@ bool is_in_folder(int file) {
     return length > 0 && std::string_view{path}.starts_with(folder + "/");
 }
 
+/// Whether a file is in the folder BEZANT_STICK, and that name with this ending exists.
+bool is_on_stick_that(int file, const char* ending) {
+    static const std::string stick = setting("BEZANT_STICK");
+    return is_in_folder(file, stick) && access((stick + ending).c_str(), F_OK) == 0;
+}
+
 /// Whether this write must fail, because it goes to the full folder. Sets errno.
 bool is_full(int file) {
     static std::atomic<long> left = atol(setting("BEZANT_FULL_AFTER").c_str());
-    if (!is_in_folder(file) || left-- > 0) return false;
+    static const std::string folder = setting("BEZANT_FULL_FOLDER");
+    while (is_on_stick_that(file, ".hangs")) usleep(10'000);
+    if (is_on_stick_that(file, ".is_slow")) usleep(300'000);
+    if (!is_on_stick_that(file, ".is_full") && (!is_in_folder(file, folder) || left-- > 0))
+        return false;
     errno = ENOSPC;
     return true;
 }

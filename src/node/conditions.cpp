@@ -3,21 +3,26 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "node/signed_advice.hpp"
 
 namespace bezant::node {
 
 std::vector<StandingCondition> conditions_of(const Participant& participant,
-                                             const NodeStatus& status, Time now, bool is_disk_low) {
+                                             const NodeStatus& status, Time now,
+                                             const DiskFaults& disks) {
     std::vector<StandingCondition> all;
     if (const SignedChain* const chain = participant.signed_chain()) {
         for (const Condition& each : chain->conditions(now))
             all.push_back({each.kind, each.machines, advice_on(each, *chain, now)});
+        if (!disks.copy.empty()) all.push_back({ConditionKind::copy, {}, disks.copy});
+        std::ranges::stable_sort(all, {}, &StandingCondition::kind);
         return all;
     }
     if (status.state != NodeState::up_to_date)
         all.push_back({ConditionKind::stalled, {}, status.advice});
-    if (is_disk_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
+    if (disks.is_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
     return all;
 }
 

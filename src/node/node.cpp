@@ -80,6 +80,7 @@ DriverOptions driver_options(const NodeOptions& options, const Acceptors& accept
                          .hurries_when_overdue = options.hurries_when_overdue,
                          .role = options.role,
                          .are_peers_named = options.are_peers_named,
+                         .keeps_copy = options.copy.has_value(),
                          .signing = {options.folder, options.signing_key}};
     chosen.has_met_other_miner = [&log] {
         log.of(LogCategory::node)
@@ -197,6 +198,7 @@ Result<void> Node::begin(const NodeOptions& options) {
     }
     driver_->begin(*network_);
     watch_disks();
+    if (options.copy) copy_.emplace(executor_, *driver_, *options.copy, options.folder);
     restore_pool();
     for (const PeerName& name : options.dial) network_->keep_dialling(name);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
@@ -338,7 +340,7 @@ void Node::watch_later() {
         const Participant& unflushed = driver_->participant();
         const NodeStatus status = status_of(unflushed, driver_->archive(), now(), role());
         log_.note_status(status);
-        log_.note_conditions(conditions_of(unflushed, status, now(), is_disk_low()));
+        log_.note_conditions(conditions_of(unflushed, status, now(), disk_faults()));
         if (const SignedChain* const chain = unflushed.signed_chain();
             chain != nullptr && status.stall_reason != StallReason::listening)
             log_.note_signers(summary_of_signers(*chain));
@@ -374,6 +376,8 @@ void Node::close() {
     if (std::exchange(is_closed_, true)) return;
     driver_->mine(0);
     driver_->flush();
+    if (copy_) copy_->keep_up();
+    copy_.reset();
     driver_->save_addresses();
     save_pool();
     network_->close();

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "node/copy/block_copy.hpp"
 #include "node/driver/driver.hpp"
 #include "node/kept_pool.hpp"
 #include "node/log.hpp"
@@ -42,6 +43,7 @@ struct NodeOptions {
     std::optional<std::filesystem::path> record{};
     unsigned mining_threads = 0;
     std::filesystem::path signing_key{};  ///< takes the place of miner.key
+    std::optional<CopyOptions> copy{};    ///< only on a signed network
     std::optional<WalletSource> wallet{};
     bool index = false;                     ///< keep an index of transactions and addresses
     Duration ban_length = seconds(86'400);  ///< 0: misconduct only ends the connection
@@ -74,7 +76,9 @@ public:
         driver_->ledger().each_coin(visit);
     }
     [[nodiscard]] NodeRole role() const override { return driver_->role(); }
-    [[nodiscard]] bool is_disk_low() const override { return is_disk_low_.value_or(false); }
+    [[nodiscard]] DiskFaults disk_faults() const override {
+        return {is_disk_low_.value_or(false), copy_ ? copy_->fault() : ""};
+    }
     [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }
     void verify_together(std::span<const Transaction> payments) override {
@@ -136,6 +140,7 @@ private:
     BanList bans_;
     NodeLog log_;
     std::unique_ptr<Network> network_;
+    std::optional<BlockCopy> copy_;
     std::optional<NodeIndex> index_;
     std::unique_ptr<NodeWallet> wallet_;
     std::optional<KeptPool> pool_;  ///< from when the node has begun

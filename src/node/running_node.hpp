@@ -109,10 +109,9 @@ public:
     [[nodiscard]] NodeStatus status() const {
         return status_of(participant(), archive(), now(), role());
     }
-    /// Whether the disk of its data or of its key is nearly full.
-    [[nodiscard]] virtual bool is_disk_low() const { return false; }
+    [[nodiscard]] virtual DiskFaults disk_faults() const { return {}; }
     [[nodiscard]] std::vector<StandingCondition> conditions() const {
-        return conditions_of(participant(), status(), now(), is_disk_low());
+        return conditions_of(participant(), status(), now(), disk_faults());
     }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.

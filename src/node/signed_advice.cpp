@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "node/machine_names.hpp"
+#include "node/server_advice.hpp"
 
 namespace bezant::node {
 
@@ -94,9 +95,17 @@ Signers awaited_others(const SignedChain& chain) {
 }
 
 std::string advice_without_peers(const SignedChain& chain) {
+    if (chain.voter().key() && !chain.voter().position() &&
+        chain.certified().tip().height == Height{0}) {
+        return "no peer is connected yet. If this machine has joined by a file, start another of "
+               "the club's nodes with --join and this machine's invitation. "
+               "Otherwise the log says why connections fail. Nodes need the port for peers (7433), "
+               "which no https tunnel carries, and --connect names a node to dial";
+    }
     return fmt::format(
         "no peer is connected, so payments wait for {}: check this machine's network. The log says "
-        "why connections fail, and --connect names a node to dial{}",
+        "why connections fail. Nodes need the port for peers (7433), which no https tunnel "
+        "carries, and --connect names a node to dial{}",
         names_of_signers(chain, awaited_others(chain)),
         chain.voter().key() ? last_resort(chain, "Only if those signers are lost for good")
                             : ". This node does not sign; if that key is yours, start it with "
@@ -105,6 +114,19 @@ std::string advice_without_peers(const SignedChain& chain) {
 
 std::string advice_without_known_peer(const SignedChain& chain) {
     const std::vector<MachineId> awaited = chain.recovery().awaited_machines();
+    const CopyWait copy = chain.recovery().copy_wait();
+    if (copy == CopyWait::reading) return "this signer reads its copy of the blocks: wait";
+    if (awaited.empty() && copy == CopyWait::missing)
+        return "this signer has just started, and waits for its copy, which may have later blocks. "
+               "If this node is not from a backup, or the copy is lost, run 'bezant signers "
+               "resume'";
+    if (awaited.empty() && copy == CopyWait::restored) {
+        return fmt::format(
+            "this folder was restored or moved, and has now all blocks of its copy, up to block "
+            "{}. Make sure that no newer copy exists, that a synced drive has all its files, and "
+            "that this key runs nowhere else. Then run 'bezant signers resume'",
+            chain.certified().tip().height.value);
+    }
     return fmt::format(
         "this signer has just started, and waits for a node that may have later blocks{}: start or "
         "connect one. If this node is not from a backup, or no other is left, run 'bezant signers "
@@ -197,16 +219,6 @@ std::string advice_on_few_signers(const SignedChain& chain) {
         names_of_signers(chain, {all.front()}));
 }
 
-std::string note_on_lone_signer(const SignedChain& chain, const std::string& name) {
-    const bool awaits_nobody =
-        chain.voter().signs_alone() && chain.recovery().awaited_machines().empty();
-    return fmt::format("the only signer is {}, so payments wait while it is off{}", name,
-                       awaits_nobody
-                           ? ". It has met no admitted machine, so a restored backup would not "
-                             "wait for the newer payments"
-                           : "");
-}
-
 /// Returns the advice on a condition that is about forced handovers.
 std::string advice_on_second_chain(ConditionKind kind, const std::string& names) {
     if (kind == ConditionKind::other_signers) {
@@ -289,10 +301,14 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
                 chain.floods().held());
         case ConditionKind::absent_signers:
             return fmt::format("payments go on without {}: {}", names, way_to_signers(count));
+        case ConditionKind::only_copy:
+            return "one disk has the only copy of all payments: keep a second copy on a stick with "
+                   "'bezant club FOLDER --copy STICK', or admit a second machine";
         case ConditionKind::lone_signer:
-            break;
+            return fmt::format("the only signer is {}, so payments wait while it is off", names);
+        default:
+            return advice_on_servers(condition, chain);
     }
-    return note_on_lone_signer(chain, names);
 }
 
 std::string advice_on_disk(std::string_view machines) {

@@ -22,6 +22,8 @@ namespace {
 /// Returns what the driver must do next. A wallet that has heard all locks itself.
 Answer take_turn(const Call& call) {
     light::LightWallet& light = call.light();
+    if (const auto link = light::link_from_text(call.text("link")))
+        light.source().note_leads(*link);
     json::array requests;
     for (const light::Outgoing& request : light.source().requests(call.now)) {
         requests.push_back({{"number", request.number},

@@ -264,6 +264,7 @@ Answer read_payee(const Call& call) {
                                              {{"network", title_of(call.parameters())}}),
                                       phrase("this wallet cannot pay it"))};
     }
+    call.light().source().note_leads(*link);
     if (link->address.empty())
         return unexpected{input_error(phrase("this names nobody to pay"),
                                       phrase("ask the payee for an address"))};
@@ -277,6 +278,7 @@ Answer read_payee(const Call& call) {
 
 Answer check_link(const Call& call) {
     const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
+    call.light().source().note_leads(link);
     const auto warning = light::epoch_warning(link, call.light(), call.now);
     return warning ? json::value(failure_json(*warning)) : json::value();
 }

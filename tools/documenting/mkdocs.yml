@@ -35,6 +35,7 @@ nav:
       - light.md
       - wallet.md
       - signed.md
+      - anywhere.md
       - node.md
       - operations.md
   - Reference:
@@ -57,6 +58,7 @@ nav:
       - Consensus: design/consensus.md
       - Signed blocks: design/signed.md
       - The club's machines: design/machines.md
+      - Addresses and the copy: design/reach.md
       - Network: design/network.md
       - Relay: design/relay.md
       - Mempool and mining: design/pool-and-mining.md

@@ -26,7 +26,7 @@ export class Founder {
   /** Sends the node's process a signal. */
   signal: (name: NodeJS.Signals) => unknown = () => undefined;
   end = (): Promise<unknown> => Promise.resolve();
-  private readonly place = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
+  protected readonly place: { cwd: string; env: NodeJS.ProcessEnv } = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
 
   constructor() {
     writeFileSync(join(this.folder, "password"), "the founder's password\n");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club of several machines, each with a signing key and a server of wallets, on plain http.
 import assert from "node:assert/strict";
-import { cpSync, rmSync } from "node:fs";
+import { appendFileSync, cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { scratchFolder } from "../browser/program";
@@ -9,6 +9,8 @@ import { eventually, openBrowser } from "../browser/visit";
 import { freePort } from "../free_port";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
+
+const hosts = join(scratchFolder(), "hosts");
 
 export class Machine extends Founder {
   readonly name: string;
@@ -18,6 +20,9 @@ export class Machine extends Founder {
   constructor(name: string) {
     super();
     this.name = name;
+    // Nodes try each other's names, and must ask no real DNS for them.
+    appendFileSync(hosts, `127.0.0.1 ${name}.test\n`);
+    Object.assign(this.place.env, { LD_PRELOAD: "libnss_wrapper.so", NSS_WRAPPER_HOSTS: hosts });
   }
 
   /** Browsers treat 127.0.0.1 as they treat TLS, so each machine has a name. */

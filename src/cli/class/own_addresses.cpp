@@ -14,8 +14,9 @@ std::vector<std::string> web_addresses(const NetworkAddress& listening) {
     if (!is_unspecified(listening.host)) return {fmt::format("http://{}/", to_text(listening))};
     const auto own = system::own_addresses();
     std::vector<std::string> addresses;
-    for (const auto& [kind, host] : std::set(own.begin(), own.end()))
-        addresses.push_back(fmt::format("http://{}:{}/", host, listening.port));
+    for (const system::OwnAddress& each : std::set(own.begin(), own.end()))
+        if (!each.is_ipv6() || listening.host == Host{})
+            addresses.push_back(fmt::format("http://{}:{}/", each.host, listening.port));
     return addresses;
 }
 

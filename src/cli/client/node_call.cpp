@@ -83,7 +83,9 @@ unexpected<Error> environment(std::string what, std::string advice) {
 Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwork& network) {
     const auto cookie = rpc::read_cookie(data_folder(location, network));
     if (const std::filesystem::path folder = data_folder(location, network);
-        system::is_taken(folder / club_wallet_name) && !rpc::AddressFile::read(folder))
+        (system::is_taken(folder / club_wallet_name) ||
+         system::is_taken(folder / club_settings_name)) &&
+        !rpc::AddressFile::read(folder))
         return environment("the club's node does not run",
                            "start it: bezant club " + shell_word(folder.string()));
     if (!cookie) {

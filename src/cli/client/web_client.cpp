@@ -269,8 +269,9 @@ void WebClient::post(std::uint64_t number, const std::string& url, ByteView body
                           });
 }
 
-std::vector<WebClient::Ended> WebClient::wait(Patience patience) {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds{100};
+std::vector<WebClient::Ended> WebClient::wait(Patience patience,
+                                              std::chrono::milliseconds longest) {
+    const auto end = std::chrono::steady_clock::now() + longest;
     const auto work = boost::asio::make_work_guard(state_->loop);
     state_->loop.restart();
     while (state_->ended.empty() && state_->loop.run_one_until(end) > 0) {
@@ -287,6 +288,10 @@ std::vector<WebClient::Ended> WebClient::wait(Patience patience) {
         each = state_->lines.erase(each);
     }
     return std::exchange(state_->ended, {});
+}
+
+void WebClient::close_idle() {
+    std::erase_if(state_->lines, [](const auto& each) { return !each.second->is_open(); });
 }
 
 bool WebClient::is_idle() const {

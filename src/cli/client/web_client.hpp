@@ -37,8 +37,11 @@ public:
 
     /// Starts a request, and cancels an open one to the same URL. The URL has a scheme and a path.
     void post(std::uint64_t number, const std::string& url, ByteView body);
-    /// Works until a request ends, but for at most a tenth of a second.
-    [[nodiscard]] std::vector<Ended> wait(Patience patience);
+    /// Works until a request ends, but for at most so long.
+    [[nodiscard]] std::vector<Ended> wait(
+        Patience patience, std::chrono::milliseconds longest = std::chrono::milliseconds{100});
+    /// Closes the connections that it has kept.
+    void close_idle();
     [[nodiscard]] bool is_idle() const;
 
 private:

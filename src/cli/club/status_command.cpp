@@ -13,6 +13,7 @@
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "system/files.hpp"
 
 namespace bezant::cli {
 
@@ -117,12 +118,21 @@ void print_facts(const NodeAnswers& answers) {
         print_fact("invitation", link);
 }
 
+std::string advice_without_club() {
+    const std::filesystem::path last = last_club_folder();
+    if (last.empty() || system::is_taken(last / club_network_name))
+        return "; 'bezant club FOLDER' starts a club";
+    return fmt::format(
+        "; your club was in {}: if you have moved it, run 'bezant club' with its new folder",
+        last.string());
+}
+
 ExitCode show_status(const NodeLocation& location, bool is_json) {
     auto node = connect_to_node(location);
     auto answers = node ? answers_of(*node) : unexpected{node.error()};
     if (!answers && location.data.empty() && location.network.empty() &&
         usual_club_folder().empty())
-        answers.error().advice += "; 'bezant club FOLDER' starts a club";
+        answers.error().advice += advice_without_club();
     if (!answers) return print_failure(answers.error());
     const json::array problems = problems_in(*answers);
     if (is_json) {

@@ -31,6 +31,8 @@ using AddCommand = Command (*)(CLI::App& program);
 [[nodiscard]] Command add_network(CLI::App& program);
 [[nodiscard]] Command add_signers(CLI::App& program);
 [[nodiscard]] Command add_node(CLI::App& program);
+/// Adds a `node` that only checks its flags and settings, and starts nothing.
+[[nodiscard]] Command add_node_check(CLI::App& program);
 [[nodiscard]] Command add_wallet(CLI::App& program);
 [[nodiscard]] Command add_replay(CLI::App& program);
 [[nodiscard]] Command add_rpc(CLI::App& program);

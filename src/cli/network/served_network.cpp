@@ -23,7 +23,7 @@ bool is_on_loopback(const node::PeerName& peer) {
 }
 
 bool is_this_machine(const std::string& server) {
-    const auto host = peer_named(host_of_server(server), 1);
+    const auto host = peer_named(std::string{host_of_url(server)}, 1);
     return host && is_on_loopback(*host);
 }
 
@@ -44,7 +44,7 @@ std::optional<node::PeerName> node_of_server(const std::string& server, std::str
     const auto address = network_address_from_text(line);
     if (!address || (is_loopback(address->host) && !is_this_machine(server))) return std::nullopt;
     if (!is_unspecified(address->host)) return *address;
-    return node::PeerName::from_text(fmt::format("{}:{}", host_of_server(server), address->port));
+    return node::PeerName::from_text(fmt::format("{}:{}", host_of_url(server), address->port));
 }
 
 Result<NetworkFile> checked_file(const std::string& server, std::string_view text,
@@ -93,12 +93,6 @@ std::string joining_reply(const std::optional<NetworkFile>& file,
                           const std::optional<NetworkAddress>& peers_at) {
     return fmt::format("{}\n{}", peers_at ? to_text(*peers_at) : "",
                        file ? text_of(*file, parameters_of(*file).value()) : "");
-}
-
-std::string host_of_server(const std::string& url) {
-    const std::size_t begin = url.find("://") + 3;
-    const std::string authority = url.substr(begin, url.find('/', begin) - begin);
-    return authority.ends_with(']') ? authority : authority.substr(0, authority.rfind(':'));
 }
 
 light::Fingerprint fingerprint_of(const NetworkFile& file) {

@@ -18,9 +18,6 @@ namespace bezant::cli {
 [[nodiscard]] std::string joining_reply(const std::optional<NetworkFile>& file,
                                         const std::optional<NetworkAddress>& peers_at);
 
-/// Returns the host of a server's URL, as PeerName::host writes it.
-[[nodiscard]] std::string host_of_server(const std::string& url);
-
 /// Returns what an invitation to the network of this file has as its `network`.
 [[nodiscard]] light::Fingerprint fingerprint_of(const NetworkFile& file);
 

@@ -50,13 +50,16 @@ struct Override {
     std::string_view key;
 };
 
-constexpr std::array<Override, 7> config_overrides{{{"--join", std::nullopt, "network"},
-                                                    {"--network", std::nullopt, "join"},
-                                                    {"--no-listen", true, "listen"},
-                                                    {"--listen", std::nullopt, "no-listen"},
-                                                    {"--no-rpc", true, "rpc-listen"},
-                                                    {"--rpc-listen", std::nullopt, "no-rpc"},
-                                                    {"--stratum", false, "stratum-listen"}}};
+constexpr std::array<Override, 10> config_overrides{{{"--join", std::nullopt, "network"},
+                                                     {"--network", std::nullopt, "join"},
+                                                     {"--no-listen", true, "listen"},
+                                                     {"--listen", std::nullopt, "no-listen"},
+                                                     {"--no-rpc", true, "rpc-listen"},
+                                                     {"--rpc-listen", std::nullopt, "no-rpc"},
+                                                     {"--no-advertise", true, "advertise"},
+                                                     {"--public", std::nullopt, "wallets-url"},
+                                                     {"--wallets-url", std::nullopt, "public"},
+                                                     {"--stratum", false, "stratum-listen"}}};
 
 bool names_file(const CLI::Option& option, const std::string& word) {
     const std::string& kind = option.get_option_text();
@@ -97,16 +100,11 @@ private:
 
     Result<void> apply(const std::string& key, const toml::node& node) {
         CLI::Option* const option = app_.get_option_no_throw("--" + key);
-        if (option == nullptr || !may_be_in_config(option)) {
-            const auto help = fmt::format("'bezant {} --help' lists all flags", app_.get_name());
+        if (option == nullptr || !may_be_in_config(option))
             return error_at(node, fmt::format("there is no flag --{}", key),
-                            suggest_key(key, keys(), help));
-        }
-        auto words = words_of(node);
-        if (!words) {
-            return error_at(node, key + " is a table or a date",
-                            "write a string, a number, true, false, or a list of strings");
-        }
+                            advice_on_config_key(app_, key));
+        auto words = config_words_of(key, node);
+        if (!words) return unexpected{words.error()};
         if (option->count() != 0 || overridden_.contains(key)) return {};
         if (words->empty() && option->get_expected_max() <= 1)
             return error_at(node, key + " is an empty list", "write one value, or remove the line");
@@ -141,16 +139,6 @@ private:
         return word;
     }
 
-    /// Returns the keys that the file may have, without those that the help hides.
-    [[nodiscard]] std::vector<std::string> keys() const {
-        std::vector<std::string> all;
-        for (const CLI::Option* option : app_.get_options(may_be_in_config)) {
-            if (option->get_group().empty()) continue;
-            all.insert(all.end(), option->get_lnames().begin(), option->get_lnames().end());
-        }
-        return all;
-    }
-
     CLI::App& app_;
     std::string path_;
     std::set<std::string_view> overridden_;
@@ -160,7 +148,24 @@ private:
 }  // namespace
 
 bool may_be_in_config(const CLI::Option* option) {
-    return !option->check_lname("help") && !option->check_lname("config");
+    return !option->check_lname("help") && !option->check_lname("config") &&
+           !option->check_lname("club-settings");
+}
+
+Result<std::vector<std::string>> config_words_of(const std::string& key, const toml::node& node) {
+    if (auto words = words_of(node)) return *std::move(words);
+    return error_at(node, key + " is a table or a date",
+                    "write a string, a number, true, false, or a list of strings");
+}
+
+std::string advice_on_config_key(const CLI::App& app, const std::string& key) {
+    std::vector<std::string> shown;
+    for (const CLI::Option* option : app.get_options(may_be_in_config)) {
+        if (option->get_group().empty()) continue;
+        shown.insert(shown.end(), option->get_lnames().begin(), option->get_lnames().end());
+    }
+    return suggest_key(key, shown,
+                       fmt::format("'bezant {} --help' lists all flags", app.get_name()));
 }
 
 Result<std::set<std::string>> read_config_file(CLI::App& app, const std::string& path) {

@@ -171,10 +171,11 @@ struct NodeGoal {
 
 /// Completes the flags from the configuration, the invitation, the folder and the wallet.
 Result<NodeGoal> apply_settings(CLI::App& app, NodeFlags& flags) {
-    if (!flags.config_file.empty()) {
-        const auto empty_lists = read_config_file(app, flags.config_file);
+    for (const std::string& file : {flags.config_file, flags.club_settings}) {
+        if (file.empty()) continue;
+        auto empty_lists = read_config_file(app, file);
         if (!empty_lists) return unexpected(empty_lists.error());
-        flags.empty_lists = *empty_lists;
+        flags.empty_lists.merge(*empty_lists);
     }
     if (!flags.core_files) {
         if (const auto forbidden = system::forbid_core_files(); !forbidden)
@@ -199,7 +200,7 @@ struct ServerOptions {
     std::optional<rpc::HttpServerOptions> rpc;
     rpc::AccessRules access;
     std::optional<stratum::StratumServerOptions> stratum;
-    std::optional<serving::WalletServerOptions> wallets;
+    WalletServingOptions wallets;
 };
 
 Result<ServerOptions> server_options(const NodeFlags& flags, const ChosenNetwork& network) {
@@ -209,7 +210,7 @@ Result<ServerOptions> server_options(const NodeFlags& flags, const ChosenNetwork
     if (!users) return unexpected{users.error()};
     const auto stratum = stratum_options(flags, network);
     if (!stratum) return unexpected{stratum.error()};
-    const auto wallets = wallet_server_options(flags);
+    const auto wallets = wallet_serving_options(flags);
     if (!wallets) return unexpected{wallets.error()};
     return ServerOptions{
         *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, *stratum, *wallets};
@@ -273,14 +274,11 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     const auto stratum_server = start_stratum(loop, **node, servers->stratum, **log);
     if (!stratum_server) return print_failure(stratum_server.error());
     if (rpc && *stratum_server) rpc->workers = &(*stratum_server)->workers();
-    const auto wallet_server = start_wallet_server(loop, **node, servers->wallets, **log);
-    if (!wallet_server) return print_failure(wallet_server.error());
-    if (*wallet_server) admit_joining_nodes(**wallet_server, **node, *options, network);
-    // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
-    NewInvitations new_invitations{loop, **node, wallet_server->get()};
-    // NOLINTNEXTLINE(misc-const-correctness): its timer changes it
-    UrlWatch url_watch{loop, **node, wallet_server->get(), **log};
-    if (rpc) rpc->wallets = wallet_server->get();
+    const auto wallets = WalletServing::start(loop, **node, servers->wallets, **log);
+    if (!wallets) return print_failure(wallets.error());
+    serving::WalletServer* const wallet_server = (*wallets)->server();
+    if (wallet_server != nullptr) admit_joining_nodes(*wallet_server, **node, *options, network);
+    if (rpc) rpc->wallets = wallet_server;
     const auto service = start_rpc(loop, **node, rpc, servers->access, **log);
     if (!service) return print_failure(service.error());
     if (*service) address_file = std::make_unique<rpc::AddressFile>(std::move((*service)->address));
@@ -298,7 +296,24 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     return ExitCode::good;
 }
 
+Result<void> check_node(CLI::App& app, NodeFlags& flags) {
+    const auto goal = apply_settings(app, flags);
+    if (!goal) return unexpected{goal.error()};
+    if (const auto options = node_options(flags, goal->network); !options)
+        return unexpected{options.error()};
+    if (const auto servers = server_options(flags, goal->network); !servers)
+        return unexpected{servers.error()};
+    return {};
+}
+
 }  // namespace
+
+Command add_node_check(CLI::App& program) {
+    CLI::App* app = program.add_subcommand("node");
+    const auto flags = std::make_shared<NodeFlags>();
+    add_node_flags(*app, *flags);
+    return {app, [app, flags] { return exit_code_of(check_node(*app, *flags)); }};
+}
 
 Command add_node(CLI::App& program) {
     CLI::App* app = program.add_subcommand(

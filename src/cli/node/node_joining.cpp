@@ -9,13 +9,13 @@
 #include "cli/network/club_folder.hpp"
 #include "cli/network/known_network.hpp"
 #include "cli/network/served_network.hpp"
+#include "cli/node/wallet_serving.hpp"
 #include "cli/wallet/light/joining.hpp"
 #include "core/base/hex.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 #include "node/driver/signing_files.hpp"
 #include "node/nonblocking_output.hpp"
 #include "system/files.hpp"
-#include "system/private_file.hpp"
 
 namespace bezant::cli {
 
@@ -87,11 +87,7 @@ std::optional<JoinedNetwork> saved_network(const std::filesystem::path& given,
 }
 
 Result<JoinedNetwork> save(JoinedNetwork joined) {
-    if (auto made = system::make_private_folder(joined.folder); !made)
-        return unexpected{made.error()};
-    const std::string text = text_of(joined.file, parameters_of(joined.file).value());
-    const auto written =
-        system::write_private_file(joined.folder / club_network_name, as_bytes(text));
+    const auto written = write_club_network(joined.folder, joined.file);
     if (!written) return unexpected{written.error()};
     return joined;
 }
@@ -99,7 +95,7 @@ Result<JoinedNetwork> save(JoinedNetwork joined) {
 /// Adds the peers of an invitation whose server is on a new host, as after the club has moved.
 Result<JoinedNetwork> with_new_peers(JoinedNetwork joined, NetworkRequest request) {
     std::vector<node::PeerName>& peers = joined.file.peers;
-    const std::string host = host_of_server(request.servers.front());
+    const std::string_view host = host_of_url(request.servers.front());
     if (std::ranges::count(peers, host, &node::PeerName::host) != 0) return joined;
     constexpr std::size_t peers_max = 32;
     request.servers = request.servers.first(1);
@@ -165,19 +161,30 @@ Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags) {
     flags.folder = joined->folder.string();
     flags.network = (joined->folder / club_network_name).string();
     if (app.count("--index") == 0) flags.index = true;
-    if (app.count("--serve-wallets") == 0 && flags.index) flags.serve_wallets = "0.0.0.0:7434";
+    if (app.count("--serve-wallets") == 0 && flags.index)
+        flags.serve_wallets = usual_wallets_address;
     // The members' phones keep their wallets with the page that has invited them.
     const bool is_reached_as_far =
         !light::is_loopback_url(invitation->server) || flags.serve_wallets.starts_with("127.");
-    if (flags.wallets_page.empty() && !flags.serve_wallets.empty() && is_reached_as_far &&
-        !joined->file.signers.empty())
-        flags.wallets_page = invitation->server;
+    if (is_reached_as_far && !joined->file.signers.empty()) flags.invited_page = invitation->server;
     if (!joined->file.signers.empty() && app.count("--sign") == 0) {
         flags.signing_key = (joined->folder / club_key_name).string();
         if (const auto key = node::load_or_make_signing_key(flags.signing_key); !key)
             return failure_to_join(key.error());
     }
     return invitation->epoch;
+}
+
+Result<NetworkFile> join_into(const std::string& folder, const light::Link& invitation,
+                              std::vector<std::string> named_peers) {
+    NodeFlags flags;
+    flags.folder = folder;
+    flags.invitation = to_text(invitation);
+    flags.connect = std::move(named_peers);
+    if (const auto whole = invitation_in(flags); !whole) return failure_to_join(whole.error());
+    auto joined = join_network(flags, invitation);
+    if (!joined) return failure_to_join(joined.error());
+    return std::move(joined->file);
 }
 
 void print_signing_key(const node::RunningNode& node) {

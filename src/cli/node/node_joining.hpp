@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/node/node_options.hpp"
+#include "core/light/link.hpp"
 #include "node/serving/wallet_server.hpp"
 
 namespace bezant::cli {
@@ -13,6 +14,12 @@ namespace bezant::cli {
 /// The first time, it asks the invitation's server for the network file, which blocks, and writes
 /// that file and a new key into the folder. Later it needs no server.
 [[nodiscard]] Result<std::string> apply_invitation(const CLI::App& app, NodeFlags& flags);
+
+/// Does only the first part of that: it puts the network file into the folder, or adds the
+/// invitation's peers to the file that is there. Returns the file.
+[[nodiscard]] Result<NetworkFile> join_into(const std::string& folder,
+                                            const light::Link& invitation,
+                                            std::vector<std::string> named_peers);
 
 /// Prints the node's signing key, if it has one, and how that becomes a signer.
 void print_signing_key(const node::RunningNode& node);

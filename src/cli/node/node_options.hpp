@@ -26,6 +26,7 @@ struct NodeFlags {
     bool no_listen = false;
     bool only_node = false;
     std::vector<std::string> connect;
+    std::vector<std::string> further_peers;
     std::vector<std::string> allowed_peers;
     std::string advertise;
     bool no_advertise = false;
@@ -36,6 +37,7 @@ struct NodeFlags {
     unsigned mining_threads = 0;
     double hash_rate = 0;
     std::string signing_key;
+    std::string copy_folder;
     std::string wallet_file;
     bool index = false;
     std::size_t pool_megabytes = MempoolLimits{}.bytes_max / 1'000'000;
@@ -53,10 +55,14 @@ struct NodeFlags {
     std::string serve_wallets;
     std::string wallets_url;
     std::string wallets_page;
+    std::string invited_page;  ///< no flag: the page of the invitation
+    std::string public_name;
+    bool keeps_plain = false;
     std::string log_level = "info";
     std::string log_file;
     std::string record_file;
     std::string config_file;
+    std::string club_settings;  ///< a second such file, which `config_file` overrides
     bool until_input_ends = false;
     bool core_files = false;
     std::set<std::string> empty_lists;  ///< the keys that the configuration sets to []

@@ -11,13 +11,12 @@
 #include "cli/class/own_addresses.hpp"
 #include "cli/client/qr_code.hpp"
 #include "cli/common/terminal.hpp"
+#include "cli/node/public_name.hpp"
 #include "cli/node/wallet_page.hpp"
 #include "cli/view/flag_address.hpp"
 #include "core/light/link.hpp"
 #include "node/nonblocking_output.hpp"
-#include "system/files.hpp"
 #include "system/http/listen.hpp"
-#include "system/private_file.hpp"
 
 namespace bezant::cli {
 
@@ -65,14 +64,123 @@ std::vector<std::string> own_urls(const NetworkAddress& listening) {
     return urls;
 }
 
-bool is_local(const std::string& url) { return url.starts_with("http://127.0.0.1:"); }
+/// Lets only the proxy reach the server, and with --keep-plain also the private network.
+void make_public(const NodeFlags& flags, serving::WalletServerOptions& options) {
+    const Host any = options.address.host == Host{} ? Host{} : ipv4_host(0, 0, 0, 0);
+    options.address.host = flags.keeps_plain ? any : ipv4_host(127, 0, 0, 1);
+    options.serves_internet = false;
+    options.urls = [url = "https://" + public_name_in(flags.public_name).value()](
+                       const NetworkAddress& listening) {
+        std::vector<std::string> urls;
+        if (!is_loopback(listening.host)) urls = own_urls(listening);
+        std::erase_if(
+            urls, [](const std::string& each) { return reach_of_url(each) != UrlReach::network; });
+        urls.insert(urls.begin(), url);
+        return urls;
+    };
+}
+
+Result<serving::WalletServerOptions> server_options_of(const NodeFlags& flags,
+                                                       const std::string& url) {
+    const auto address = flag_address("--serve-wallets", flags.serve_wallets);
+    if (!address) return unexpected{address.error()};
+    if (!flags.index) {
+        return unexpected{usage_error("--serve-wallets needs the index of addresses",
+                                      "add --index, or index = true in the configuration")};
+    }
+    serving::WalletServerOptions options{.address = *address, .urls = own_urls};
+    if (!url.empty()) options.urls = [url](const NetworkAddress&) { return std::vector{url}; };
+    if (!flags.public_name.empty()) make_public(flags, options);
+    const auto room = room_for_wallets(flags);
+    if (!room) return unexpected{room.error()};
+    options.connections_max = *room;
+    return options;
+}
+
+Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
+    boost::asio::io_context& loop, node::RunningNode& node, serving::WalletServerOptions& options,
+    spdlog::logger& lines) {
+    if (auto files = read_wallet_page()) {
+        options.files = *std::move(files);
+    } else {
+        lines.warn("only command-line wallets are served, and none in a browser: {}; {}",
+                   files.error().what, files.error().advice);
+    }
+    if (options.connections_max < serving::connections_max) {
+        lines.warn(
+            "the limit of open files leaves room for {} wallets at once; for {}, raise it by {}",
+            options.connections_max, serving::connections_max,
+            serving::connections_max - options.connections_max);
+    }
+    auto server = serving::WalletServer::start(loop, node, options);
+    if (server) return server;
+    return unexpected{
+        environment_error(server.error().what, "choose another address with --serve-wallets")};
+}
+
+}  // namespace
+
+Result<WalletServingOptions> wallet_serving_options(const NodeFlags& flags) {
+    const auto url = public_url("--wallets-url", flags.wallets_url);
+    if (!url) return unexpected{url.error()};
+    const auto page = public_url("--wallets-page", flags.wallets_page);
+    if (!page) return unexpected{page.error()};
+    if (!url->empty() && !flags.public_name.empty())
+        return unexpected{usage_error("--public and --wallets-url both name this node's address",
+                                      "leave one out")};
+    WalletServingOptions options{
+        .server = {},
+        .page = {page->empty() ? flags.invited_page : *page, !page->empty()},
+        .is_url_named = !url->empty() || !flags.public_name.empty()};
+    if (flags.serve_wallets.empty()) {
+        if (!page->empty()) {
+            return unexpected{
+                usage_error("--wallets-page: this node serves no wallets", "add --serve-wallets")};
+        }
+        if (!options.is_url_named) return options;
+        return unexpected{usage_error(fmt::format("{}: this node serves no wallets",
+                                                  url->empty() ? "--public" : "--wallets-url"),
+                                      "add --serve-wallets with the address that the proxy calls")};
+    }
+    auto server = server_options_of(flags, *url);
+    if (!server) return unexpected{server.error()};
+    server->page = options.page.url;
+    options.server = *std::move(server);
+    return options;
+}
+
+Result<std::unique_ptr<WalletServing>> WalletServing::start(boost::asio::io_context& loop,
+                                                            node::RunningNode& node,
+                                                            WalletServingOptions options,
+                                                            const node::Log& log) {
+    spdlog::logger& lines = log.of(node::LogCategory::wallet);
+    std::unique_ptr<WalletServing> all{new WalletServing{loop}};
+    if (options.server) {
+        auto server = start_wallet_server(loop, node, *options.server, lines);
+        if (!server) return unexpected{server.error()};
+        all->server_ = *std::move(server);
+        all->has_page_ = !options.server->files.empty();
+    }
+    const bool is_signed = node.archive().parameters().is_signed();
+    all->url_watch_.emplace(loop, node, all->server(), lines);
+    if (is_signed)
+        all->server_watch_.emplace(loop, node, all->server(), options.page, options.is_url_named,
+                                   lines);
+    if (!all->server_) return all;
+    lines.info("serving wallets at {}; invitation: {}", to_text(all->server_->address()),
+               all->server_->invitations().front());
+    all->print_invitation();
+    all->watch_invitation(is_signed);
+    return all;
+}
 
 /// The QR code is for phones, so it needs their page. A node goes on if nobody reads its output.
-void print_wallet_invitation(const serving::WalletServer& server, bool has_page) {
-    const std::vector<std::string> links = server.invitations();
-    const std::size_t first_own = links.size() - std::min(links.size(), server.urls().size());
+void WalletServing::print_invitation() {
+    const std::vector<std::string> links = server_->invitations();
+    const std::size_t first_own = links.size() - std::min(links.size(), server_->urls().size());
+    printed_ = links.front();
     std::string text = fmt::format("Invitation for wallets: {}\n", links.front());
-    if (!has_page) {
+    if (!has_page_) {
         text +=
             "It works only with command-line wallets: this program lacks the page for phones.\n";
     } else if (isatty(STDOUT_FILENO) == 1) {
@@ -86,155 +194,16 @@ void print_wallet_invitation(const serving::WalletServer& server, bool has_page)
     node::NonblockingOutput{stdout}.write(text);
 }
 
-}  // namespace
-
-Result<std::optional<serving::WalletServerOptions>> wallet_server_options(const NodeFlags& flags) {
-    const auto url = public_url("--wallets-url", flags.wallets_url);
-    if (!url) return unexpected{url.error()};
-    const auto page = public_url("--wallets-page", flags.wallets_page);
-    if (!page) return unexpected{page.error()};
-    if (flags.serve_wallets.empty()) {
-        if (!page->empty()) {
-            return unexpected{
-                usage_error("--wallets-page: this node serves no wallets", "add --serve-wallets")};
-        }
-        if (url->empty()) return std::nullopt;
-        return unexpected{usage_error("--wallets-url: this node serves no wallets",
-                                      "add --serve-wallets with the address that the proxy calls")};
-    }
-    const auto address = flag_address("--serve-wallets", flags.serve_wallets);
-    if (!address) return unexpected{address.error()};
-    if (!flags.index) {
-        return unexpected{usage_error("--serve-wallets needs the index of addresses",
-                                      "add --index, or index = true in the configuration")};
-    }
-    serving::WalletServerOptions options{.address = *address, .urls = own_urls, .page = *page};
-    if (!url->empty())
-        options.urls = [text = *url](const NetworkAddress&) { return std::vector{text}; };
-    const auto room = room_for_wallets(flags);
-    if (!room) return unexpected{room.error()};
-    options.connections_max = *room;
-    return options;
-}
-
-Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
-    boost::asio::io_context& loop, node::RunningNode& node,
-    std::optional<serving::WalletServerOptions> options, const node::Log& log) {
-    if (!options) return nullptr;
-    spdlog::logger& lines = log.of(node::LogCategory::wallet);
-    if (auto files = read_wallet_page()) {
-        options->files = *std::move(files);
-    } else {
-        lines.warn("only command-line wallets are served, and none in a browser: {}; {}",
-                   files.error().what, files.error().advice);
-    }
-    if (options->connections_max < serving::connections_max) {
-        lines.warn(
-            "the limit of open files leaves room for {} wallets at once; for {}, raise it by {}",
-            options->connections_max, serving::connections_max,
-            serving::connections_max - options->connections_max);
-    }
-    auto server = serving::WalletServer::start(loop, node, *options);
-    if (!server) {
-        return unexpected{
-            environment_error(server.error().what, "choose another address with --serve-wallets")};
-    }
-    lines.info("serving wallets at {}; invitation: {}", to_text((*server)->address()),
-               (*server)->invitations().front());
-    print_wallet_invitation(**server, !options->files.empty());
-    return *std::move(server);
-}
-
-NewInvitations::NewInvitations(boost::asio::io_context& loop, node::RunningNode& node,
-                               const serving::WalletServer* server)
-    : timer_(loop), node_(node), archive_(node.archive()), server_(server) {
-    if (server == nullptr || !archive_.parameters().is_signed()) return;
-    node.add_listener(*this);
-    watch_servers();
-}
-
-void NewInvitations::watch_servers() {
-    timer_.expires_after(std::chrono::seconds{5});
-    timer_.async_wait([this](const auto& cancelled) {
+// The invitation to a mined network changes with each block, so there only its URL counts.
+void WalletServing::watch_invitation(bool is_signed) {
+    timer_.expires_after(std::chrono::seconds{is_signed ? 2 : 60});
+    timer_.async_wait([this, is_signed](const auto& cancelled) {
         if (cancelled) return;
-        if (server_->other_servers() != printed_servers_) print();
-        watch_servers();
+        const std::string link = server_->invitations().front();
+        if (is_signed ? link != printed_ : !printed_.starts_with(link.substr(0, link.find('#'))))
+            print_invitation();
+        watch_invitation(is_signed);
     });
-}
-
-void NewInvitations::print() {
-    printed_servers_ = server_->other_servers();
-    print_wallet_invitation(*server_, read_wallet_page().has_value());
-}
-
-void NewInvitations::noticed(const Notice& notice, Time /*now*/) {
-    const auto* moved = std::get_if<TipMoved>(&notice);
-    if (moved != nullptr && hands_over(archive_.blocks()[moved->change.to].header)) print();
-}
-
-UrlWatch::UrlWatch(boost::asio::io_context& loop, node::RunningNode& node,
-                   serving::WalletServer* server, const node::Log& log)
-    : timer_(loop),
-      node_(node),
-      file_(std::filesystem::path{node.about().data_folder} / "wallets.url"),
-      server_(server),
-      log_(log.of(node::LogCategory::wallet)) {
-    if (server == nullptr) {
-        announce({});
-        return;
-    }
-    const Bytes stored = system::read_file(file_, 2 * light::url_bytes_max + 1).value_or(Bytes{});
-    const std::string lines{stored.begin(), stored.end()};
-    url_ = lines.substr(0, lines.find('\n'));
-    server->set_former_url(lines.substr(std::min(url_.size() + 1, lines.size())));
-    look(true);
-}
-
-void UrlWatch::announce(const std::string& url) {
-    if (std::exchange(announced_, url) == url || !node_.archive().parameters().is_signed()) return;
-    node_.handle(SigningInput{SigningInput::Kind::serve, {url.begin(), url.end()}});
-}
-
-void UrlWatch::warn_of_loopback(const std::string& url) {
-    const bool lacks_address = is_local(url) && web_addresses(server_->address()).empty();
-    if (lacks_address && !lacks_address_) {
-        log_.warn(
-            "invitations, requests and vouchers name {}, which no phone can reach. This node finds "
-            "no other address: the machine is on no network, or its service forbids AF_NETLINK in "
-            "RestrictAddressFamilies. Change that, or set wallets-url to the URL at which phones "
-            "reach this node",
-            url);
-    }
-    lacks_address_ = lacks_address;
-}
-
-void UrlWatch::look(bool is_first) {
-    timer_.expires_after(std::chrono::minutes{1});
-    timer_.async_wait([this](const auto& cancelled) {
-        if (!cancelled) look(false);
-    });
-    const std::vector<std::string> urls = server_->urls();
-    const std::string& url = urls.front();
-    warn_of_loopback(url);
-    announce(lacks_address_ && !url_.empty() ? url_ : url);
-    // A machine without a network has not moved, and nobody had a wallet at its loopback address.
-    const bool is_new = url_.empty() || (is_local(url_) && !is_local(url));
-    if (!is_new && (is_local(url) != is_local(url_) || std::ranges::count(urls, url_) > 0)) return;
-    const std::string former = is_new ? "" : url_;
-    url_ = url;
-    server_->set_former_url(former);
-    if (!is_new) {
-        log_.warn(
-            "this node's address has changed from {} to {}, so phones do not find their wallets, "
-            "and printed codes lead nowhere. No money is lost. Get the old address back if you "
-            "can. Otherwise members open the new invitation and restore from their seed phrases, "
-            "command-line wallets add it with --server, and you print the codes again",
-            former, url);
-    }
-    if (!is_first) print_wallet_invitation(*server_, read_wallet_page().has_value());
-    if (const auto written = system::write_private_file(file_, as_bytes(url + '\n' + former));
-        !written)
-        log_.warn(written.error().what);
 }
 
 }  // namespace bezant::cli

@@ -6,67 +6,50 @@
 #include <optional>
 
 #include "cli/node/node_options.hpp"
+#include "cli/node/server_watch.hpp"
+#include "cli/node/url_watch.hpp"
 #include "node/serving/wallet_server.hpp"
 
 namespace bezant::cli {
 
-/// The options of the server for light wallets; nothing without --serve-wallets. It raises the
-/// limit of open files, and leaves the wallets only those that the rest of the node does not need.
-[[nodiscard]] Result<std::optional<serving::WalletServerOptions>> wallet_server_options(
-    const NodeFlags& flags);
+inline constexpr const char* usual_wallets_address = "0.0.0.0:7434";
 
-/// Starts the server, and prints and logs its invitation. Null without options.
-[[nodiscard]] Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
-    boost::asio::io_context& loop, node::RunningNode& node,
-    std::optional<serving::WalletServerOptions> options, const node::Log& log);
-
-/// Prints the invitation again after each handover, because it names the epoch, and when
-/// the signers' servers have changed. Other servers do not count, or a stranger could fill the log.
-class NewInvitations final : public node::NodeListener {
-public:
-    /// The server may be null. Both must outlive this object.
-    NewInvitations(boost::asio::io_context& loop, node::RunningNode& node,
-                   const serving::WalletServer* server);
-    ~NewInvitations() override { node_.remove_listener(*this); }
-
-    void noticed(const Notice& notice, Time now) override;
-    void peer_connected(const node::PeerReport& /*peer*/) override {}
-    void peer_gone(const node::PeerReport& /*peer*/) override {}
-
-private:
-    void watch_servers();
-    void print();
-
-    boost::asio::steady_timer timer_;
-    node::RunningNode& node_;
-    const Archive& archive_;
-    const serving::WalletServer* server_;
-    std::vector<std::string> printed_servers_;  ///< of the signers
+struct WalletServingOptions {
+    std::optional<serving::WalletServerOptions> server;  ///< empty without --serve-wallets
+    PageWish page;
+    bool is_url_named = false;  ///< by the operator, so the node tries it itself
 };
 
-/// Says when the URL of the invitation no longer leads here: a browser keeps a wallet for one host
-/// and port. The file `wallets.url` in the node's folder has that URL, and the one before.
-/// On a signed network it also lets the node tell the others its URL, or that it has none.
-class UrlWatch {
+/// Reads the flags for light wallets. It raises the limit of open files, and leaves the wallets
+/// only those that the rest of the node does not need.
+[[nodiscard]] Result<WalletServingOptions> wallet_serving_options(const NodeFlags& flags);
+
+/// A node's server of wallets, if it has one, and all that watches it and the club's other servers.
+/// It prints the invitation, and on a signed network again whenever that has changed. Only the
+/// club's machines can change it, so no stranger can fill the log.
+class WalletServing {
 public:
-    /// The server may be null. It, the node and the log must outlive this object.
-    UrlWatch(boost::asio::io_context& loop, node::RunningNode& node, serving::WalletServer* server,
-             const node::Log& log);
+    /// The node and the log must outlive the result.
+    [[nodiscard]] static Result<std::unique_ptr<WalletServing>> start(boost::asio::io_context& loop,
+                                                                      node::RunningNode& node,
+                                                                      WalletServingOptions options,
+                                                                      const node::Log& log);
+
+    /// Returns null if the node serves no wallets.
+    [[nodiscard]] serving::WalletServer* server() const { return server_.get(); }
 
 private:
-    void look(bool is_first);
-    void announce(const std::string& url);
-    /// Warns once each time that a server on all addresses has to fall back to loopback.
-    void warn_of_loopback(const std::string& url);
+    explicit WalletServing(boost::asio::io_context& loop) : timer_(loop) {}
+
+    void print_invitation();
+    void watch_invitation(bool is_signed);
 
     boost::asio::steady_timer timer_;
-    node::RunningNode& node_;
-    std::filesystem::path file_;
-    serving::WalletServer* server_;
-    spdlog::logger& log_;
-    std::string url_;
-    std::optional<std::string> announced_;
-    bool lacks_address_ = false;
+    std::unique_ptr<serving::WalletServer> server_;
+    std::optional<UrlWatch> url_watch_;
+    std::optional<ServerWatch> server_watch_;
+    bool has_page_ = false;
+    std::string printed_;
 };
 
 }  // namespace bezant::cli

@@ -116,10 +116,12 @@ struct EventWords {
                            name_of(archive, event.block));
     }
     std::string operator()(const SigningInput& event) const {
-        constexpr std::array names{"conflict", "record",      "consent", "change",   "force",
-                                   "resume",   "evidence",    "notes",   "await",    "approve",
-                                   "serve",    "own_machine", "admit",   "copy_seen"};
-        static_assert(names.size() == static_cast<std::size_t>(SigningInput::Kind::copy_seen) + 1);
+        constexpr std::array names{"conflict",   "record",       "consent", "change",    "force",
+                                   "resume",     "evidence",     "notes",   "await",     "approve",
+                                   "serve",      "own_machine",  "admit",   "copy_seen", "servers",
+                                   "await_copy", "copied_blocks"};
+        static_assert(names.size() ==
+                      static_cast<std::size_t>(SigningInput::Kind::copied_blocks) + 1);
         return fmt::format("signing: {}", names.at(static_cast<std::size_t>(event.kind)));
     }
     std::string operator()(const LedgerTimeSet& event) const {

@@ -94,7 +94,8 @@ Result<void> send(const SendOptions& options) {
     auto payee = payee_of(flags);
     if (!payee) return unexpected{payee.error()};
     if (!options.comment.empty()) payee->note = options.comment;
-    const auto wallet = open_to_pay(flags.location, WalletUse::pay, *payee);
+    const auto wallet =
+        open_to_pay(flags.location.with_link(flags.address), WalletUse::pay, *payee);
     if (!wallet) return unexpected{wallet.error()};
     const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
     const auto currency = (*wallet)->currency();

@@ -172,13 +172,7 @@ bool is_server_url(std::string_view url) {
     return !url.empty() && server_in(url).value_or("") == url;
 }
 
-bool is_loopback_url(std::string_view url) {
-    url.remove_prefix(std::min(url.find("://") + 3, url.size()));
-    const std::string_view host = url.substr(0, url.find_first_of(":/"));
-    const bool is_number = host.find_first_not_of("0123456789.") == std::string_view::npos;
-    return host == "localhost" || url.starts_with("[::1]") ||
-           (is_number && host.starts_with("127."));
-}
+bool is_loopback_url(std::string_view url) { return reach_of_url(url) == UrlReach::machine; }
 
 Link with_servers(Link invitation, std::span<const std::string> urls) {
     std::vector<std::string>& named = invitation.further_servers;

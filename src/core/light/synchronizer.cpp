@@ -61,11 +61,13 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
              .body = encoded(Request{stored_.parameters.genesis_hash, *std::move(question)}),
              .is_waiting = only_waits});
     }
+    ask_leads(all, now);
     return all;
 }
 
 void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
     now_ = now;
+    take_from_lead(request, reply);
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         if (!session.open || session.open->number != request) continue;
@@ -91,6 +93,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
 }
 
 void Synchronizer::failed(std::uint64_t request, const std::string& why, Time now) {
+    take_from_lead(request, {});
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         if (!session.open || session.open->number != request) continue;
@@ -130,7 +133,7 @@ void Synchronizer::set_back(Session& session, Problem problem, Time now) {
 }
 
 std::optional<Time> Synchronizer::next_request_at() const {
-    std::optional<Time> first;
+    std::optional<Time> first = leads_due_at_;
     for (const Session& session : sessions_) {
         if (!session.open && !session.has_lied())
             first = std::min(first.value_or(session.resting_until), session.resting_until);
@@ -146,10 +149,12 @@ bool Synchronizer::is_settled() const {
         const bool is_skipped = has_synced && was_silent(stored_.servers[i], now_);
         if (session.open && !session.is_waiting() && !is_retrying && !is_skipped) return false;
     }
-    return true;
+    return has_synced ||
+           std::ranges::none_of(leads_, [](const Lead& each) { return each.open.has_value(); });
 }
 
 void Synchronizer::wake() {
+    for (Lead& lead : leads_) lead = {lead.url};
     for (Session& session : sessions_) {
         if (const auto* sent =
                 session.open ? std::get_if<Submit>(&session.open->question) : nullptr)

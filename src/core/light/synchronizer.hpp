@@ -102,6 +102,11 @@ public:
     /// Lets `is_settled` wait for servers that were silent lately.
     void forget_silence();
 
+    /// Notes the servers of a link that the owner has opened (synchronizer_leads.cpp). While none
+    /// of its own servers answers, a wallet of a signed network asks these where the signers serve
+    /// wallets. It tells them none of its addresses, and adds only URLs that signers have signed.
+    void note_leads(const Link& link);
+
     // What it knows (synchronizer_view.cpp).
 
     [[nodiscard]] WalletState state(Time now) const;
@@ -114,7 +119,8 @@ public:
     [[nodiscard]] WalletBooks& books() const { return ledger().books(); }
     [[nodiscard]] LightLedger& ledger() const;
     /// Returns an invitation for others, with a checkpoint that this wallet has checked, or with
-    /// the signers' servers. It does not reveal the other servers that the owner has chosen.
+    /// those of the signers' servers that its page can ask, and that do not fail. It does not
+    /// reveal the other servers that the owner has chosen.
     [[nodiscard]] Link invitation(std::string server) const;
     /// Returns the highest fee rate that a synced server advises, unless that is more than
     /// `peers_factor_max` times the lowest; nothing if none is synced.
@@ -145,6 +151,14 @@ private:
         HeaderChain chain;
         Finality finality;
         Height fork;
+    };
+
+    /// A server that a link names. Anybody may have written the link.
+    struct Lead {
+        std::string url;
+        std::optional<std::uint64_t> open{};  ///< the number of its request
+        std::optional<Signers> signers{};     ///< whom its verified handovers lead to
+        bool is_done = false;                 ///< until `wake`
     };
 
     /// One server, as the wallet remembers it and as it knows it now.
@@ -221,6 +235,12 @@ private:
     void note_silence(Server server, Time now);
     [[nodiscard]] static bool was_silent(const KnownServer& server, Time now);
 
+    // Leads (synchronizer_leads.cpp).
+    void ask_leads(std::vector<Outgoing>& requests, Time now);
+    void take_from_lead(std::uint64_t request, ByteView reply);
+    [[nodiscard]] std::optional<Signers> signers_shown_in(const Status& status) const;
+    void add_signed_servers(const Signers& signers, const Servers& reply);
+
     [[nodiscard]] bool is_synced(const Session& session, Time now) const;
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;
     [[nodiscard]] std::optional<Height> omission_of(std::size_t index) const;
@@ -231,6 +251,8 @@ private:
     StoredState& stored_;
     keys::Keyring& keyring_;
     std::vector<Session> sessions_;  ///< by server
+    std::vector<Lead> leads_;
+    std::optional<Time> leads_due_at_;  ///< if its own servers stay silent until then
     std::uint64_t requests_ = 0;
     std::string considered_;
     std::optional<Offer> offer_;

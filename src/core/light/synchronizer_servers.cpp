@@ -18,8 +18,6 @@ constexpr Duration silence_min = seconds(1);
 /// After this time the wallet waits for a silent server again, which may be merely slow.
 constexpr Duration silence_memory = seconds(3'600);
 
-bool has_tls(const std::string& url) { return url.starts_with("https:"); }
-
 }  // namespace
 
 Result<void> Synchronizer::add_server(const Link& link) {

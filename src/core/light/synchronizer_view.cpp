@@ -288,6 +288,10 @@ Link Synchronizer::invitation(std::string server) const {
     std::vector<std::string> urls;
     for (const PublicKey& key : stored_.finality->epochs.current().signers)
         if (stored_.club.notices.contains(key)) urls.push_back(stored_.club.notices.at(key).url);
+    std::erase_if(urls, [&](const std::string& url) { return !may_ask_from(server, url); });
+    for (std::size_t i = 0; i < sessions_.size(); ++i)
+        if (sessions_[i].failures > 0 && !sessions_[i].status)
+            std::erase(urls, stored_.servers[i].url);
     return with_servers(invitation_to(std::move(server), genesis, stored_.finality->epochs), urls);
 }
 

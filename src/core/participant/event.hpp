@@ -147,6 +147,14 @@ struct OwnMachine {
     bool is_disk_low = false;
 };
 
+/// Why the second copy of a node's blocks does not let a lone signer begin (docs/design/reach.md).
+enum class CopyWait : std::uint8_t {
+    over,
+    reading,   ///< not even a peer ends this wait
+    missing,   ///< the copy cannot be read
+    restored,  ///< the node's folder is from a backup, and only people know whether the copy is new
+};
+
 /// What a driver gives a participant of a signed network
 /// (core/participant/signing/signed_chain.hpp). It is encoded, because it comes from files and goes
 /// into records. The driver checks it first: wrong bytes have no effect.
@@ -167,9 +175,13 @@ struct SigningInput {
                 ///< say
         approve,  ///< an order: the Signers of a list that the key is to approve
         serve,    ///< the URL at which the node serves wallets, or no bytes; whenever it changes
-        own_machine,  ///< the fields of an OwnMachine, after all files, and whenever they change
-        admit,        ///< an order: a machine's id, and a flag that is 0 to drop it
-        copy_seen,    ///< a machine's id, and a flag that is 1: two running nodes have that id
+        own_machine,    ///< the fields of an OwnMachine, after all files, and whenever they change
+        admit,          ///< an order: a machine's id, and a flag that is 0 to drop it
+        copy_seen,      ///< a machine's id, and a flag that is 1: two running nodes have that id
+        servers,        ///< the ServerTrials, whenever they change
+        await_copy,     ///< a CopyWait: before `await` if the node keeps a copy, and whenever it
+                        ///< changes
+        copied_blocks,  ///< a list of SignedBlock from that copy, the lowest first
     };
 
     Kind kind{};
@@ -177,6 +189,9 @@ struct SigningInput {
 
     [[nodiscard]] static SigningInput awaiting(AwaitedPeer peer) {
         return {Kind::await, {static_cast<Byte>(peer)}};
+    }
+    [[nodiscard]] static SigningInput awaiting(CopyWait wait) {
+        return {Kind::await_copy, {static_cast<Byte>(wait)}};
     }
     /// Returns an input of the kind `own_machine`, `admit` or `copy_seen`.
     [[nodiscard]] static SigningInput of_machine(Kind kind, std::uint64_t id, bool flag) {

@@ -15,6 +15,9 @@ void encode_unsigned(Encoder& out, const MachineReport& report) {
     for (const MachineId id : report.copies) out.u64(id);
     out.size(report.links.size());
     for (const auto& [id, ahead] : report.links) out.fields(id, static_cast<std::uint64_t>(ahead));
+    out.size(report.servers.size());
+    for (const auto& [id, answer] : report.servers)
+        out.fields(id, static_cast<std::uint8_t>(answer));
     encode(out, report.roster);
 }
 
@@ -32,6 +35,12 @@ std::pair<MachineId, std::int64_t> decode_link(Decoder& in) {
     if (ahead > MachineReport::clock_seconds_max || ahead < -MachineReport::clock_seconds_max)
         in.fail(DecodeReason::bad_value, "clock");
     return {id, ahead};
+}
+
+std::pair<ServerId, ServerAnswer> decode_answer(Decoder& in) {
+    const ServerId id = in.u64("server id");
+    return {id, static_cast<ServerAnswer>(
+                    in.number("answer", static_cast<std::uint64_t>(ServerAnswer::elsewhere)))};
 }
 
 }  // namespace
@@ -64,6 +73,7 @@ MachineReport decode_machine_report(Decoder& in) {
             .copies = read_list(in, "copy count", MachineReport::copies_max,
                                 [](Decoder& each) { return each.u64("copied id"); }),
             .links = read_map(in, "link count", MachineReport::links_max, decode_link),
+            .servers = read_map(in, "server count", MachineReport::links_max, decode_answer),
             .roster = decode_roster(in),
             .signature = in.fixed<Signature>("signature")};
 }

@@ -4,8 +4,17 @@
 #include "core/crypto/ed25519.hpp"
 #include "core/ledger/certificate.hpp"
 #include "core/rules/roster.hpp"
+#include "core/rules/server_notice.hpp"
 
 namespace bezant {
+
+/// What has come of one node's request to another's server of wallets.
+enum class ServerAnswer : std::uint8_t {
+    answered,
+    silent,
+    elsewhere,  ///< no answer, but the address is private, and may be of another network
+};
+using ServerAnswers = std::map<ServerId, ServerAnswer>;
 
 /// What a node says of itself, signed by its key (docs/design/machines.md). Nodes pass on the
 /// reports of signers. Any other report counts only on the connection with its node.
@@ -29,6 +38,7 @@ struct MachineReport {
     bool is_disk_low = false;
     std::vector<MachineId> copies{};  ///< machines whose keys it has lately seen run twice
     Links links{};                    ///< to the club's machines that answer, and follow that epoch
+    ServerAnswers servers{};          ///< of the club's other machines
     Roster roster{};                  ///< empty unless the key is a signer's
     Signature signature{};
 

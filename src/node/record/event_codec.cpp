@@ -193,7 +193,7 @@ Event read_block_set_aside(Decoder& in, const Archive& archive) {
 
 Event read_signing_input(Decoder& in) {
     const auto kind =
-        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::copy_seen));
+        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::copied_blocks));
     const ByteView bytes = in.raw(in.size("input length", 1), "input");
     return SigningInput{static_cast<SigningInput::Kind>(kind), {bytes.begin(), bytes.end()}};
 }

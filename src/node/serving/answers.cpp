@@ -70,13 +70,13 @@ light::Link Answers::invitation(std::string server) const {
     return light::invitation_to(std::move(server), genesis, recent_checkpoint());
 }
 
-std::vector<std::string> Answers::servers_of_signers() const {
+std::vector<std::string> Answers::answering_servers() const {
     const SignedChain* const chain = participant_.signed_chain();
     if (chain == nullptr) return {};
     std::vector<std::string> urls;
-    for (const ServerNotice& notice : chain->presence().servers()) {
-        if (position_in(chain->epochs().current().signers, notice.key)) urls.push_back(notice.url);
-    }
+    for (const MemberServer& server : chain->servers().judged())
+        if (!server.is_own && server.is_usable && server.has_answered_here())
+            urls.push_back(server.notice.url);
     return urls;
 }
 

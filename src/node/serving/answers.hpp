@@ -26,9 +26,9 @@ public:
     [[nodiscard]] light::Checkpoint recent_checkpoint() const;
     /// Returns an invitation without further servers.
     [[nodiscard]] light::Link invitation(std::string server) const;
-    /// Returns the URLs of the present signers' servers. Those of other peers could be a
-    /// stranger's.
-    [[nodiscard]] std::vector<std::string> servers_of_signers() const;
+    /// Returns the URLs of the club's other servers that have answered this node, and that members
+    /// can use.
+    [[nodiscard]] std::vector<std::string> answering_servers() const;
 
 private:
     [[nodiscard]] light::Reply reply_to(const light::GetNetwork& question) const;

@@ -18,6 +18,7 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
     server->urls_ = options.urls;
     server->page_ = options.page;
     server->service_ = service.get();
+    if (!options.serves_internet) service->serve_only_own_network();
     auto http = system::HttpServer::start(loop, std::move(service),
                                           {.addresses = {options.address},
                                            .allow_remote = true,
@@ -38,32 +39,32 @@ WalletServer::Counts WalletServer::counts() const {
     return counts;
 }
 
+// A link names an own URL that its page cannot ask only if members may keep their wallets there.
+// The page then offers to open the link at that URL.
 std::vector<std::string> WalletServer::invitations() const {
     const std::vector<std::string> own = urls();
-    std::vector<std::string> others = other_servers();
+    const std::vector<std::string> others = service_->answers().answering_servers();
+    const auto plain = std::ranges::find_if_not(own, has_tls);
     std::vector<std::string> links;
-    const auto add = [&](const std::string& server) {
+    const auto add = [&](const std::string& page, std::vector<std::string> further) {
+        further.insert(further.end(), others.begin(), others.end());
+        std::erase_if(further, [&](const std::string& url) { return !may_ask_from(page, url); });
+        if (links.empty() && plain != own.end() && is_plain_used() && !may_ask_from(page, *plain))
+            further.insert(further.begin(), *plain);
         links.push_back(
-            to_text(light::with_servers(service_->answers().invitation(server), others)));
+            to_text(light::with_servers(service_->answers().invitation(page), further)));
     };
-    if (!page_.empty() && std::ranges::count(own, page_) == 0) {
-        others.insert(others.begin(), own.front());
-        add(page_);
-        others.front() = page_;
-    }
-    std::ranges::for_each(own, add);
+    const bool has_other_page = !page_.empty() && std::ranges::count(own, page_) == 0;
+    if (has_other_page) add(page_, {own.front()});
+    for (const std::string& url : own)
+        add(url, has_other_page ? std::vector{page_} : std::vector<std::string>{});
     return links;
 }
 
+bool WalletServer::is_plain_used() const { return was_plain_used_ || service_->is_used_directly(); }
+
 void WalletServer::set_joining_reply(std::string reply) {
     service_->site().joining_reply = std::move(reply);
-}
-
-std::vector<std::string> WalletServer::other_servers() const {
-    std::vector<std::string> others = service_->answers().servers_of_signers();
-    if (others.empty()) return others;
-    for (const std::string& own : urls()) std::erase(others, own);
-    return others;
 }
 
 void WalletServer::set_former_url(std::string url) { service_->site().former_url = std::move(url); }

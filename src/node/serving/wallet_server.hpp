@@ -21,6 +21,7 @@ struct WalletServerOptions {
     std::function<std::vector<std::string>(const NetworkAddress&)> urls;
     /// The URL of another server whose page the links name; empty for this one's own.
     std::string page{};
+    bool serves_internet = true;  ///< if not, clients with public addresses are refused
     WalletFiles files{};
     std::size_t connections_max = serving::connections_max;
 };
@@ -39,9 +40,13 @@ public:
     [[nodiscard]] std::vector<std::string> invitations() const override;
     /// Returns the URLs at which wallets reach it, the best first.
     [[nodiscard]] std::vector<std::string> urls() const { return urls_(address()); }
-    /// Returns the URLs of the other signers' servers.
-    [[nodiscard]] std::vector<std::string> other_servers() const;
+    /// Whether wallets on other machines have used a URL without TLS, in this run or an earlier
+    /// one.
+    [[nodiscard]] bool is_plain_used() const;
 
+    void note_plain_used() { was_plain_used_ = true; }
+    /// Replaces the `page` of the options.
+    void set_page(std::string url) { page_ = std::move(url); }
     /// Lets the page tell members where their wallets were.
     void set_former_url(std::string url);
     /// Sets what a node that joins is told. Anybody may read it.
@@ -52,6 +57,7 @@ private:
 
     decltype(WalletServerOptions::urls) urls_;
     std::string page_;
+    bool was_plain_used_ = false;
     std::unique_ptr<system::HttpServer> server_;
     WalletService* service_ = nullptr;  ///< belongs to the server
 };

@@ -67,10 +67,18 @@ WalletService::WalletService(const boost::asio::any_io_executor& executor, node:
       news_(executor, node),
       answers_(node, news_.pool_index()),
       site_(files),
-      share_(executor, other_line + 1) {}
+      share_(executor, other_line + 1),
+      own_trial_query_(trial_query(node.participant().public_key())) {}
 
 std::optional<system::HttpResponse> WalletService::refuse(const system::RequestHead& head) const {
     const std::string_view path = path_in(head);
+    if (!serves_internet_ &&
+        reach_of_url(to_text(NetworkAddress{head.client, 0})) == UrlReach::internet)
+        return system::HttpResponse{.status = 403, .body = "use this club's https address\n"};
+    if (const std::string_view query = head.target.substr(path.size());
+        path == light::request_path && query.starts_with(trial_query_start) &&
+        query != own_trial_query_)
+        return system::HttpResponse{.status = 421, .body = "this is another node\n"};
     const std::string_view allowed =
         path == light::request_path || path == joining_path ? "POST" : "GET";
     if (head.method == allowed) return std::nullopt;
@@ -84,6 +92,7 @@ node::Task<system::HttpResponse> WalletService::answer(const system::RequestHead
                                                        std::string_view body) {
     Visit visit{*this, head};
     if (path_in(head) != light::request_path) co_return co_await answer_file(head, visit.pause());
+    if (head.target == light::request_path && !is_loopback(head.client)) is_used_directly_ = true;
     system::HttpResponse response{.content_type = "application/octet-stream",
                                   .more_headers = {{"Access-Control-Allow-Origin", "*"}}};
     response.body = co_await answer_request(body, visit.pause());

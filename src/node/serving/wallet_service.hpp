@@ -21,6 +21,10 @@ public:
                   const WalletFiles& files);
 
     [[nodiscard]] WalletSite& site() { return site_; }
+    /// From now on it refuses clients that have public addresses.
+    void serve_only_own_network() { serves_internet_ = false; }
+    /// Whether a wallet has asked from another machine, and so not through a proxy on this one.
+    [[nodiscard]] bool is_used_directly() const { return is_used_directly_; }
 
     [[nodiscard]] std::optional<system::HttpResponse> refuse(
         const system::RequestHead& head) const override;
@@ -51,6 +55,9 @@ private:
     ThreadShare share_;
     std::map<const system::RequestHead*, Pause*> visits_;
     rpc::ServedWallets::Counts counts_;
+    std::string own_trial_query_;
+    bool serves_internet_ = true;
+    bool is_used_directly_ = false;
 };
 
 }  // namespace bezant::serving

@@ -3,6 +3,8 @@
 
 #include <string_view>
 
+#include "core/base/hex.hpp"
+#include "core/crypto/ed25519.hpp"
 #include "node/serving/wallet_files.hpp"
 #include "system/http/http_service.hpp"
 
@@ -10,6 +12,12 @@ namespace bezant::serving {
 
 /// Where a node that joins asks for the network (docs/formats.md, "Joining nodes").
 inline constexpr std::string_view joining_path = "/join";
+
+inline constexpr std::string_view trial_query_start = "?key=";
+/// Returns the query by which a node's trial names the key whose server it expects.
+[[nodiscard]] inline std::string trial_query(const PublicKey& key) {
+    return std::string{trial_query_start} + to_hex(key.view());
+}
 
 /// Answers requests for the files of the phone's wallet. A browser keeps the page for a year
 /// without asking, so that it opens while the server is off. The page names its other files with

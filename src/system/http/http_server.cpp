@@ -48,7 +48,7 @@ std::optional<std::string_view> field_of(const http::request_header<>& head, htt
 
 bool is_head(const http::request_header<>& head) { return head.method() == http::verb::head; }
 
-RequestHead head_of(const http::request_header<>& head) {
+RequestHead head_of(const http::request_header<>& head, const Host& client = {}) {
     return {
         .method = is_head(head) ? std::string_view{"GET"} : std::string_view{head.method_string()},
         .target = head.target(),
@@ -57,7 +57,8 @@ RequestHead head_of(const http::request_header<>& head) {
         .authorization = field_of(head, http::field::authorization),
         .is_http_1_0 = head.version() == 10,
         .if_none_match = field_of(head, http::field::if_none_match),
-        .takes_gzip = accepts_gzip(head[http::field::accept_encoding])};
+        .takes_gzip = accepts_gzip(head[http::field::accept_encoding]),
+        .client = client};
 }
 
 /// The form in which a request must be answered.
@@ -167,6 +168,8 @@ public:
     Session(State& server, Tcp::socket socket) : server_(server), stream_(std::move(socket)) {
         server_.connections.add(stream_);
         buffer_.reserve(first_read_bytes);
+        beast::error_code gone;
+        client_ = address_of(stream_.socket().remote_endpoint(gone)).host;
     }
     Session(const Session&) = delete;
     Session& operator=(const Session&) = delete;
@@ -241,7 +244,7 @@ private:
 
     /// Returns false if the answer could not be sent.
     asio::awaitable<bool> answer(const Parser& parser, AnswerForm& form) {
-        const RequestHead head = head_of(parser.get());
+        const RequestHead head = head_of(parser.get(), client_);
         auto watched = watch_for_hang_up(head, form);
         HttpResponse response = co_await server_.service->answer(head, parser.get().body());
         beast::error_code ignored;
@@ -319,7 +322,7 @@ private:
         const bool has_body = parser.chunked() || parser.content_length().value_or(0) > 0;
         if (has_body && head.method() != http::verb::post)
             return HttpResponse{.status = 413, .body = "only a POST request may have a body\n"};
-        return server_.service->refuse(head_of(head));
+        return server_.service->refuse(head_of(head, client_));
     }
 
     /// Continues the connection as a WebSocket.
@@ -381,6 +384,7 @@ private:
 
     State& server_;
     beast::tcp_stream stream_;
+    Host client_;
     bool is_upgraded_ = false;
     bool knows_password_ = false;  ///< its last request had a right one
     beast::flat_buffer buffer_{server_.options.head_bytes_max + read_ahead_bytes};

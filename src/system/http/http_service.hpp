@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/participant/addresses/network_address.hpp"
 #include "system/http/connections.hpp"
 
 namespace bezant::system {
@@ -28,6 +29,7 @@ struct RequestHead {
     bool is_http_1_0 = false;  ///< such a request needs no `Host` header (RFC 9112, section 3.2)
     std::optional<std::string_view> if_none_match{};
     bool takes_gzip = false;  ///< if not, the server unpacks an answer that is packed
+    Host client{};  ///< from where the connection comes; set only for `refuse` and `answer`
 };
 
 struct HttpResponse {

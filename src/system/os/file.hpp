@@ -87,6 +87,12 @@ private:
 using FileStamp = std::array<std::int64_t, 3>;
 [[nodiscard]] FileStamp stamp_of(const std::filesystem::path& path);
 
+// Only for nodes, so Windows has neither of these two.
+/// Differs for a file that was restored from a backup, and stays when its rights change.
+[[nodiscard]] FileStamp birth_stamp_of(const std::filesystem::path& path);
+[[nodiscard]] bool is_same_device(const std::filesystem::path& one,
+                                  const std::filesystem::path& other);
+
 // These convert between a path and UTF-8. Code that Python loads must use them, because Python's
 // process on Windows has a code page of its own.
 [[nodiscard]] inline std::filesystem::path path_from_utf8(std::string_view text) {

@@ -36,6 +36,9 @@ std::size_t allow_open_files(std::size_t wanted);
 
 [[nodiscard]] std::filesystem::path home_folder();
 
+/// Returns this user's name or, if she has none, her number. Only for nodes, so Windows lacks it.
+[[nodiscard]] std::string user_name();
+
 /// The command that starts Python 3.
 [[nodiscard]] const char* python_command();
 
@@ -46,11 +49,14 @@ std::size_t allow_open_files(std::size_t wanted);
 /// servers share a port.
 [[nodiscard]] bool needs_address_reuse();
 
-/// An IPv4 address of this machine, other than loopback.
+/// An address of this machine, other than loopback. One of IPv6 has brackets, and is found only if
+/// the machine has none of IPv4.
 struct OwnAddress {
     enum class Kind : std::uint8_t { wireless, wired, other };
     Kind kind{};
     std::string host;
+
+    [[nodiscard]] bool is_ipv6() const { return host.starts_with('['); }
 
     friend auto operator<=>(const OwnAddress&, const OwnAddress&) = default;
 };

@@ -3,42 +3,27 @@
 """`bezant club` and `bezant status` (docs/start-network.md)."""
 import json
 import os
-import subprocess
+import shutil
 import sys
 import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.club_folders import FOUNDING, ClubFolderTest  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
-from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant  # noqa: E402
-
-FOUNDING = ("--name", "Chess Club", "--unit", "Pawn")
-LOOPBACK = ("--", "--listen", "127.0.0.1:0", "--rpc-listen", "127.0.0.1:0", "--serve-wallets", "127.0.0.1:0")
+from support.program import ENVIRONMENT, GOOD, INPUT, USAGE  # noqa: E402
+from terminal import Terminal  # noqa: E402
 
 
-class ClubCommand(ProgramTest):
-    def setUp(self):
-        super().setUp()
-        (self.folder / "password").write_text("correct horse\n")
+class ClubCommand(ClubFolderTest):
+    def at_terminal(self, line):
+        terminal = Terminal(f"{os.environ['BEZANT']} {line}", self.folder, self.place("ada"))
+        self.addCleanup(terminal.close)
+        return terminal
 
-    def place(self, user):
-        (self.folder / user).mkdir(exist_ok=True)
-        return {**os.environ, "HOME": str(self.folder / user)}
-
-    def type(self, user, *words):
-        return bezant(*words, folder=self.folder, env=self.place(user))
-
-    def start(self, user, *flags, password="password"):
-        words = [os.environ["BEZANT"], "club", f"{user}/chess", *flags, "--password-file", password, *LOOPBACK]
-        node = subprocess.Popen(words, cwd=self.folder, env=self.place(user), stdin=subprocess.DEVNULL,
-                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        self.addCleanup(node.wait)
-        self.addCleanup(node.kill)
-        return node
-
-    def well(self, user):
-        wait_until(lambda: self.type(user, "status").returncode == GOOD, "all is well", poll=0.1)
-        return self.type(user, "status").stdout
+    def settings(self, *flags):
+        return self.good("ada", "club", "ada/chess", "--settings", *flags).splitlines()[1:]
 
     def test_a_founding_that_is_killed_before_the_password_leaves_no_club_without_a_wallet(self):
         os.mkfifo(self.folder / "silent")
@@ -67,6 +52,73 @@ class ClubCommand(ProgramTest):
         self.assertEqual(self.type("ada", "club", "ada/chess", "--unit", "Rook").returncode, USAGE)
         other = invitation.partition("#")[0] + "#network=" + "0" * 16
         self.assertEqual(self.type("ada", "club", "ada/chess", "--join", other).returncode, INPUT)
+
+    def test_a_restart_forgot_the_addresses_but_must_forget_only_node(self):
+        url = "https://127.0.0.1:1"
+        self.stop(self.running("ada", *FOUNDING, node=("--wallets-url", url, "--only-node", "--connect", "127.0.0.1:2")))
+        self.assertEqual(self.settings(), ['listen = ["127.0.0.1:0"]', 'peer = ["127.0.0.1:2"]', 'rpc-listen = ["127.0.0.1:0"]',
+                                           'serve-wallets = "127.0.0.1:0"', f'wallets-url = "{url}"'])
+        self.running("ada", loopback=())
+        self.assertTrue(self.ask("ada", "getinvitation")["invitation"].startswith(url + "/#"))
+        self.assertEqual(self.ask("ada", "getaddednodeinfo")[0]["addednode"], "127.0.0.1:2")
+        self.wait_for_status("ada", 1, "no_server", "only_copy", "lone_signer")
+        self.assertNotIn("horse", (self.folder / "ada/chess/bezant.toml").read_text())
+
+    def test_a_change_keeps_the_other_lines_and_a_wrong_one_changes_nothing(self):
+        self.stop(self.running("ada", *FOUNDING))
+        file = self.folder / "ada/chess/bezant.toml"
+        file.write_text('# mine\r\nlisten = [\r\n  "127.0.0.1:0",\r\n]\r\nlog = "debug" # why\r\n', encoding="utf-16")
+        self.settings("--set", "no-listen=true", "--set", 'log-file=a "b".log', "--set", "rpc-host=a", "--set", "rpc-host=b")
+        kept = file.read_text()
+        self.assertEqual(kept, f'# mine\nlog = "debug" # why\nlog-file = "{self.folder}/a \\"b\\".log"\nno-listen = true\n'
+                               'rpc-host = ["a", "b"]\n')
+        for wrong, advice in (("lisen=a", "listen"), ("only-node=true", "one start"), ("inbound=many", "as they were"),
+                              ("serve-wallets=7434", "as they were"), ("no-rpc=yes", "true or false"), ("log", "KEY=VALUE"),
+                              ("public=192.0.2.1", "no host name"), ("copy=ada/chess/copy", "own folder"),
+                              ("copy=unplugged/chess", "plug the stick in")):
+            done = self.type("ada", "club", "ada/chess", "--set", wrong)
+            self.assertNotEqual(done.returncode, GOOD, wrong)
+            self.assertIn(advice, " ".join(done.stderr.split()))
+            self.assertEqual(file.read_text(), kept, wrong)
+        self.assertNotIn("log =", "".join(self.settings("--set", "log=")))
+
+    def test_a_folder_of_the_last_release_keeps_its_invitation(self):
+        self.running("ada", *FOUNDING)
+        invitation = self.well("ada").split()[-1]
+        self.stop(self.running("ben", "--join", invitation))
+        (self.folder / "ben/chess/bezant.toml").unlink()
+        (self.folder / "ben/chess/invitation.txt").write_text(invitation)
+        self.running("ben")
+        self.assertIn(f'join = "{invitation}"', self.good("ben", "club", "ben/chess", "--settings"))
+        self.assertTrue(self.well("ben").split()[-1].startswith(invitation))
+
+    def test_a_slip_founded_a_second_club(self):
+        self.running("ada", *FOUNDING)
+        invitation = self.well("ada").split()[-1]
+        for words, advice in ((["status"], "did you mean 'bezant status'"), (["stop"], "./stop"), ([invitation], "--join"),
+                              (["chess"], f"bezant club {self.folder}/ada/chess"),
+                              (["chess", "--name", invitation.removeprefix("http://"), "--unit", "Pawn"], "--join")):
+            done = self.type("ada", "club", *words)
+            self.assertEqual(done.returncode, USAGE, words)
+            self.assertIn(advice, " ".join(done.stderr.split()))
+        elsewhere = self.at_terminal("club chess")
+        elsewhere.answer(r"the\s+club\s+Chess\s+Club\s+is\s+in[^?]*second club\?", "")
+        elsewhere.wait_for("nothing was changed")
+        for name, outcome in (("192.168.1.20:7434", "only a part of an invitation"), ("Chess Club", "nothing was founded")):
+            second = self.at_terminal("club chess --money 100.000")
+            second.answer(r"second club\?", "y")
+            second.answer("or an invitation: ", name)
+            if name == "Chess Club":
+                second.answer("such as Pawn: ", "Pawn")
+                second.answer(r"Chess Club gets 100\.00 Pawn[^?]*Found it\?", "n")
+            second.wait_for(outcome)
+        self.assertEqual(sorted(each.name for each in self.folder.iterdir()), ["ada", "password"])
+        shutil.copytree(self.folder / "ada/chess/store", self.folder / "damaged/store")
+        self.assertEqual(self.type("ada", "club", "damaged", *FOUNDING, "--password-file", "password").returncode, INPUT)
+        joining = self.at_terminal("club second -- --no-listen --no-rpc --serve-wallets 127.0.0.1:0")
+        joining.answer(r"second club\?", "y")
+        joining.answer("or an invitation: ", invitation.removeprefix("http://"))
+        joining.wait_for("Key of this machine")
 
 
 if __name__ == "__main__":

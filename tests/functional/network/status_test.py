@@ -48,8 +48,8 @@ class StatusTest(ClubTest):
         self.pay(ada, 20, height=1)
         self.assertIn("a quorum of the present signers runs", " ".join(
             self.at(visitor, "signers", "force", "--yes", *self.naming("ben")).split()))
-        self.wait_for_status(visitor, CHECK_FAILED, "old_signers", "lone_signer")
-        self.assertEqual(self.status(ada), (GOOD, ["lone_signer"]))
+        self.wait_for_status(visitor, CHECK_FAILED, "old_signers", "only_copy", "lone_signer")
+        self.assertEqual(self.status(ada), (GOOD, ["only_copy", "lone_signer"]))
         self.assertEqual(bezant("wallet", "balance", "--wallet", self.folder / "mia.bzw").stderr, "")
         name = f"127.0.0.1 (machine {self.id_of(visitor)})"
         self.assertIn(f"follows {name}", self.shown(ada))
@@ -133,7 +133,7 @@ class StatusTest(ClubTest):
         epoch = self.force(ada, "ada")
         self.run_good("signers", "accept", f"{invitation_of(ada)}&epoch={epoch}", "--wallet", "mia.bzw", "--yes")
         self.pay(ada, 7, height=3)
-        self.wait_for_status(ada, CHECK_FAILED, "old_signers", "lone_signer")
+        self.wait_for_status(ada, CHECK_FAILED, "old_signers", "only_copy", "lone_signer")
         self.assertIn("a peer follows other signers", bezant("wallet", "balance", "--wallet", self.folder / "mia.bzw").stderr)
 
         self.assert_refused(USAGE, "nothing was changed", "signers", "return", "--data", "ada/data")

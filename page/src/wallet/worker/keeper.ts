@@ -30,7 +30,7 @@ export class Keeper {
   private readonly module: Module;
   private readonly place: Pick<WalletRecord, "network" | "page">;
   /** The link that the page has opened. */
-  private readonly link: Link;
+  private readonly link: Link & { text: string };
   private readonly listener: (standing: Standing) => void;
   /** What the page was told last, and when. */
   private told = { text: "", at: 0 };
@@ -48,7 +48,7 @@ export class Keeper {
   private readonly replies: (() => void)[] = [];
   private readonly waiters: (() => void)[] = [];
 
-  constructor(module: Module, network: string, link: Link, tell: (standing: Standing) => void) {
+  constructor(module: Module, network: string, link: Link & { text: string }, tell: (standing: Standing) => void) {
     this.module = module;
     this.place = { network, page: link.server };
     this.link = link;
@@ -195,7 +195,7 @@ export class Keeper {
       return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
     }
     const { areWordsWritten, ownName = "", oneTap } = this.record;
-    const turn = this.module.ask("turn");
+    const turn = this.module.ask("turn", { link: this.link.text });
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));

@@ -113,7 +113,7 @@ export async function openSession(module: Module, text: string, tell: (standing:
   const link = module.ask("link", { link: text });
   const stored = await storedNetwork(link);
   const { network, name, unit, standIn } = stored ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
-  const keeper = new Keeper(module, network, link, tell);
+  const keeper = new Keeper(module, network, { ...link, text }, tell);
   await keeper.step(() => keeper.followRecord());
   const joining = async (): Promise<object> => {
     const asked = await askForNetwork(text, standIn ? module.ask("link", { link: moved(text, standIn) }) : link);

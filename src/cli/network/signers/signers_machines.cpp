@@ -87,6 +87,14 @@ void print_machines(const json::value& info) {
                                           followers - followers_shown_max));
     if (followers > 0)
         print_fact("", "a signer admits a member's machine: bezant signers admit ID");
+    if (items_of(member_of(info, "servers")).size() < 2) return;
+    for (const json::value& server : items_of(member_of(info, "servers"))) {
+        const std::string state = text_in(server, "state");
+        print_fact("server",
+                   fmt::format("{}: {}{}", text_in(server, "url"),
+                               state == "unusable" ? "not for members' phones" : state,
+                               is_true(server, "page") ? ", and has the members' page" : ""));
+    }
 }
 
 }  // namespace bezant::cli

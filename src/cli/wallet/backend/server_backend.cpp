@@ -430,7 +430,7 @@ private:
 Result<Backend> server_backend(const WalletLocation& location, WalletUse use) {
     auto driver =
         LightDriver::open({location.wallet, location.servers, location.password_file,
-                           location.node.wait, location.node.data},
+                           location.node.wait, location.node.data, location.link},
                           only_reads(use) ? LightDriver::Use::look : LightDriver::Use::change);
     if (!driver) return unexpected{driver.error()};
     if (use == WalletUse::pay && !(*driver)->has_secret())

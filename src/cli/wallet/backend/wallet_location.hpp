@@ -26,6 +26,13 @@ struct WalletLocation {
     std::vector<std::string> servers;
     std::string password_file;
     bool is_json = false;
+    std::string link{};  ///< no flag: what the command pays or redeems, if that is a link
+
+    [[nodiscard]] WalletLocation with_link(std::string text) const {
+        WalletLocation location = *this;
+        location.link = std::move(text);
+        return location;
+    }
 
     /// Returns a connection to the running node that has the wallet; nothing if the wallet must
     /// ask its servers.

@@ -287,7 +287,7 @@ Result<void> redeem_voucher(const WalletLocation& location, const std::string& t
     if (!link || !link->voucher || !link->amount || link->network.empty())
         return unexpected{
             input_error("this is no whole voucher", "copy its link again, in quotes")};
-    const auto wallet = open_backend(location, WalletUse::write);
+    const auto wallet = open_backend(location.with_link(text), WalletUse::write);
     const auto genesis = wallet ? (*wallet)->genesis() : unexpected{wallet.error()};
     if (!genesis) return unexpected{genesis.error()};
     if (link->network != light::fingerprint_of(*genesis))

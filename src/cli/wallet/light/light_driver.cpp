@@ -150,6 +150,8 @@ Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, 
     if (!store) return unexpected{store.error()};
     auto driver = std::make_unique<LightDriver>(flags, *std::move(store), *std::move(locks));
     if (auto added = driver->add_servers(*links); !added) return unexpected{added.error()};
+    if (const auto link = light::link_from_text(flags.link))
+        driver->wallet_.source().note_leads(*link);
     return driver;
 }
 
@@ -159,6 +161,7 @@ Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
                                                &light::KnownServer::url) == 0;
         if (auto added = wallet_.source().add_server(link); !added) return added;
         if (is_new) new_servers_.push_back(link.server);
+        wallet_.source().note_leads(link);
         named_servers_.insert(named_servers_.end(), link.further_servers.begin(),
                               link.further_servers.end());
     }

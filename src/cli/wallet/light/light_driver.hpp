@@ -21,6 +21,7 @@ struct LightFlags {
     std::string password_file{};
     std::uint32_t wait_seconds = 0;  ///< for a server that is not ready
     std::string node_folder{};       ///< which may have the wallet's database
+    std::string link{};  ///< that the command pays or redeems; see Synchronizer::note_leads
 };
 
 /// Waits until no other command uses a wallet's light file, for at most ten minutes.

@@ -13,6 +13,7 @@ namespace bezant {
 enum class ConditionKind : std::uint8_t {
     stalled,        ///< the node has a StallReason; on a mined network, it is not up to date
     no_quorum,      ///< payments would wait, because these signers do not answer
+    no_server,      ///< members cannot pay, because no server works that they can use
     other_signers,  ///< these machines follow a forced handover that was not accepted here
     old_signers,    ///< these show that the signers whom this chain has replaced go on
     copied_key,     ///< the keys of these run twice
@@ -20,12 +21,19 @@ enum class ConditionKind : std::uint8_t {
     few_signers,    ///< the list tolerates no failure, although it has several signers
     single_point,   ///< the links between a quorum lead through each of these
     unlinked,       ///< only strangers, or nodes of an older release, lead to these signers
-    disk,           ///< these have little room left
-    clock,          ///< this one's clock differs from the signers'
-    flood,          ///< free payments are held
+    no_page,        ///< this one has the members' page, and is off or silent
+    single_server,  ///< members cannot pay without any one of these, although the signers go on
+    copy,   ///< this node cannot keep its second copy of the blocks; only the driver knows that
+    disk,   ///< these have little room left
+    clock,  ///< this one's clock differs from the signers'
+    flood,  ///< free payments are held
     // The rest are notes: payments go on, and nothing has to be done.
     absent_signers,  ///< these do not answer, and others may still fail
     undone_blocks,   ///< these have blocks that a forced handover of this chain has undone
+    silent_server,   ///< the nodes of these run, but their servers of wallets do not answer
+    own_address,     ///< others reach this machine's server, but it cannot do so itself
+    untried,         ///< no other machine has tried this one's public address
+    only_copy,       ///< this lone signer has neither a second copy nor an admitted machine
     lone_signer,
 };
 

@@ -158,9 +158,8 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
                 recovery_.note_approval(turn, handovers_.approve(*signers));
             break;
         case SigningInput::Kind::serve:
-            if (std::string url{input.bytes.begin(), input.bytes.end()}; ServerNotice::fits(url))
-                presence_.serve_at(static_cast<std::uint64_t>(turn.now.microseconds),
-                                   std::move(url));
+        case SigningInput::Kind::servers:
+            obey_about_servers(turn, input);
             break;
         case SigningInput::Kind::force:
             if (const auto signers = whole(input.bytes, decode_signers);
@@ -185,6 +184,10 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
         case SigningInput::Kind::copy_seen:
             obey_about_machine(turn, input);
             break;
+        case SigningInput::Kind::await_copy:
+        case SigningInput::Kind::copied_blocks:
+            obey_about_copy(turn, input);
+            break;
         case SigningInput::Kind::evidence:
             if (const auto shown = whole(input.bytes, decode_evidence))
                 (void)consensus_.learn_from(turn, *shown);
@@ -204,6 +207,29 @@ void SignedChain::obey_about_machine(Turn& turn, const SigningInput& input) {
         report_gossip_.note_copy(id);
     else if (machines_.check_admit(id, flag))
         machines_.admit(id, flag);
+}
+
+void SignedChain::obey_about_servers(const Turn& turn, const SigningInput& input) {
+    if (input.kind == SigningInput::Kind::servers) {
+        if (auto trials = whole(input.bytes, decode_server_trials))
+            servers_.take(*std::move(trials));
+    } else if (std::string url{input.bytes.begin(), input.bytes.end()}; ServerNotice::fits(url)) {
+        presence_.serve_at(static_cast<std::uint64_t>(turn.now.microseconds), std::move(url));
+    }
+}
+
+void SignedChain::obey_about_copy(Turn& turn, const SigningInput& input) {
+    if (input.kind == SigningInput::Kind::await_copy) {
+        if (input.bytes.size() == 1 && CopyWait{input.bytes[0]} <= CopyWait::restored)
+            recovery_.await_copy(CopyWait{input.bytes[0]});
+        return;
+    }
+    const auto blocks = whole(
+        input.bytes, +[](Decoder& in) {
+            return read_list(in, "block count", SignedBlocks::count_max, decode_signed_block);
+        });
+    if (!blocks) return;
+    for (const SignedBlock& block : *blocks) recovery_.take_copied(turn, block);
 }
 
 /// Does all that is due, whatever the event was. So nothing depends on the order of events. Votes

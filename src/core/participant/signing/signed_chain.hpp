@@ -37,6 +37,7 @@ public:
     [[nodiscard]] const Presence& presence() const { return presence_; }
     [[nodiscard]] const ClubMachines& machines() const { return machines_; }
     [[nodiscard]] const ClubLinks& links() const { return links_; }
+    [[nodiscard]] const MemberServers& servers() const { return servers_; }
     [[nodiscard]] const Disputes& disputes() const { return disputes_; }
     [[nodiscard]] const FloodWatch& floods() const { return floods_; }
     [[nodiscard]] const Handovers& handovers() const { return handovers_; }
@@ -63,7 +64,7 @@ public:
     /// follower gets few votes, and asks for them only of signers who make no reports.
     [[nodiscard]] Signers reachable() const;
     /// Returns how many more machines may fail, whichever they are, before payments at this node
-    /// wait. It is negative if they would wait already.
+    /// wait, or members have no server left. It is negative if payments would wait already.
     [[nodiscard]] int failures_tolerated() const;
     /// Whether a payment waits for signers, rather than for the flood gate.
     [[nodiscard]] bool awaits_signers(Time now) const;
@@ -83,9 +84,12 @@ private:
     void advance(Turn& turn);
     void begin_height();
     void obey_about_machine(Turn& turn, const SigningInput& input);
+    void obey_about_servers(const Turn& turn, const SigningInput& input);
+    void obey_about_copy(Turn& turn, const SigningInput& input);
     [[nodiscard]] bool lacks_running_signers() const;
     [[nodiscard]] int spare_among(const Signers& keys) const;
     [[nodiscard]] std::optional<Condition> condition_of_quorum() const;
+    [[nodiscard]] std::vector<Condition> conditions_of_servers() const;
 
     ParticipantState& self_;
     Agenda agenda_;
@@ -96,13 +100,14 @@ private:
     FloodWatch floods_{self_, chain_};
     ClubMachines machines_{chain_, voter_, peers_};
     ClubLinks links_{self_, chain_, peers_, presence_, machines_};
+    MemberServers servers_{self_, chain_, peers_, presence_, machines_, links_};
     Disputes disputes_{chain_, voter_, peers_, machines_, links_};
     Handovers handovers_{chain_, voter_, peers_, presence_, [this] { return reachable(); }};
     Consensus consensus_{self_, agenda_, chain_, voter_, floods_, {handovers_, peers_, links_}};
     BlockGossip block_gossip_{self_, agenda_, chain_, consensus_, peers_};
     VoteGossip vote_gossip_{self_, agenda_, chain_, voter_, consensus_, peers_};
-    ReportGossip report_gossip_{self_,  agenda_, chain_,
-                                voter_, peers_,  {machines_, links_, disputes_}};
+    ReportGossip report_gossip_{
+        self_, agenda_, chain_, voter_, peers_, {machines_, links_, disputes_}, servers_};
     Recovery recovery_{
         self_, chain_, voter_, consensus_, peers_, presence_, {machines_, links_, disputes_}};
     Duration outage_;

@@ -134,7 +134,10 @@ int SignedChain::failures_tolerated() const {
     const Signers keys = reachable();
     const int spare = spare_among(keys);
     if (spare <= 0 || !machines_.own()) return spare;
-    return std::clamp(links_.tolerance(keys).failures, 0, spare);
+    const auto serving = servers_.serving_machines();
+    if (serving && serving->empty()) return 0;
+    return std::clamp(links_.tolerance(keys, serving.value_or(std::vector<MachineId>{})).failures,
+                      0, spare);
 }
 
 bool SignedChain::awaits_signers(Time now) const {

@@ -37,8 +37,43 @@ std::optional<Condition> SignedChain::condition_of_quorum() const {
     return of_signers(spare == 0 ? no_spare : absent_signers, absent);
 }
 
-// A stall hides the condition of the quorum, because the operator must mend the stall first. But a
-// payment that only waits for a missing quorum is reported as `no_quorum`.
+std::vector<Condition> SignedChain::conditions_of_servers() const {
+    using enum ConditionKind;
+    const auto serving = servers_.serving_machines();
+    if (!serving) return {};
+    const ServerTrials& trials = servers_.trials();
+    std::vector<Condition> all;
+    std::vector<MachineId> silent;
+    bool has_page = !trials.page_machine;
+    for (const MemberServer& server : servers_.judged()) {
+        const bool works = server.state == MemberServer::State::works;
+        if (server.has_page)
+            has_page = has_page || works;
+        else if (server.state == MemberServer::State::silent && server.is_usable)
+            silent.push_back(server.machine);
+        if (!works || !server.is_own || !server.failure) continue;
+        if (!server.has_answered_here())
+            all.push_back({own_address, {server.machine}});
+        else if (!server.is_confirmed && reach_of_url(server.notice.url) == UrlReach::internet)
+            all.push_back({untried, {server.machine}});
+    }
+    if (!silent.empty()) all.push_back({silent_server, silent});
+    if (serving->empty()) {
+        all.push_back({no_server});
+        return all;
+    }
+    if (!has_page) all.push_back({no_page, {trials.page_machine.value()}});
+    const Signers keys = reachable();
+    if (spare_among(keys) > 0 && links_.tolerance(keys).failures > 0) {
+        LinkGraph::Tolerance tolerance = links_.tolerance(keys, *serving);
+        if (tolerance.failures < 1)
+            all.push_back({single_server, std::move(tolerance.indispensable)});
+    }
+    return all;
+}
+
+// A stall hides the conditions of the quorum and of the servers, because the operator must mend the
+// stall first. But a payment that only waits for a missing quorum is reported as `no_quorum`.
 std::vector<Condition> SignedChain::conditions(Time now) const {
     using enum ConditionKind;
     std::vector<Condition> all;
@@ -52,6 +87,9 @@ std::vector<Condition> SignedChain::conditions(Time now) const {
         all.push_back({stalled});
     else if (auto of_quorum = condition_of_quorum())
         all.push_back(*std::move(of_quorum));
+    if (stall == StallReason::none && spare_among(reachable()) >= 0)
+        std::ranges::move(conditions_of_servers(), std::back_inserter(all));
+    if (stall == StallReason::none && recovery_.has_only_copy()) all.push_back({only_copy});
     if (stall != StallReason::other_signers)
         add(other_signers, disputes_.followers_of_other_signers());
     const Disputes::Witnesses witnesses = disputes_.witnesses();

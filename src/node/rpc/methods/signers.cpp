@@ -8,6 +8,7 @@
 #include "node/machine_names.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
+#include "node/server_advice.hpp"
 
 namespace bezant::rpc {
 
@@ -51,6 +52,17 @@ json::array machines_in_json(const SignedChain& chain) {
     return machines;
 }
 
+json::array servers_in_json(const SignedChain& chain) {
+    json::array all;
+    for (const MemberServer& server : chain.servers().judged()) {
+        all.push_back({{"url", server.notice.url},
+                       {"machine", machine_id_text(server.machine)},
+                       {"state", node::state_of(server)},
+                       {"page", server.has_page}});
+    }
+    return all;
+}
+
 Answer get_signing_info(const Call& call) {
     const SignedChain& chain = signed_chain_of(call);
     const Epoch& epoch = chain.epochs().current();
@@ -71,6 +83,7 @@ Answer get_signing_info(const Call& call) {
         {"reachable", keys_in_json(chain.reachable())},
         {"may_fail", chain.failures_tolerated()},
         {"machines", machines_in_json(chain)},
+        {"servers", servers_in_json(chain)},
         {"changes", changes_in_json(chain)},
         {"state", to_text(status.state)},
         {"stop", node::to_text(status.stop)},
@@ -245,10 +258,13 @@ std::vector<Method> signer_methods() {
          "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
          "proposes every block), [`reachable`](node-reference.md#signers) (those of them that "
          "answer), "
-         "`may_fail` (how many more, whichever they are; negative if payments would wait), "
+         "`may_fail` (how many more machines, whichever they are, before payments wait or members "
+         "have no server; negative if payments would wait), "
          "`machines` (this one, the club's and all peers, each with `id`, `name`, `role` "
          "(`signer`, `admitted` or `follower`), `own`, `connected` and, if known, `key` and "
          "`address`), "
+         "`servers` (of wallets on the club's machines, each with `url`, `machine`, `page` (links "
+         "open it) and a `state`: `works`, `silent`, `off`, or `unusable` from the members' page), "
          "`changes` (pending lists, each with `signers`, the `awaited` approvals, the `absent` "
          "keys that are not known to run, and `advice` if something else holds it up), `state` and "
          "`advice` as in getblockchaininfo, "

@@ -157,4 +157,24 @@ FileStamp stamp_of(const std::filesystem::path& path) {
     return {static_cast<std::int64_t>(about.st_ino), changed.tv_sec, changed.tv_nsec};
 }
 
+FileStamp birth_stamp_of(const std::filesystem::path& path) {
+#ifdef STATX_BTIME
+    struct statx facts{};
+    if (statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &facts) == 0 &&
+        (facts.stx_mask & STATX_BTIME) != 0)
+        return {static_cast<std::int64_t>(facts.stx_ino), facts.stx_btime.tv_sec,
+                facts.stx_btime.tv_nsec};
+#endif
+    struct stat old{};
+    if (stat(path.c_str(), &old) != 0) return {};
+    return {static_cast<std::int64_t>(old.st_ino), old.st_ctime, 0};
+}
+
+bool is_same_device(const std::filesystem::path& one, const std::filesystem::path& other) {
+    struct stat first{};
+    struct stat second{};
+    return stat(one.c_str(), &first) == 0 && stat(other.c_str(), &second) == 0 &&
+           first.st_dev == second.st_dev;
+}
+
 }  // namespace bezant::system

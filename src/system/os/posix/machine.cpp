@@ -4,6 +4,7 @@
 #include <dlfcn.h>
 #include <ifaddrs.h>
 #include <net/if.h>
+#include <pwd.h>
 #include <sched.h>
 #include <sys/random.h>
 #include <sys/resource.h>
@@ -14,6 +15,7 @@
 #include <climits>
 #include <cstdlib>
 #include <cstring>
+#include <functional>
 #include <thread>
 #include "core/base/check.hpp"
 #include "system/os/file.hpp"
@@ -103,6 +105,11 @@ std::filesystem::path home_folder() {
     return home != nullptr ? home : ".";
 }
 
+std::string user_name() {
+    const passwd* const user = getpwuid(getuid());
+    return user != nullptr ? user->pw_name : std::to_string(getuid());
+}
+
 const char* python_command() { return "python3"; }
 
 // The symbols must be global, because parts of Open MPI that are loaded later need them.
@@ -115,24 +122,43 @@ Result<void*> load_function(const std::filesystem::path& library, const char* na
 
 bool needs_address_reuse() { return true; }
 
+namespace {
+
+/// Returns nothing for another family, and for an address of IPv6 that no URL can name.
+std::string host_text(const sockaddr& any) {
+    std::array<char, INET6_ADDRSTRLEN> text{};
+    if (any.sa_family == AF_INET) {
+        sockaddr_in address{};
+        std::memcpy(&address, &any, sizeof address);
+        return inet_ntop(AF_INET, &address.sin_addr, text.data(), text.size());
+    }
+    if (any.sa_family != AF_INET6) return {};
+    sockaddr_in6 address{};
+    std::memcpy(&address, &any, sizeof address);
+    if (IN6_IS_ADDR_LINKLOCAL(&address.sin6_addr)) return {};
+    return '[' + std::string{inet_ntop(AF_INET6, &address.sin6_addr, text.data(), text.size())} +
+           ']';
+}
+
+}  // namespace
+
 std::vector<OwnAddress> own_addresses() {
     ifaddrs* first = nullptr;
     if (getifaddrs(&first) != 0) return {};
     std::vector<OwnAddress> found;
     for (const ifaddrs* each = first; each != nullptr; each = each->ifa_next) {
-        if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET ||
+        if (each->ifa_addr == nullptr ||
             (each->ifa_flags & (IFF_LOOPBACK | IFF_RUNNING)) != IFF_RUNNING)
             continue;
-        sockaddr_in address{};
-        std::memcpy(&address, each->ifa_addr, sizeof address);
-        std::array<char, INET_ADDRSTRLEN> text{};
-        inet_ntop(AF_INET, &address.sin_addr, text.data(), text.size());
         const std::string_view name = each->ifa_name;
         auto kind = name.starts_with("wl") ? OwnAddress::Kind::wireless : OwnAddress::Kind::other;
         if (name.starts_with("en") || name.starts_with("eth")) kind = OwnAddress::Kind::wired;
-        found.push_back({kind, text.data()});
+        if (std::string host = host_text(*each->ifa_addr); !host.empty())
+            found.push_back({kind, std::move(host)});
     }
     freeifaddrs(first);
+    if (!std::ranges::all_of(found, &OwnAddress::is_ipv6))
+        std::erase_if(found, std::mem_fn(&OwnAddress::is_ipv6));
     return found;
 }
 

@@ -132,6 +132,52 @@ TEST(SignedLightWallets, AServerWithAnyWorkButNoQuorumConfirmsNothing) {
     }
 }
 
+TEST(SignedLightWallets, WhoseServersAreOffKeepOnlyWhatSignersHaveSignedOfALinksServers) {
+    const std::string ben = "http://ben";
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(100) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        SignedWorld world{seed};
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.join(KeyAge::fresh);
+        world.settle();
+        // While the wallet is away, the key 4 becomes a signer: by a quorum, by force, or by two
+        // keys.
+        const std::uint64_t way = world.random.below(3);
+        world.sign(ada,
+                   way == 0   ? Voters{0, 1, 2}
+                   : way == 1 ? Voters{4}
+                              : Voters{0, 1},
+                   {4}, way == 1);
+        world.node(eve) = world.node();
+        world.add_host(ben).lie = world.hosts.at(ada).lie;
+        world.announce(4, ben);
+        world.announce(3, "http://retired");
+        std::size_t asked = 0;
+        world.hosts.at(eve).ignores = [&](const Question& question) {
+            const auto* const status = std::get_if<GetStatus>(&question);
+            EXPECT_TRUE(status != nullptr ? status->owners.empty()
+                                          : std::holds_alternative<GetServers>(question));
+            return ++asked == 0;
+        };
+        const bool is_off = world.random.chance(3, 4);
+        if (is_off && world.random.chance(1, 2))
+            world.hosts.at(ada).is_down = true;
+        else if (is_off)
+            world.hosts.at(ada).ignores = [](const Question&) { return true; };
+        if (!is_off && way != 0) continue;
+        world.restart();
+        Link link = world.wallet->source().invitation(ada);
+        link.further_servers = {eve};
+        world.wallet->source().note_leads(link);
+        world.turn();
+        world.run_for(seconds(4));
+        EXPECT_EQ(asked > 0, is_off);
+        EXPECT_EQ(world.servers(), (way == 0 ? Names{ada, ben} : Names{ada}));
+        EXPECT_EQ(world.state() == WalletState::up_to_date, way == 0);
+    }
+}
+
 TEST(SignedLightWallets, FollowAHandoverAndAreNotStoppedByItsRetiredKeys) {
     SignedWorld world;
     world.join(KeyAge::fresh);

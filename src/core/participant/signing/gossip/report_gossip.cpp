@@ -22,7 +22,8 @@ constexpr std::int64_t clock_noise_seconds = 30;
 }  // namespace
 
 ReportGossip::ReportGossip(ParticipantState& self, Agenda& agenda, const CertifiedChain& chain,
-                           const Voter& voter, PeerViews& peers, const ClubParts& club)
+                           const Voter& voter, PeerViews& peers, const ClubParts& club,
+                           const MemberServers& servers)
     : self_(self),
       agenda_(agenda),
       chain_(chain),
@@ -30,7 +31,8 @@ ReportGossip::ReportGossip(ParticipantState& self, Agenda& agenda, const Certifi
       peers_(peers),
       machines_(club.machines),
       links_(club.links),
-      disputes_(club.disputes) {}
+      disputes_(club.disputes),
+      servers_(servers) {}
 
 void ReportGossip::begin(Turn& turn, const OwnMachine& own) {
     if (!machines_.own()) own_.run = self_.draw_public_nonce();
@@ -127,6 +129,7 @@ void ReportGossip::renew_report(Time now) {
     for (auto& [id, ahead] : next.links)
         if (own_.links.contains(id) && std::abs(ahead - own_.links.at(id)) < clock_noise_seconds)
             ahead = own_.links.at(id);
+    next.servers = servers_.own_answers();
     next.roster = voter_.position() ? machines_.known().roster : Roster{};
     std::erase_if(next.roster.entries, [](const auto& each) { return each.second.number == 0; });
     const bool outbids = rival_ && !std::exchange(has_outbid_, true);

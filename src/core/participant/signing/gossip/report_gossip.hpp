@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/participant/signing/machines/member_servers.hpp"
 #include "core/participant/signing/recovery/disputes.hpp"
 
 namespace bezant {
@@ -10,7 +11,8 @@ namespace bezant {
 class ReportGossip {
 public:
     ReportGossip(ParticipantState& self, Agenda& agenda, const CertifiedChain& chain,
-                 const Voter& voter, PeerViews& peers, const ClubParts& club);
+                 const Voter& voter, PeerViews& peers, const ClubParts& club,
+                 const MemberServers& servers);
 
     /// Takes what the driver says of this machine, for the first time or again.
     void begin(Turn& turn, const OwnMachine& own);
@@ -49,6 +51,7 @@ private:
     ClubMachines& machines_;
     const ClubLinks& links_;
     const Disputes& disputes_;
+    const MemberServers& servers_;
 
     MachineReport own_;                   ///< the last one; its number is 0 before the first
     std::optional<MachineReport> rival_;  ///< of another run of this key, and still to be outbid

@@ -115,10 +115,11 @@ Signers ClubLinks::unlinked_of(Signers keys) const {
     return keys;
 }
 
-LinkGraph::Tolerance ClubLinks::tolerance(const Signers& keys) const {
+LinkGraph::Tolerance ClubLinks::tolerance(const Signers& keys,
+                                          std::span<const MachineId> servers) const {
     std::vector<MachineId> ids;
     for (const PublicKey& key : keys) ids.push_back(machine_of(key));
-    return graph().tolerance(ids, quorum_of(chain_.signers().size()));
+    return graph().tolerance(ids, quorum_of(chain_.signers().size()), servers);
 }
 
 // If one of two clocks is ahead, the earlier one is right. If one is behind, it misdates a block by

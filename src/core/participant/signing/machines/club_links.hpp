@@ -30,8 +30,10 @@ public:
     [[nodiscard]] std::vector<const MachineReport*> reached_reports() const;
     /// Returns those of the present signers whose machines these links do not reach.
     [[nodiscard]] Signers unlinked_of(Signers keys) const;
-    /// Says how many machines may fail before too few of these signers are connected.
-    [[nodiscard]] LinkGraph::Tolerance tolerance(const Signers& keys) const;
+    /// Says how many machines may fail before too few of these signers are connected, or, if
+    /// there are `servers`, before none of those is connected with them.
+    [[nodiscard]] LinkGraph::Tolerance tolerance(const Signers& keys,
+                                                 std::span<const MachineId> servers = {}) const;
 
     /// Returns the time by the median of the signers' clocks, as far as links reach them. Of two
     /// middle clocks the earlier counts, unless it shows a time before the tip's.

@@ -78,8 +78,16 @@ LinkGraph::Set LinkGraph::component_of(Set start, Set present) const {
     return found;
 }
 
-bool LinkGraph::has_quorum(Set present, Set signers, std::size_t quorum) const {
-    for (Set left = (present & 1U) != 0 ? 1 : present; left != 0;) {
+LinkGraph::Set LinkGraph::set_of(std::span<const MachineId> machines) const {
+    Set found = 0;
+    for (std::size_t i = 0; i < ids_.size(); ++i)
+        if (std::ranges::count(machines, ids_[i]) > 0) found |= bit_at(i);
+    return found;
+}
+
+/// Whether one of the `starts` is present, and connected with a quorum.
+bool LinkGraph::reaches_quorum(Set starts, Set present, Set signers, std::size_t quorum) const {
+    for (Set left = starts & present; left != 0;) {
         const Set component = component_of(lowest_bit_of(left), present);
         if (std::cmp_greater_equal(std::popcount(component & signers), quorum)) return true;
         left &= ~component;
@@ -88,12 +96,12 @@ bool LinkGraph::has_quorum(Set present, Set signers, std::size_t quorum) const {
 }
 
 /// Leaves out each relay whose neighbours are all linked with each other, because no path needs it.
-/// The signers and the first machine always stay.
-LinkGraph::Set LinkGraph::without_needless_relays(Set signers) const {
+/// The `needed` machines and the first one always stay.
+LinkGraph::Set LinkGraph::without_needless_relays(Set needed) const {
     Set kept = ~Set{0} >> (machines_max - ids_.size());
     for (std::size_t relay = 1; relay < ids_.size(); ++relay) {
         const Set around = neighbours_.at(relay) & kept;
-        bool is_needed = (signers & bit_at(relay)) != 0;
+        bool is_needed = (needed & bit_at(relay)) != 0;
         for (Set left = around; left != 0 && !is_needed; left &= left - 1)
             is_needed = (around & ~neighbours_.at(lowest_index_in(left))) != lowest_bit_of(left);
         if (!is_needed) kept &= ~bit_at(relay);
@@ -101,20 +109,21 @@ LinkGraph::Set LinkGraph::without_needless_relays(Set signers) const {
     return kept;
 }
 
-LinkGraph::Tolerance LinkGraph::tolerance(std::span<const MachineId> signers,
-                                          std::size_t quorum) const {
-    Set signing = 0;
-    for (std::size_t i = 0; i < ids_.size(); ++i)
-        if (std::ranges::count(signers, ids_[i]) > 0) signing |= bit_at(i);
-    const Set all = without_needless_relays(signing);
-    std::size_t removals = 0;
-    const auto goes_on = [&](Set present) {
-        return ++removals <= removals_max && has_quorum(present, signing, quorum);
+LinkGraph::Tolerance LinkGraph::tolerance(std::span<const MachineId> signers, std::size_t quorum,
+                                          std::span<const MachineId> servers) const {
+    const Set signing = set_of(signers);
+    const Set serving = set_of(servers);
+    const Set all = without_needless_relays(signing | serving);
+    const auto works = [&](Set present) {
+        return reaches_quorum((present & 1U) != 0 ? 1 : present, present, signing, quorum) &&
+               (servers.empty() || reaches_quorum(serving, present, signing, quorum));
     };
+    std::size_t removals = 0;
+    const auto goes_on = [&](Set present) { return ++removals <= removals_max && works(present); };
     Tolerance found;
     while (holds_without_any(found.failures + 1, all, all, goes_on)) ++found.failures;
     for (std::size_t i = 0; i < ids_.size() && found.failures == 0; ++i)
-        if (!has_quorum(all & ~bit_at(i), signing, quorum)) found.indispensable.push_back(ids_[i]);
+        if (!works(all & ~bit_at(i))) found.indispensable.push_back(ids_[i]);
     return found;
 }
 

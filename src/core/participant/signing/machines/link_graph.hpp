@@ -34,7 +34,9 @@ public:
     /// Removes ever more machines in turn. The first machine must then still reach a quorum of
     /// these signers; if it is removed itself, any quorum must be connected. The search ends after
     /// 20,000 sets of machines, so a large and sparse graph may tolerate more than the result says.
-    [[nodiscard]] Tolerance tolerance(std::span<const MachineId> signers, std::size_t quorum) const;
+    /// If there are `servers`, one of them must reach a quorum, too.
+    [[nodiscard]] Tolerance tolerance(std::span<const MachineId> signers, std::size_t quorum,
+                                      std::span<const MachineId> servers = {}) const;
 
 private:
     using Set = std::uint64_t;  ///< a bit for each index of `ids_`
@@ -43,8 +45,10 @@ private:
     /// Adds the machine if it is new. Returns nothing if there is no room.
     std::optional<std::size_t> index_of(MachineId id);
     [[nodiscard]] Set component_of(Set start, Set present) const;
-    [[nodiscard]] bool has_quorum(Set present, Set signers, std::size_t quorum) const;
-    [[nodiscard]] Set without_needless_relays(Set signers) const;
+    [[nodiscard]] Set set_of(std::span<const MachineId> machines) const;
+    [[nodiscard]] bool reaches_quorum(Set starts, Set present, Set signers,
+                                      std::size_t quorum) const;
+    [[nodiscard]] Set without_needless_relays(Set needed) const;
 
     std::vector<MachineId> ids_;
     std::array<Set, machines_max> neighbours_{};

@@ -41,6 +41,25 @@ void Recovery::take_own_blocks(Turn& turn) {
     for (const SignedBlock& block : notes_.blocks) take(block);
 }
 
+// A record that knows the epoch has entered it, and may have left it again on purpose.
+void Recovery::take_copied(Turn& turn, const SignedBlock& block) {
+    const Certificate& certificate = block.certificate;
+    const Decision& decision = certificate.decision;
+    if (block.block.header.previous != chain_.tip().hash ||
+        !chain_.epochs().has_quorum(certificate))
+        return;
+    if (decision.is_forced() && decision.next.front() == voter_.key() && !chain_.is_rejoining() &&
+        !voter_.last_seal(epoch_after(decision)) && chain_.validate(turn, block)) {
+        note_block(turn, block);
+        Consent consent{chain_.epochs().handovers()};
+        consent.handovers.push_back(certificate);
+        // The key has waited only as a follower, and the copy may lack what it has signed since.
+        if (awaited_peer_) voter_.set_wait(StartWait::awaits_peer);
+        accept(turn, consent);
+    }
+    (void)consensus_.take_block(turn, block);
+}
+
 /// Returns the record's block if it fits, otherwise the first in the notes that does, or null.
 const SignedBlock* Recovery::find_own_block(
     const std::function<bool(const SignedBlock&)>& fits) const {
@@ -184,6 +203,9 @@ Result<void> Recovery::check_force(const Signers& signers) const {
 Result<void> Recovery::check_resume() const {
     if (!voter_.key())
         return unexpected{input_error("this node has no key to sign with", "start it with --sign")};
+    if (copy_wait() == CopyWait::reading)
+        return unexpected{input_error("this node still reads its copy of the blocks",
+                                      "wait, and repeat the command")};
     const bool needs_peer = !voter_.signs_alone() || voter_.has_closed_epoch() ||
                             std::ranges::any_of(self_.peers.all(), [this](const Peer& peer) {
                                 return peer.greeted && machines_.has(peer.identity);

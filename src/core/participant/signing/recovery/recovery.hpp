@@ -23,6 +23,11 @@ public:
 
     /// Makes the key wait for such a peer.
     void await(AwaitedPeer peer);
+    /// Notes that the node keeps a second copy of its blocks, and how far that is read.
+    void await_copy(CopyWait wait) { copy_wait_ = wait; }
+    [[nodiscard]] CopyWait copy_wait() const { return copy_wait_.value_or(CopyWait::over); }
+    /// Whether this node signs alone, keeps no second copy, and has met no admitted machine.
+    [[nodiscard]] bool has_only_copy() const;
     /// Handles the timer `listen`.
     void end_listening();
     /// Begins to listen once the awaited peer is there.
@@ -43,6 +48,10 @@ public:
 
     /// Takes a block of the record or the notes that follows the tip.
     void take_own_blocks(Turn& turn);
+    /// Takes a block of the second copy if it is certified, valid, and follows the tip. Anybody may
+    /// have written there, so a forced handover needs consent, unless this key has made it after
+    /// its record was backed up.
+    void take_copied(Turn& turn, const SignedBlock& block);
     /// Turns to the epoch that the operator has accepted, closes the others in the record, and
     /// undoes the blocks that are known not to lead there. The stored consent is the point of no
     /// return: what is written before it has no effect, and each start gives it again, and does the
@@ -113,6 +122,7 @@ private:
     SignerNotes notes_;            ///< ClubMachines has its `machines`
     bool has_kept_notes_ = false;  ///< false for a key from before notes, or one moved without
     std::optional<AwaitedPeer> awaited_peer_;  ///< empty if the driver has asked for no wait
+    std::optional<CopyWait> copy_wait_;        ///< empty if the node keeps no copy
     std::optional<EpochId> withdrawn_;         ///< by the last consent
     /// Forced epochs that hold up the start, even if their peer leaves, until the operator decides
     /// or a running quorum is seen.

@@ -46,15 +46,23 @@ bool Recovery::awaits_operator() const { return start() != StartWait::over && is
 
 /// One of several signers can sign nothing without peers, so any will do. A lone one needs a peer
 /// that may have its blocks: a machine of the club that it has had, or one that its operator names.
+/// A copy may be old, so it never takes the place of such a peer.
 bool Recovery::has_met_awaited_peer() const {
-    if (!voter_.signs_alone() || awaited_peer_ == AwaitedPeer::any) return peers_.has_heard_any();
+    if (voter_.signs_alone() && copy_wait() == CopyWait::reading) return false;
+    const bool awaits_copy = copy_wait() != CopyWait::over;
+    if (!voter_.signs_alone() || (awaited_peer_ == AwaitedPeer::any && !awaits_copy))
+        return peers_.has_heard_any();
     if (awaited_peer_ == AwaitedPeer::nobody) return true;
     const std::vector<MachineId> awaited = awaited_machines();
-    if (awaited_peer_ == AwaitedPeer::known && awaited.empty())
+    if (awaited_peer_ == AwaitedPeer::known && awaited.empty() && !awaits_copy)
         return peers_.has_heard_any() || has_kept_notes_ || self_.addresses.size() == 0;
     return std::ranges::any_of(peers_.all(), [&](const auto& each) {
         return peers_.is_named(each.first) || std::ranges::count(awaited, each.second.id) > 0;
     });
+}
+
+bool Recovery::has_only_copy() const {
+    return machines_.own() && voter_.signs_alone() && !copy_wait_ && awaited_machines().empty();
 }
 
 std::vector<MachineId> Recovery::awaited_machines() const {

@@ -27,7 +27,7 @@ std::string advice_at(Club& club, std::size_t i) {
     const Participant& participant = *club[i].participant;
     const node::NodeStatus status = node::signed_status_of(participant, club.time_at(i));
     std::string text = status.advice;
-    for (const auto& each : node::conditions_of(participant, status, club.time_at(i), false))
+    for (const auto& each : node::conditions_of(participant, status, club.time_at(i), {}))
         text += '\n' + each.advice;
     return text;
 }
@@ -58,7 +58,7 @@ TEST(Machines, AVisitorWhoHadLeftStoppedALoneSignerAtItsNextStart) {
     club.world.stop(club[Club::visitor]);
     restart(club, {0});
     EXPECT_TRUE(pays(club, 0));
-    EXPECT_EQ(kinds_at(club, 0), Kinds{ConditionKind::lone_signer});
+    EXPECT_EQ(kinds_at(club, 0), (Kinds{ConditionKind::only_copy, ConditionKind::lone_signer}));
 }
 
 TEST(Machines, ALoneSignerAwaitsAnAdmittedMachineUntilItIsDropped) {
@@ -383,10 +383,11 @@ TEST(Machines, AForgedReportDisconnectsItsSender) {
     EXPECT_EQ(club.world.blames, Club::size);
 }
 
-/// Whether machine 0, or any if it is gone, reaches a quorum.
+/// Whether one of the machines `starts` reaches a quorum.
 bool has_quorum_without(const std::vector<std::pair<unsigned, unsigned>>& links, unsigned machines,
-                        unsigned signers, unsigned gone) {
-    for (unsigned start = 0; start < ((gone & 1U) != 0 ? machines : 1); ++start) {
+                        unsigned signers, unsigned gone, unsigned starts) {
+    for (unsigned start = 0; start < machines; ++start) {
+        if ((starts >> start & 1U) == 0) continue;
         unsigned found = 1U << start & ~gone;
         for (unsigned turn = 0; turn < machines; ++turn)
             for (const auto& [one, other] : links)
@@ -419,12 +420,34 @@ TEST(LinkGraph, ToleratesExactlyWhatRemovingEachSetOfMachinesShows) {
             for (unsigned other = 0; other < one; ++other)
                 if (random.chance(density, 10))
                     graph.link(links.emplace_back(one, other).first, other, 0);
+        std::vector<MachineId> serving;
+        unsigned servers = 0;
+        for (auto left = random.below(4); left > 0; --left)
+            servers |= 1U << serving.emplace_back(random.below(machines));
         int expected = INT_MAX;
         for (unsigned gone = 0; gone < 1U << machines; ++gone)
-            if (!has_quorum_without(links, machines, signers, gone))
+            if (!has_quorum_without(links, machines, signers, gone, (gone & 1U) != 0 ? ~0U : 1U) ||
+                (servers != 0 && !has_quorum_without(links, machines, signers, gone, servers)))
                 expected = std::min(expected, std::popcount(gone) - 1);
-        EXPECT_EQ(graph.tolerance(signing, quorum_of(signing.size())).failures, expected) << seed;
+        EXPECT_EQ(graph.tolerance(signing, quorum_of(signing.size()), serving).failures, expected)
+            << seed;
     }
+}
+
+TEST(MemberServers, APageAsksOnlyWhatABrowserLetsAllItsVisitorsAsk) {
+    for (const char* url :
+         {"http://10.1.2.3:7434", "http://172.31.0.1", "http://192.168.1.20:7434/club",
+          "http://100.64.0.9", "http://ada:7434", "http://ada.local", "http://[fd00::1]:7434"}) {
+        EXPECT_FALSE(may_ask_from("http://172.32.0.1:7434", url)) << url;
+        EXPECT_TRUE(may_ask_from(url, "http://192.168.7.7") &&
+                    may_ask_from(url, "https://pay.example"))
+            << url;
+        EXPECT_FALSE(may_ask_from(url, "http://127.0.0.1:7434") ||
+                     may_ask_from(url, "http://[::1]"))
+            << url;
+    }
+    EXPECT_TRUE(may_ask_from("http://10.example", "http://[2001:db8::1]:7434"));
+    EXPECT_FALSE(may_ask_from("https://pay.example", "http://spare.example"));
 }
 
 TEST(Roster, FullRostersStopChangingEachOtherAndADropWinsATie) {
