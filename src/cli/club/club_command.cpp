@@ -17,7 +17,7 @@
 #include "cli/network/club_folder.hpp"
 #include "cli/node/public_name.hpp"
 #include "cli/node/wallet_serving.hpp"
-#include "cli/wallet/payment_flags.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "system/file_lock.hpp"
@@ -300,7 +300,7 @@ void add_origin_flags(CLI::App& app, ClubOrigin& origin) {
         ->option_text("TEXT");
     app.add_option("--money", origin.money, "All money that it will ever have (default: 1000000)")
         ->option_text("AMOUNT")
-        ->check(allow_amount());
+        ->check(allow_typed_amount());
     app.add_option("--join", origin.join,
                    "Join a club by its invitation, in quotes, or by a copy of its network.toml")
         ->option_text("INVITATION")

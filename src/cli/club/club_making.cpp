@@ -11,6 +11,7 @@
 #include "cli/network/network_command.hpp"
 #include "cli/network/served_network.hpp"
 #include "cli/node/node_joining.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "core/text/shell_word.hpp"
 #include "system/files.hpp"
 #include "system/os/terminal.hpp"
@@ -86,10 +87,14 @@ Result<void> found(ClubOrigin& origin, const std::filesystem::path& copy, bool a
     if (auto given = ask_unless_given(origin.currency.unit, "Name of its money, such as Pawn: ");
         !given)
         return given;
-    const std::string sum = to_text(amount_from_text(origin.money).value());
+    auto sum = typed_amount(origin.money, origin.currency);
+    if (!sum) {
+        sum.error().where = "--money";
+        return unexpected{sum.error()};
+    }
     say_aside(
         fmt::format("The club {} gets {} {}. Its name, its unit and this sum can never change.\n",
-                    origin.currency.title, sum, origin.currency.unit));
+                    origin.currency.title, to_text(*sum), origin.currency.unit));
     if (asks && !confirm("Found it? [y/N] "))
         return unexpected{usage_error("nothing was founded", "answer y; --money sets another sum")};
     auto done = system::make_private_folder(origin.folder);
@@ -173,10 +178,12 @@ Result<void> join_by_link(const ClubOrigin& origin, const std::optional<NetworkF
                           ClubSettings& settings, const std::vector<std::string>& named_peers) {
     auto link = light::link_from_text(origin.join);
     if (!link) return unexpected{link.error()};
-    if (link->server.empty() || link->network.empty())
+    if (link->server.empty() || link->network.empty()) {
         return unexpected{
-            usage_error("--join: this is only a part of an invitation",
+            usage_error(fmt::format("--join: {} is only a part of an invitation",
+                                    link->server.empty() ? "this" : link->server),
                         "write all of it, in single quotes, as 'bezant status' shows it")};
+    }
     if (known && link->network != fingerprint_of(*known)) return other_club_in(origin.folder);
     // A voucher is an invitation, too, but its secret does not belong on this disk.
     link->voucher.reset();

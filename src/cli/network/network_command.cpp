@@ -17,6 +17,7 @@
 #include "cli/network/network_facts.hpp"
 #include "cli/network/signers/signer_list.hpp"
 #include "cli/wallet/new_wallet.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "core/base/hex.hpp"
 #include "core/keys/coin_choice.hpp"
@@ -140,7 +141,11 @@ Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
                 usage_error("--owner " + text + " has no amount", "write ADDRESS=AMOUNT")};
         const auto address = address_of_owner(text.substr(0, sign), wallets);
         if (!address) return unexpected{address.error()};
-        const auto owner = first_owner(*address, text.substr(sign + 1));
+        const auto money =
+            file.currency ? typed_amount(text.substr(sign + 1), file.currency) : Amount{};
+        if (!money) return unexpected{money.error()};
+        const auto owner =
+            first_owner(*address, file.currency ? to_text(*money) : text.substr(sign + 1));
         if (!owner) return unexpected{as_kind(ErrorKind::usage, owner.error())};
         file.owners.push_back(*owner);
     }

@@ -5,6 +5,7 @@
 
 #include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
+#include "core/text/table.hpp"
 #include "system/os/terminal.hpp"
 
 namespace bezant::cli {
@@ -16,14 +17,14 @@ bool is_amount(std::string_view text) {
 }
 
 /// An amount on the command line overrules that of the link.
-Result<Payee> payee_in_link(const PaymentFlags& flags) {
+Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount) {
     const auto link = light::link_from_text(flags.address);
     if (!link) return unexpected{link.error()};
     if (link->address.empty()) {
         return unexpected{input_error("this link has no address to pay; it may be an invitation",
                                       "ask for the link that the payee's wallet shows to receive")};
     }
-    Payee payee{link->address, flags.amount, link->note, link->network, {}, link->epoch};
+    Payee payee{link->address, amount, link->note, link->network, {}, link->epoch};
     if (!link->amount) {
         // Only a request with a topic says by its address which payments are for it.
         const auto address = address_from_text(link->address, prefix_of_address(link->address));
@@ -85,7 +86,13 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
         return unexpected{usage_error("no payee is named",
                                       "write the address before the amount; a wallet's file in the "
                                       "first place is the payer")};
-    auto payee = is_link ? payee_in_link(flags) : Payee{flags.address, flags.amount};
+    // Only `open_to_pay` knows the currency, and so whether the text may be read like this.
+    const std::vector<Amount> readings = readings_of(flags.amount, "");
+    const std::string amount =
+        readings.size() == 1 && !is_amount(flags.amount) ? to_text(readings[0]) : flags.amount;
+    auto payee = is_link ? payee_in_link(flags, amount) : Payee{flags.address, amount};
+    if (payee && (amount != flags.amount || readings.size() > 1))
+        payee->doubtful_amount = flags.amount;
     if (!payee || payee->amount == "all" || is_amount(payee->amount)) return payee;
     return unexpected{
         usage_error(payee->amount.empty()

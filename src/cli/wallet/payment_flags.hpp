@@ -45,6 +45,8 @@ struct Payee {
     Amount requested{};            ///< as in SendOrder
     light::Fingerprint epoch{};
     std::string member{};  ///< the name by which the user has called the payee, if any
+    /// The amount as it was typed, if BZT and a club's money read that text differently.
+    std::string doubtful_amount{};
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Returns the address in a link. Any other text is returned as it is.

@@ -14,6 +14,7 @@
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/books/club/dues.hpp"
@@ -198,12 +199,17 @@ Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<D
     return hand_out_requests(flags, std::move(requests), wallet);
 }
 
-Result<void> make_request(const ReceivingFlags& flags) {
+Result<void> make_request(ReceivingFlags flags) {
     for (const std::string& text : {flags.note, flags.name})
         if (auto plain = light::check_note(text); !plain) return plain;
     if (auto usable = flags.sheet.empty() ? Result<void>{} : check_sheet(flags.sheet); !usable)
         return usable;
     const auto wallet = open_backend(flags.location, WalletUse::write);
+    if (wallet && !flags.amount.empty()) {
+        const auto amount = typed_amount(flags.amount, (*wallet)->currency());
+        if (!amount) return unexpected{amount.error()};
+        flags.amount = to_text(*amount);
+    }
     const auto members = read_dues(flags, wallet ? (*wallet)->currency() : std::nullopt);
     if (!members) return unexpected{members.error()};
     if (!wallet) return unexpected{wallet.error()};
@@ -298,7 +304,7 @@ std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
     return {
         app.add_option("--amount", flags.amount, "Amount to ask for (default: the payer chooses)")
             ->option_text("AMOUNT")
-            ->check(allow_amount()),
+            ->check(allow_typed_amount()),
         app.add_option("--note", flags.note, "What the payment is for")->option_text("TEXT"),
         app.add_flag("--standing", flags.is_standing,
                      "Ask for any number of payments, as with a code that is printed")};

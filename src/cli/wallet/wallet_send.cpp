@@ -168,7 +168,9 @@ Command add_wallet_send(CLI::App& wallet) {
            "--idempotency-key", options->idempotency_key,
            "Any text that identifies this payment: a command that is repeated with the same "
            "text pays only once")
-        ->option_text("TEXT");
+        ->option_text("TEXT")
+        ->check(allow("a text that is not empty",
+                      [](const std::string& text) { return !text.empty(); }));
     app->add_option("--comment", options->comment,
                     "A text to keep with the payment in the wallet (default: the note of the link)")
         ->option_text("TEXT");

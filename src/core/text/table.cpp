@@ -97,6 +97,38 @@ std::string column_name(const std::string& cell, std::string_view unit) {
     return name;
 }
 
+/// Other names of the columns, in English, German, Spanish, French and Chinese. Only A to Z are in
+/// lower case.
+constexpr auto column_synonyms = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"name",
+     "|full name|member|member name|mitglied|nombre|nombre completo|socio|miembro|nom|nom "
+     "complet|membre|姓名|名字|名称|成员|会员|"},
+    {"amount", "|betrag|summe|importe|monto|cantidad|montant|金额|数额|"},
+    {"address", "|adresse|dirección|direccion|地址|"},
+    {"note", "|notes|comment|notiz|zweck|verwendungszweck|bemerkung|nota|concepto|motif|备注|"},
+});
+
+bool may_mean(std::string_view cell, std::string_view column) {
+    return cell == column || std::ranges::any_of(column_synonyms, [&](const auto& each) {
+               return each.first == column && !cell.contains('|') &&
+                      each.second.contains(fmt::format("|{}|", cell));
+           });
+}
+
+/// Gives the wanted columns their usual names. A header that has those for the payee and the amount
+/// stays as it is, because a note that counted only from now on would make a paid row look new.
+void rename_synonyms(std::vector<std::string>& header, const std::vector<std::string>& columns) {
+    const auto has = [&](std::string_view column) {
+        return std::ranges::count(header, column) > 0;
+    };
+    if ((has("name") || has("address")) && has("amount")) return;
+    for (const std::string& column : columns) {
+        if (has(column)) continue;
+        for (std::string& cell : header)
+            if (may_mean(cell, column)) cell = column;
+    }
+}
+
 /// Whether a comma has divided an amount such as 2,50 between two cells.
 bool is_divided(const TableRow& row, std::size_t at) {
     if (at + 1 >= row.cells.size() || row.cells[at].empty() ||
@@ -189,6 +221,7 @@ Result<Table> read_table(std::string_view file, const std::vector<std::string>& 
              !reader.rest.empty() && reader.line <= title_lines_max;) {
             TableRow row = reader.next();
             for (std::string& cell : row.cells) cell = column_name(cell, unit);
+            rename_synonyms(row.cells, columns);
             const auto is_named = [&](const std::string& column) {
                 return std::ranges::count(row.cells, column) > 0;
             };

@@ -25,8 +25,8 @@ struct Table {
 };
 
 /// Reads a CSV file with commas, semicolons, tabs or bars, in UTF-8, UTF-16 or Windows-1252. Its
-/// header is the first row that names the first of these columns; the others may be missing. Errors
-/// have a `line`.
+/// header is the first row that names the first of these columns; the others may be missing. A
+/// column may have a usual name in another language. Errors have a `line`.
 [[nodiscard]] Result<Table> read_table(std::string_view file,
                                        const std::vector<std::string>& columns,
                                        std::string_view unit = "BZT");

@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Members by name, refunds, and the addresses of vouchers, in a club with its own money (docs/club.md)."""
+import os
 import sys
 import unittest
 from decimal import Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.nodes import wait_until  # noqa: E402
 from support.own_money import OwnMoneyTest  # noqa: E402
-from support.program import INPUT  # noqa: E402
+from support.program import INPUT, USAGE  # noqa: E402
+from terminal import Terminal  # noqa: E402
 
 ADA = "ada/ada"
 
@@ -44,6 +47,33 @@ class Members(OwnMoneyTest):
         self.write("name,amount,address", "Jon,1,", "Mia,2,", f"The coach,3,{self.join('coach')}")
         self.ada("send", "--table", "t.csv", "--run", "May")
         self.assertEqual([self.balance(name) for name in ("Jon", "Mia", "other", "coach")], [21, 22, 0, 3])
+
+    def test_a_mark_for_thousands_paid_a_thousandth(self):
+        self.admit("Mia")
+        for words in (("send", "Mia", "1.000"), ("request", "--amount", "1.000"), ("request", "--amount", "1,000")):
+            self.assertIn("may mean 1.00 or 1000.00", self.ada(*words, code=USAGE).stderr)
+        self.assert_refused(USAGE, "may mean 100.00 or 100000.00",
+                            "club", "poor", "--name", "Poor", "--unit", "Pawn", "--money", "100.000")
+        self.assertIn("amount=1000.50", self.ada("request", "--amount", "1.000,50").stdout)
+        self.ada("send", "Mia", "2,50")
+        self.assertIn("not empty", self.ada("send", "Mia", "1", "--idempotency-key", "", code=USAGE).stderr)
+        self.assertEqual(self.balance("Mia"), Decimal("22.50"))
+
+    def test_a_row_of_totals_got_a_voucher_and_other_languages_were_refused(self):
+        for header, label in (("Name;Betrag", "Gesamtergebnis"), ("Nom;Montant", "Total général :"), ("姓名;金额", "合计"),
+                              ("Full name;Amount", "Grand Total"), ("Nombre;Importe", "Total general")):
+            self.write(header, "Mia;20,00 €", "Jon;10,00 €", f"{label};30,00 €")
+            self.assertIn("t.csv:4: this row is a total", self.ada("vouchers", "t.csv", code=INPUT).stderr)
+        self.write("name,amount", "Mia,€20", "Jon,$10")
+        self.assertIn("t.csv:3", self.ada("vouchers", "t.csv", code=INPUT).stderr)
+        self.write("name,amount", "Mia,20", "Jon,10", "Zoe,30")
+        for answer, count in (("", "2, with 30"), ("y", "3, with 60")):
+            line = f"{os.environ['BEZANT']} wallet vouchers t.csv --wallet {ADA}.bzw --data ada/data --password-file password"
+            terminal = Terminal(line, self.folder, dict(os.environ))
+            terminal.answer(r"Is that a member\?", answer)
+            terminal.wait_for(f"to pay for: {count}")
+            terminal.close()
+        self.assertIn("counts as a member", " ".join(self.ada("vouchers", "t.csv").stderr.split()))
 
     def test_a_wallet_with_two_vouchers_has_neither_name_until_the_treasurer_decides(self):
         self.admit("Mia", absent=["Zoe"])

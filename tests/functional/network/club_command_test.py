@@ -105,7 +105,7 @@ class ClubCommand(ClubFolderTest):
         elsewhere.answer(r"the\s+club\s+Chess\s+Club\s+is\s+in[^?]*second club\?", "")
         elsewhere.wait_for("nothing was changed")
         for name, outcome in (("192.168.1.20:7434", "only a part of an invitation"), ("Chess Club", "nothing was founded")):
-            second = self.at_terminal("club chess --money 100.000")
+            second = self.at_terminal("club chess --money 100,00")
             second.answer(r"second club\?", "y")
             second.answer("or an invitation: ", name)
             if name == "Chess Club":

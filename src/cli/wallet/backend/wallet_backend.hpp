@@ -151,8 +151,8 @@ using Backend = std::unique_ptr<WalletBackend>;
 /// succeeds even if none answers.
 [[nodiscard]] Result<Backend> server_backend(const WalletLocation& location, WalletUse use);
 
-/// Opens the wallet that is to pay a payee, and refuses a link for another network. If the payee is
-/// a member's name, it puts her address there.
+/// Opens the wallet that is to pay a payee, and refuses a link for another network, and an amount
+/// that is unclear in its currency. If the payee is a member's name, it puts her address there.
 [[nodiscard]] Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use,
                                           Payee& payee);
 

@@ -9,6 +9,7 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/members.hpp"
 #include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
@@ -88,6 +89,10 @@ Result<Backend> open_backend(const WalletLocation& location, WalletUse use) {
 
 Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee& payee) {
     auto wallet = open_backend(location, use);
+    if (wallet && !payee.doubtful_amount.empty()) {
+        const auto amount = typed_amount(payee.doubtful_amount, (*wallet)->currency());
+        if (!amount) return unexpected{amount.error()};
+    }
     if (wallet && is_name(payee.address) && (*wallet)->currency()) {
         const auto members = Members::of(**wallet);
         const auto address =

@@ -3,13 +3,17 @@
 
 #include <fmt/format.h>
 #include <set>
+#include "cli/client/secret_input.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/wallet/club/members.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/books/payment_plan.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/text/json.hpp"
 #include "core/text/table.hpp"
 #include "system/files.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -23,6 +27,83 @@ std::string in_lower_case(std::string text) {
 
 using Cells = std::vector<std::string>;
 
+/// Whether a text is one of the usual labels of a row of totals.
+bool is_total_label(std::string text) {
+    constexpr std::string_view labels =
+        "|total|totals|grand "
+        "total|sum|summe|gesamt|gesamtsumme|gesamtergebnis|gesamtbetrag|insgesamt|total "
+        "general|suma|suma total|"
+        "total général|somme|合计|总计|总和|";
+    text.erase(text.find_last_not_of(": ") + 1);
+    if (text.ends_with("：")) text.resize(text.size() - std::string_view{"："}.size());
+    return !text.contains('|') && labels.contains('|' + in_lower_case(text) + '|');
+}
+
+/// Whether the last row names no address, and has the sum of two or more others.
+bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
+    if (rows.size() < 3 || rows.back().cells[0].empty() || !is_name(rows.back().cells[0]))
+        return false;
+    Amount sum;
+    for (const TableRow& row : rows) {
+        const std::vector<Amount> readings = readings_of(row.cells[1], unit);
+        if (readings.size() != 1) return false;
+        if (&row == &rows.back()) return readings[0] == sum;
+        if (readings[0].value > UINT64_MAX - sum.value) return false;
+        sum.value += readings[0].value;
+    }
+    return false;
+}
+
+/// Asks whether a last row with the sum of the others is a member, and removes it if not. Without a
+/// terminal the row stays, and its label decides. Returns whether a person has called it a member.
+bool settle_sum_row(std::vector<TableRow>& rows, const std::string& path, std::string_view unit) {
+    if (!ends_with_sum(rows, unit)) return false;
+    const std::string& label = rows.back().cells[0];
+    const std::string what = fmt::format("{}:{}: {} has the sum of all other rows", path,
+                                         rows.back().line, json_text(json::value(label)));
+    if (!system::is_terminal(system::standard_input)) {
+        if (!is_total_label(label)) print_warning(what + ", and counts as a member");
+        return false;
+    }
+    say_aside(what + ".\n");
+    if (confirm("Is that a member? [y/N] ")) return true;
+    rows.pop_back();
+    return false;
+}
+
+/// A club's money often stands for euros, and a spreadsheet then writes their sign.
+void drop_money_signs(Table& table, std::string_view unit) {
+    constexpr std::array<std::string_view, 4> signs{"€", "$", "£", "¥"};
+    std::set<std::string_view> dropped;
+    for (TableRow& row : table.rows) {
+        std::string& cell = row.cells[1];
+        if (cell.ends_with(unit)) continue;
+        const auto sign = std::ranges::find_if(signs, [&](std::string_view each) {
+            return cell.starts_with(each) || cell.ends_with(each);
+        });
+        // Two signs are two currencies, so the second one stays, and its row is refused.
+        if (sign == signs.end() || (!dropped.empty() && !dropped.contains(*sign))) continue;
+        cell.erase(cell.starts_with(*sign) ? 0 : cell.size() - sign->size(), sign->size());
+        if (dropped.insert(*sign).second)
+            table.remarks.push_back(fmt::format("{} is taken for the club's money", *sign));
+    }
+}
+
+/// Members may stand in a column of names. An error there counts only if the table has that column.
+Result<Table> table_in(const std::string& text, const Cells& columns,
+                       const std::optional<Currency>& currency) {
+    auto table = read_table(text, columns, unit_of(currency));
+    if (!table && currency && columns.front() == "address") {
+        auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency));
+        if (by_name || by_name.error().line > table.error().line) table = std::move(by_name);
+    }
+    if (!table) return table;
+    if (currency) drop_money_signs(*table, currency->unit);
+    for (TableRow& row : table->rows)
+        if (row.cells[0].empty() && row.cells.size() > 3) row.cells[0] = row.cells[3];
+    return table;
+}
+
 Result<std::vector<ListedRow>> read_rows(
     const std::string& path, const Cells& columns, const std::optional<Currency>& currency,
     const std::function<Result<light::Link>(const Cells&)>& read) {
@@ -31,22 +112,15 @@ Result<std::vector<ListedRow>> read_rows(
     const auto row_at = [&](std::size_t line) {
         return ListedRow{fmt::format("{}:{}", path, line), {}};
     };
-    const std::string text{file->begin(), file->end()};
-    auto table = read_table(text, columns, unit_of(currency));
-    if (!table && currency && columns.front() == "address") {
-        // Members may stand in a column of names. An error there counts only if it has that column.
-        auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency));
-        if (by_name || by_name.error().line > table.error().line) table = std::move(by_name);
-    }
+    auto table = table_in({file->begin(), file->end()}, columns, currency);
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
+    const bool is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency));
     std::vector<ListedRow> rows;
-    for (TableRow& each : table->rows) {
+    for (const TableRow& each : table->rows) {
         ListedRow& row = rows.emplace_back(row_at(each.line));
-        if (each.cells[0].empty() && each.cells.size() > 3) each.cells[0] = each.cells[3];
-        if (std::set<std::string>{"total", "total:", "sum", "sum:", "summe", "gesamt"}.contains(
-                in_lower_case(each.cells[0])))
+        if (is_total_label(each.cells[0]) && !(is_last_a_member && &each == &table->rows.back()))
             return row.refusal("this row is a total", "remove it");
         const auto link = read(each.cells);
         if (!link) return row.refusal(link.error().what, link.error().advice);
@@ -60,20 +134,8 @@ Result<std::vector<ListedRow>> read_rows(
 }
 
 Result<Amount> amount_in_cell(const std::string& cell, const std::optional<Currency>& currency) {
-    const std::vector<Amount> readings = readings_of(cell, unit_of(currency));
-    if (readings.size() == 1) return readings[0];
-    if (cell.empty())
-        return unexpected{
-            input_error("this row has no amount", "write it in a column named amount")};
-    if (readings.empty()) {
-        return unexpected{
-            input_error(fmt::format("{} is no amount above 0 with at most {} decimals",
-                                    json_text(json::value(cell)), currency ? "two" : "eight"),
-                        "write it as 2.50 or 2,50")};
-    }
-    return unexpected{input_error(
-        fmt::format("{} may mean {} or {}", cell, to_text(readings[0]), to_text(readings[1])),
-        "write it without a mark for thousands, or with four decimals")};
+    if (!cell.empty()) return written_amount(cell, currency);
+    return unexpected{input_error("this row has no amount", "write it in a column named amount")};
 }
 
 Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Currency>& currency) {

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/typed_amount.hpp"
+
+#include <fmt/format.h>
+
+#include "core/text/json.hpp"
+#include "core/text/table.hpp"
+
+namespace bezant::cli {
+
+Result<Amount> written_amount(const std::string& text, const std::optional<Currency>& currency) {
+    const std::vector<Amount> readings = readings_of(text, unit_of(currency));
+    if (readings.size() == 1) return readings[0];
+    if (readings.empty()) {
+        return unexpected{
+            input_error(fmt::format("{} is no amount above 0 with at most {} decimals",
+                                    json_text(json::value(text)), currency ? "two" : "eight"),
+                        "write it as 2.50 or 2,50")};
+    }
+    return unexpected{input_error(
+        fmt::format("{} may mean {} or {}", text, to_text(readings[0]), to_text(readings[1])),
+        fmt::format("write it without a mark for thousands, or with {} decimals",
+                    currency ? "two" : "four"))};
+}
+
+Result<Amount> typed_amount(const std::string& text, const std::optional<Currency>& currency) {
+    if (currency) {
+        const auto amount = written_amount(text, currency);
+        return amount ? amount : unexpected{as_kind(ErrorKind::usage, amount.error())};
+    }
+    if (const auto amount = amount_from_text(text); amount > Amount{}) return *amount;
+    return unexpected{usage_error(fmt::format("'{}' is not an amount of BZT", text),
+                                  "write a number with a decimal point, such as 1.50")};
+}
+
+ValueCheck allow_typed_amount() {
+    return allow("an amount above 0, such as 2.50",
+                 [](const std::string& text) { return !readings_of(text, "").empty(); });
+}
+
+}  // namespace bezant::cli
