@@ -95,18 +95,17 @@ Signers awaited_others(const SignedChain& chain) {
 }
 
 std::string advice_without_peers(const SignedChain& chain) {
-    if (chain.voter().key() && !chain.voter().position() &&
-        chain.certified().tip().height == Height{0}) {
-        return "no peer is connected yet. If this machine has joined by a file, start another of "
-               "the club's nodes with --join and this machine's invitation. "
-               "Otherwise the log says why connections fail. Nodes need the port for peers (7433), "
-               "which no https tunnel carries, and --connect names a node to dial";
-    }
+    const bool is_new = chain.voter().key() && !chain.voter().position() &&
+                        chain.certified().tip().height == Height{0};
     return fmt::format(
-        "no peer is connected, so payments wait for {}: check this machine's network. The log says "
+        "no peer is connected, so payments wait for {}: {}check this machine's network. The log "
+        "says "
         "why connections fail. Nodes need the port for peers (7433), which no https tunnel "
         "carries, and --connect names a node to dial{}",
         names_of_signers(chain, awaited_others(chain)),
+        is_new ? "if this machine has joined by a file, start another of the club's nodes with "
+                 "--join and this machine's invitation. Otherwise "
+               : "",
         chain.voter().key() ? last_resort(chain, "Only if those signers are lost for good")
                             : ". This node does not sign; if that key is yours, start it with "
                               "--sign and the key's file");
