@@ -51,6 +51,7 @@ struct RowReader {
     std::size_t line = 1;
     bool is_quoted = false;     ///< stays set if the text ends within quotes
     bool may_hide_row = false;  ///< within quotes, a separator has followed a line break
+    std::size_t width = 0;      ///< the cells of the last row, with the empty ones at its end
 
     TableRow next() {
         TableRow row{line, {""}};
@@ -76,6 +77,7 @@ struct RowReader {
             }
         }
         for (std::string& cell : row.cells) cell = with_plain_spaces(cell);
+        width = row.cells.size();
         while (!row.cells.empty() && row.cells.back().empty()) row.cells.pop_back();
         return row;
     }
@@ -139,6 +141,30 @@ bool is_divided(const TableRow& row, std::size_t at) {
            !readings_of(row.cells[at] + "," + rest).empty();
 }
 
+/// Whether this cell is a whole number in a column that is for such numbers. Under
+/// any other name it may be the cents of a row that leaves that column out, and before a further
+/// number that one may be the column's.
+bool is_own_number(const TableRow& row, std::size_t at, const std::vector<std::string>& names) {
+    constexpr std::string_view columns_of_numbers =
+        "|age|alter|edad|âge|年龄|number|no|no.|nr|nr.|id|member number|member no|member id|nummer|"
+        "mitgliedsnummer|número|numéro|编号|year|jahr|año|année|class|grade|klasse|clase|classe|"
+        "group|gruppe|grupo|groupe|team|room|table|seat|size|rank|points|score|count|quantity|";
+    const auto has_number = [&](std::size_t i) {
+        return i < row.cells.size() && !row.cells[i].empty() &&
+               row.cells[i].find_first_not_of(decimal_digits) == std::string::npos;
+    };
+    return at < names.size() && !names[at].contains('|') &&
+           columns_of_numbers.contains(fmt::format("|{}|", names[at])) &&
+           !row.cells[at].starts_with('0') && has_number(at) && !has_number(at + 1);
+}
+
+/// Whether all further rows have as many cells as the last one. Empty rows do not count.
+bool is_rectangular(RowReader reader) {
+    for (const std::size_t width = reader.width; !reader.rest.empty();)
+        if (!reader.next().cells.empty() && reader.width != width) return false;
+    return true;
+}
+
 Result<Table> rows_below(const TableRow& header, RowReader reader,
                          const std::vector<std::string>& columns) {
     const std::vector<std::string>& names = header.cells;
@@ -159,6 +185,8 @@ Result<Table> rows_below(const TableRow& header, RowReader reader,
     if (header.line > 1)
         table.remarks.push_back(
             fmt::format("the lines above line {} are taken as a title", header.line));
+    const bool has_full_rows = is_rectangular(reader);
+    bool has_told_of_number = false;
     for (const std::size_t amount = place_of("amount"); !reader.rest.empty();) {
         const TableRow row = reader.next();
         if (reader.is_quoted)
@@ -169,9 +197,15 @@ Result<Table> rows_below(const TableRow& header, RowReader reader,
             return unexpected{
                 error_in_line(row.line, "a cell in quotes has further lines that look like rows",
                               "remove its quotation marks or its line breaks")};
-        if (reader.separator == ',' && is_divided(row, amount))
-            return unexpected{error_in_line(row.line, "a comma may have divided the amount",
-                                            "write it with a point and decimals, as in 2.50")};
+        if (reader.separator == ',' && is_divided(row, amount)) {
+            if (!has_full_rows || !is_own_number(row, amount + 1, names))
+                return unexpected{error_in_line(row.line, "a comma may have divided the amount",
+                                                "write it with a point and decimals, as in 2.50")};
+            if (!std::exchange(has_told_of_number, true))
+                table.remarks.push_back(
+                    fmt::format("line {} is read as the amount {} and the {} {}", row.line,
+                                row.cells[amount], names[amount + 1], row.cells[amount + 1]));
+        }
         if (row.cells.size() > names.size())
             return unexpected{error_in_line(row.line, "this row has more cells than the header",
                                             "put a cell that has the separator in quotes")};

@@ -46,6 +46,25 @@ TEST(SavedTables, AQuotedCellKeepsSeparatorsAndAnOpenQuoteSwallowsNoRow) {
     EXPECT_EQ(read_table("name\n\"a\nb\n", {"name"}).error().line, 2U);
 }
 
+TEST(SavedTables, AnAgeWasTakenForTheCentsOfTheAmount) {
+    const auto table = read_table("name,amount,Age\nMia,20,17\nBen,5,\n", {"name", "amount"});
+    ASSERT_TRUE(table);
+    EXPECT_EQ(table->rows[0].cells[1], "20");
+    EXPECT_EQ(table->remarks.back(), "line 2 is read as the amount 20 and the age 17");
+}
+
+TEST(SavedTables, AnAmountThatACommaMayHaveDividedIsRefused) {
+    for (const char* text :
+         {"name,amount\nMia,2,50", "name,amount,note\nMia,2,50", "name,amount,\nMia,2,50",
+          "name,amount,email\nMia,2,50", "name,amount,age\nMia,2,50,", "name,amount,age\nMia,2,05",
+          "name,amount,age\nMia,1,250.50", "name,amount,age\nMia,2,50\nBen,3",
+          "name,amount,age\nMia,2,50\nBen,2,50,17", "name,amount,age,note\nMia,2,50,17"}) {
+        const auto table = read_table(text, {"name", "amount", "note"});
+        ASSERT_FALSE(table) << text;
+        EXPECT_EQ(table.error().what, "a comma may have divided the amount") << text;
+    }
+}
+
 TEST(Likeness, ALetterWithAnAccentStillCounts) {
     EXPECT_EQ(likeness_of("Zo\u00eb Li"), likeness_of("zoe\u0308li"));
     EXPECT_NE(likeness_of("Ren\u00e9"), likeness_of("Ren"));
