@@ -4,7 +4,16 @@
 namespace bezant {
 
 std::string spreadsheet_text(const std::string& text) {
-    return text.find_first_of("=+-@0123456789.,($' \t\r\n") == 0 ? '\'' + text : text;
+    std::string kept = text.find_first_of("=+-@0123456789.,($' \t\r\n") == 0 ? "'" : "";
+    // Quotes do not help: a spreadsheet that splits at another separator meets them in the middle
+    // of a cell, where they mean nothing.
+    for (bool may_begin_cell = false; const char letter : text) {
+        const auto is_one_of = [&](std::string_view letters) { return letters.contains(letter); };
+        if (may_begin_cell && is_one_of("=+-@")) kept += '\'';
+        may_begin_cell = is_one_of(";\t\r\n") || (may_begin_cell && is_one_of(" \""));
+        kept += letter;
+    }
+    return kept;
 }
 
 std::string csv_line(std::span<const std::string> fields) {

@@ -14,7 +14,8 @@ namespace bezant {
 [[nodiscard]] std::string csv_line(std::span<const std::string> fields);
 
 /// Returns a user's text as a field that a spreadsheet keeps as text. An apostrophe goes before one
-/// that begins as a formula, a number or a date does, or with an apostrophe.
+/// that begins as a formula, a number or a date does, or with an apostrophe. One also goes before
+/// a formula after a semicolon, a tab or a line break, where some spreadsheets begin a new cell.
 [[nodiscard]] std::string spreadsheet_text(const std::string& text);
 
 /// Returns the line for these texts and numbers. A number has the shortest text that identifies it.
