@@ -98,7 +98,7 @@ Result<std::optional<Path>> move_away_if_damaged(const Path& path) {
     if (!*is_damaged) return std::nullopt;
     Path away = unused_name(path, "damaged");
     std::error_code error;
-    for (const char* ending : {"-shm", "-wal", ""}) {
+    for (const char* ending : {"-shm", "-wal", "-journal", ""}) {
         if (system::is_taken(path.string() + ending))
             std::filesystem::rename(path.string() + ending, away.string() + ending, error);
         if (error)

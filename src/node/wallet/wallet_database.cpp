@@ -155,9 +155,10 @@ sqlite::Statement& WalletDatabase::statement(const char* text) {
 }
 
 Result<void> WalletDatabase::begin(bool is_durable) {
-    is_locked_ = !database_.run_unless_locked(
-        fmt::format("PRAGMA synchronous = {}; PRAGMA busy_timeout = {}; BEGIN IMMEDIATE",
-                    is_durable ? "FULL" : "NORMAL", is_durable && !has_waited_ ? 2'000 : 0));
+    // Without a log, a loss of power could damage the file after a commit that is not synced fully.
+    is_locked_ = !database_.run_unless_locked(fmt::format(
+        "PRAGMA synchronous = {}; PRAGMA busy_timeout = {}; BEGIN IMMEDIATE",
+        is_durable || !has_log_ ? "FULL" : "NORMAL", is_durable && !has_waited_ ? 2'000 : 0));
     has_waited_ = is_locked_ && (has_waited_ || is_durable);
     database_.run("PRAGMA busy_timeout = 10000");
     if (is_locked_) return failure();
@@ -165,8 +166,11 @@ Result<void> WalletDatabase::begin(bool is_durable) {
 }
 
 Result<void> WalletDatabase::commit() {
+    constexpr int log_pages_max = 1'000;  // as for SQLite's automatic checkpoints
     database_.run("COMMIT");
     if (database_.failed()) return failure();
+    // The commit stands even if this fails; the next use of the database then says so.
+    if (database_.log_pages() >= log_pages_max) checkpoint();
     return {};
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -67,7 +68,8 @@ public:
     /// Puts all that can be read on the disk. A process that ended between its write and its sync
     /// leaves a payment that a loss of power would still take away.
     [[nodiscard]] Result<void> make_durable();
-    /// Moves what it can from SQLite's log into the database's own file, without waiting.
+    /// Moves what it can from SQLite's log into the database's own file, without waiting. Does
+    /// nothing while another program writes.
     void checkpoint();
     [[nodiscard]] Result<WalletContent> read();
     /// Does that, and refuses the database of another network.
@@ -109,7 +111,9 @@ private:
     [[nodiscard]] unexpected<Error> failure() const;
 
     sqlite::Database database_;
+    std::optional<sqlite::Database> guard_;  ///< holds the write lock during a checkpoint
     std::filesystem::path path_;
+    bool has_log_ = false;  ///< otherwise SQLite uses a rollback journal
     bool is_locked_ = false;
     bool has_waited_ = false;
     std::map<const char*, sqlite::Statement> statements_;  ///< by their text, which is a literal

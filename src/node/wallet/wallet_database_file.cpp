@@ -98,7 +98,9 @@ Result<void> WalletDatabase::check_kind() {
 Result<void> WalletDatabase::prepare_tables() {
     const bool is_new = !has_table("%");
     if (auto known = is_new ? Result<void>{} : check_kind(); !known) return known;
-    database_.run("PRAGMA journal_mode = WAL");  // so that readers hold up no write
+    has_log_ = database_.use_log();  // so that readers hold up no write
+    // SQLite syncs the truncation of a journal, but not its deletion, which is the default.
+    if (!has_log_) database_.run("PRAGMA journal_mode = TRUNCATE");
     if (has_table("marks") && has_table("requests") &&
         first_integer(database_, "PRAGMA application_id") == application_id)
         return {};
@@ -125,15 +127,25 @@ unexpected<Error> WalletDatabase::failure() const {
         "but labels, idempotency keys and waiting payments are lost")};
 }
 
+/// SQLite 3.7.0 to 3.51.2 can lose a commit that another connection makes while a checkpoint starts
+/// (sqlite.org/wal.html, "The WAL-Reset Bug"). So a second connection holds the write lock
+/// meanwhile. The mode FULL would not do: it goes on without the lock if it cannot get it.
 void WalletDatabase::checkpoint() {
+    if (!has_log_ || database_.failed()) return;
+    if (!guard_ || guard_->failed())
+        guard_ = sqlite::Database::open_existing(name_for_sqlite(path_));
+    if (!guard_->run_unless_locked("BEGIN IMMEDIATE") || guard_->failed()) return;
     (void)database_.run_unless_locked("PRAGMA wal_checkpoint(PASSIVE)");
+    guard_->run("ROLLBACK");
+    if (guard_->failed()) guard_.reset();  // it must not keep the lock
 }
 
-/// A checkpoint does nothing while another program reads, so the log is synced, too.
+/// A checkpoint does nothing while another program reads or writes, so the log is synced, too.
 Result<void> WalletDatabase::make_durable() {
     checkpoint();
     if (database_.failed()) return failure();
-    const std::string log = system::resolve_links(path_).string() + "-wal";
+    const std::string log =
+        system::resolve_links(path_).string() + (has_log_ ? "-wal" : "-journal");
     if (system::sync_file(log) || errno == ENOENT) return {};
     return unexpected{environment_error("cannot write " + log, "check the disk")};
 }
@@ -156,6 +168,8 @@ Result<void> WalletDatabase::copy_to(const std::filesystem::path& path) {
 }
 
 Result<void> WalletDatabase::put_wallet_file(ByteView file) {
+    guard_.reset();  // only the last connection can end the log
+    has_log_ = false;
     database_.run(
         "PRAGMA journal_mode = OFF; DROP TABLE IF EXISTS wallet_file; CREATE TABLE wallet_file "
         "(bytes BLOB NOT NULL)");

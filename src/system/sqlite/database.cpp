@@ -46,6 +46,20 @@ bool Database::run_unless_locked(const std::string& statements) {
     return false;
 }
 
+bool Database::use_log() {
+    Statement mode = prepare("PRAGMA journal_mode = WAL");
+    const bool has_log = mode.step() && mode.text(0) == "wal";
+    mode.run();
+    if (!has_log || failed()) return false;
+    // This hook replaces the one that makes the automatic checkpoints.
+    const auto note_pages = [](void* state, sqlite3*, const char*, int pages) {
+        static_cast<State*>(state)->log_pages = pages;
+        return SQLITE_OK;
+    };
+    sqlite3_wal_hook(state_->handle, note_pages, state_.get());
+    return true;
+}
+
 Statement Database::prepare(const std::string& statement) {
     sqlite3_stmt* made = nullptr;
     if (!failed() &&

@@ -32,6 +32,11 @@ public:
     void run(const std::string& statements);
     /// Does the same, but returns false, and goes on working, if another process has a lock.
     [[nodiscard]] bool run_unless_locked(const std::string& statements);
+    /// Turns on the write-ahead log, without automatic checkpoints. Returns false if SQLite cannot
+    /// have one here, as on a file system without shared memory.
+    [[nodiscard]] bool use_log();
+    /// Returns how many pages that log had after the last commit of this connection.
+    [[nodiscard]] int log_pages() const { return state_->log_pages; }
     /// Prepares a single statement.
     [[nodiscard]] Statement prepare(const std::string& statement);
 
@@ -51,6 +56,7 @@ private:
         std::string error;
         bool is_locked = false;
         bool is_damaged = false;
+        int log_pages = 0;
     };
     Database(const std::string& path, int flags);
     static void note_failure(State& state);

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sqlite3.h>
 
 #include <string>
 
@@ -146,6 +147,45 @@ TEST_F(WalletDatabaseOnDisk, IsNeitherCommittedNorDurableAfterAFailedWrite) {
     EXPECT_EQ(error.kind, ErrorKind::environment);
     EXPECT_THAT(error.what, HasSubstr("cannot be used: no such table"));
     EXPECT_EQ(complaint(database.make_durable()), error.what);
+}
+
+TEST_F(WalletDatabaseOnDisk, ACheckpointRanWhileAnotherProgramWrote) {
+    WalletDatabase database = opened();
+    const auto size_before = std::filesystem::file_size(path);
+    auto other = sqlite::Database::open_existing(path);
+    other.run("BEGIN IMMEDIATE");
+    EXPECT_TRUE(database.make_durable());
+    EXPECT_EQ(std::filesystem::file_size(path), size_before);
+    other.run("COMMIT");
+    database.checkpoint();
+    EXPECT_GT(std::filesystem::file_size(path), size_before);
+    other.run("BEGIN IMMEDIATE; COMMIT");
+    EXPECT_EQ(other.error(), "");
+}
+
+TEST_F(WalletDatabaseOnDisk, ItsLogStaysShortWithoutACallOfCheckpoint) {
+    WalletDatabase database = opened();
+    for (int i = 0; i < 12; ++i) {
+        ASSERT_TRUE(database.begin(false));
+        database.put(LabelSubject{}, std::string(1'000'000, 'a'));
+        ASSERT_TRUE(database.commit());
+    }
+    EXPECT_LT(std::filesystem::file_size(path + "-wal"), 6'000'000U);
+}
+
+// SQLite's way to commit by deleting the journal does not sync the folder, so a loss of power could
+// bring the journal back.
+TEST_F(WalletDatabaseOnDisk, WithoutWalACommitWasAnUnsyncedDeletion) {
+    sqlite3_vfs* const usual = sqlite3_vfs_find(nullptr);
+    sqlite3_vfs_register(sqlite3_vfs_find("unix-none"), 1);  // it has no shared memory
+    fill();
+    auto database = WalletDatabase::open(path, {});
+    sqlite3_vfs_register(usual, 1);
+    std::error_code error;
+    EXPECT_EQ(std::filesystem::file_size(path + "-journal", error), 0U);
+    ASSERT_TRUE(database);
+    EXPECT_TRUE(database->make_durable());
+    EXPECT_EQ(database->read().value().progress, progress);
 }
 
 TEST_F(WalletDatabaseOnDisk, SharesKeysAndGapLimitWithTheWalletsFile) {
