@@ -295,8 +295,8 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
                 condition.clock_ahead > Duration{} ? "ahead of" : "behind");
         case ConditionKind::flood:
             return fmt::format(
-                "somebody makes too many free payments, so {} are held; they pass by themselves, "
-                "and the newest blocks show who pays so often",
+                "many free payments were made in a short time, so some are held, now {}; they pass "
+                "by themselves, and nobody should pay again",
                 chain.floods().held());
         case ConditionKind::absent_signers:
             return fmt::format("payments go on without {}: {}", names, way_to_signers(count));

@@ -164,7 +164,9 @@ Wide WalletBooks::worth_at(const OutPoint& coin, Time now) const {
 }
 
 bool WalletBooks::has_held_payment(Time now) const {
-    constexpr Duration usual_wait = seconds(3);
+    // A node needs about 12 s to notice that a signer sleeps. Until then, a payment that waits for
+    // that signer looks like a held one.
+    constexpr Duration usual_wait = seconds(20);
     if (!ledger_.parameters().currency) return false;
     return std::ranges::any_of(waiting(), [&](Payment payment) {
         Wide worth = 0;

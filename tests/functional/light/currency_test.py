@@ -4,6 +4,7 @@
 import os
 import re
 import subprocess
+import signal
 import sys
 import unittest
 from decimal import Decimal
@@ -180,12 +181,32 @@ class Currency(OwnMoneyTest):
         self.member("eve", 20)
         self.write("address,amount", *[f"{STRANGER},0.01"] * 1_500)
         self.wallet("eve", *TABLE, "--run", "flood")
-        self.node.wait_for("warn.*FLOOD")
+        self.assertIn("pass by themselves", told := self.node.wait_for("warn.*FLOOD.*").group())
+        self.assertNotIn("somebody", told)
         wait_until(lambda: "your payment is held" in self.wallet("eve", "balance").stderr, "the wallet says why")
         paid = self.rpc("sendtoaddress", STRANGER, 2)
         wait_until(lambda: self.rpc("gettransaction", paid)["final"], "the guest's payment")
         info = self.rpc("getblockchaininfo")
         self.assertEqual((info["state"], info["held_payments"]), ("up_to_date", 1))
+
+    def test_a_payment_was_said_to_be_held_until_the_server_missed_the_signer(self):
+        address = self.join("mia")
+        self.rpc("sendtoaddress", address, 2)
+        self.settle()
+        follower = Node(self.folder / "ben", "--join", self.invitation, *SERVING, cwd=self.folder)
+        self.addCleanup(follower.kill)
+        server = "http://" + invitation_of(follower).split("servers=")[1].split("&")[0]
+        wait_until(lambda: self.run_good("rpc", "--data", "ben/data", "--wait", 60, "getblockcount").strip() == "1", "the block")
+        self.wallet("mia", "balance", "--server", server)
+        self.node.process.send_signal(signal.SIGSTOP)  # as a laptop that sleeps
+        self.wallet("mia", "send", STRANGER, 1, code=None)
+
+        def warnings():
+            said = " ".join(self.wallet("mia", "balance", code=None).stderr.split())
+            self.assertNotIn("held", said)
+            return said
+
+        wait_until(lambda: "wait for the signature" in warnings(), "the wallet names the signer", poll=0.2)
 
     def test_a_club_moves_by_its_balances(self):
         self.run_good("network", "create", "old.toml", "--owner", "old.bzw=100", "--signer", "old.key", *PASSWORD)
