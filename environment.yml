@@ -21,6 +21,7 @@ dependencies:
   - tomlplusplus
   - expat
   - libsqlite
+  - libutf8proc
   - rocksdb
   - openssl>=3
   - spdlog>=1.15

@@ -14,7 +14,7 @@ bezant_install_for_debian(${BEZANT_TEXTS}/debian/bezant.toml /etc/bezant)
 bezant_install_for_debian(${BEZANT_TEXTS}/debian/changelog.gz /usr/share/doc/bezant)
 
 # The component `licences`, of all whose headers the program includes. It is not among the documents, which slim images leave out.
-set(headers CLI boost/version.hpp expat.h fmt openssl rocksdb sodium.h spdlog sqlite3.h stdio.h toml++)
+set(headers CLI boost/version.hpp expat.h fmt openssl rocksdb sodium.h spdlog sqlite3.h stdio.h toml++ utf8proc.h)
 if(mimalloc_FOUND)
   list(APPEND headers mimalloc.h)
 endif()

@@ -19,6 +19,7 @@ PRINTED = {
     "INVITATION": r"^Invitation for wallets: (\S+)$",
     "LINK": r"^(\S*#network=\S+)$",
     "KEY": r"^([0-9a-f]{64})$",
+    "CODE": r"^(?:bezant wallet hand-over )?([0-9a-f]{72})$",
     "PAYMENT": r"^ *payment ([0-9a-f]{64})$",
 }
 ANSWERS = {"assword: $": "correct horse", r"\[y/N\] $": "y", "an invitation: $": "Chess Club", "Pawn: $": "Pawn", " down: $": ""}
@@ -66,6 +67,7 @@ SCENES: dict[str, dict[str, list[str]]] = {
                 f"bezant wallet redeem {name}.bzw 'LINK'", until(f"bezant wallet members | grep '^{name} *tbzt'"))],
         "bezant wallet history": [pays("Mia", "note=Beer")],
         "bezant wallet members again": [pays("Mia", "Mia")],
+        "bezant wallet take-over": [f"bezant wallet create nora.bzw --server 'INVITATION' {PASSWORD}"],
         "cat expenses.csv": [r"printf 'name,amount,note\nMia,12.50,Chess clock\nBen,4.20,Biscuits\n' > expenses.csv"],
     },
     "light.md": {"bezant wallet create": [CLUB], "bezant wallet balance": [f"bezant wallet send 'LINK' {PASSWORD}"],

@@ -137,7 +137,7 @@ simulator_libraries() {
     local entry names=()
     for entry in $(packages_of run); do names+=("$(offered_package "$entry")"); done
     apt-cache "$@" depends --recurse --important "${names[@]}" |
-        grep -E '^(lib(boost|cli11|expat|fmt|mimalloc|sodium|spdlog|sqlite3|ssl|tomlplusplus|zstd)|zlib1g)' | sort -u
+        grep -E '^(lib(boost|cli11|expat|fmt|mimalloc|sodium|spdlog|sqlite3|ssl|tomlplusplus|utf8proc|zstd)|zlib1g)' | sort -u
 }
 
 # fetch_arm_libraries FOLDER: unpacks the libraries into FOLDER/libraries. The lists of packages are kept in the folder, too,

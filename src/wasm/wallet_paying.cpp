@@ -333,15 +333,17 @@ Answer refund(const Call& call) {
     const PaymentFacts* const sale = own.books().graph().find(id.value_or(TransactionId{}));
     const auto at =
         static_cast<std::size_t>(number_in(call.request, "output", UINT16_MAX).value_or(0));
-    const auto back = sale == nullptr ? std::nullopt : refund_for(*sale, at);
+    const auto back = sale == nullptr ? std::nullopt : refund_for(*sale, at, own.books());
     if (!back || own.books().on_chain(sale) == nullptr || !own.books().income_at(sale, at))
         return unexpected{input_error(phrase("this payment cannot be refunded now"))};
     SendOrder order;
-    order.add_payee(back->payee, sale->transaction.outputs[at].amount);
+    const Amount rest =
+        checked_subtract(sale->transaction.outputs[at].amount, back->earlier).value_or(Amount{});
+    order.add_payee(back->payee, rest);
     order.purposes.front().id = back->id;
     order.label =
         own.stored().records.label_in(*sale, address_paid_by(sale->transaction, at).key());
-    const bool is_paid = own.books().payment_with(back->id) != nullptr;
+    const bool is_paid = rest == Amount{};
     if (!is_paid && call.text("password").empty() &&
         needs_password(call, order.outputs.front().amount))
         return json::value{{"needsPassword", true}};

@@ -105,9 +105,10 @@ json::value till_json(const Call& call, std::size_t count) {
         entry["price"] = text_unless_zero(sale.price);
         entry["isShort"] = sale.amount < sale.price;
         entry["isForeign"] = sale.is_foreign;
-        entry["isRefunded"] = sale.is_refunded;
-        entry["canRefund"] = !sale.is_refunded && light.books().on_chain(sale.payment) != nullptr &&
-                             refund_for(*sale.payment, sale.output).has_value();
+        entry["isRefunded"] = sale.is_refunded();
+        entry["canRefund"] = !sale.is_refunded() &&
+                             light.books().on_chain(sale.payment) != nullptr &&
+                             refund_for(*sale.payment, sale.output, light.books()).has_value();
         sales.push_back(std::move(entry));
     }
     return {{"sales", std::move(sales)},
@@ -197,7 +198,7 @@ std::pair<json::array, bool> requests_json(const Call& call, const History& hist
 
 json::value request_of(const Call& call, const RequestReport& report) {
     light::Link link = light::link_to(report, call.light().source().invitation(call.text("page")),
-                                      call.parameters());
+                                      call.parameters().address_prefix);
     link.server.clear();
     link.name = call.text("ownName");
     json::array ids;

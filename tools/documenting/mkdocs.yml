@@ -59,6 +59,7 @@ nav:
       - Signed blocks: design/signed.md
       - The club's machines: design/machines.md
       - Addresses and the copy: design/reach.md
+      - A club's register: design/register.md
       - Network: design/network.md
       - Relay: design/relay.md
       - Mempool and mining: design/pool-and-mining.md

@@ -5,6 +5,7 @@
 
 #include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/text/table.hpp"
 #include "system/os/terminal.hpp"
 
@@ -81,7 +82,7 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
         return unexpected{input_error(
             flags.address + " is a wallet's file, and no address",
             fmt::format("'bezant wallet address {}' prints an address to pay", flags.address))};
-    const bool is_link = flags.address.find_first_of("#/") != std::string::npos;
+    const bool is_link = looks_like_link(flags.address);
     if (is_amount(flags.address) && flags.amount.empty())
         return unexpected{usage_error("no payee is named",
                                       "write the address before the amount; a wallet's file in the "
@@ -123,6 +124,20 @@ std::string cost_text(const PaymentCost& cost, const Payee& payee,
     return fmt::format("{}{} to {}{}", money_text(cost.amount, currency),
                        currency ? "" : " (fee " + money_text(cost.fee, currency) + ")",
                        payee.member.empty() ? "" : payee.member + " at ", payee.address);
+}
+
+void add_idempotency_flag(CLI::App& app, std::string& key) {
+    app.add_option("--idempotency-key", key,
+                   "Any text that identifies this order: a command that is repeated with the same "
+                   "text counts only once")
+        ->option_text("TEXT")
+        ->check(allow("a text that is not empty",
+                      [](const std::string& text) { return !text.empty(); }));
+}
+
+Result<void> ask_despite(const std::string& doubt, std::string_view question) {
+    print_warning(doubt);
+    return ask_to_go_on(question);
 }
 
 Result<void> ask_to_go_on(std::string_view question) {

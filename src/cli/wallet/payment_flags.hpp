@@ -68,6 +68,12 @@ struct PaymentCost {
 [[nodiscard]] std::string cost_text(const PaymentCost& cost, const Payee& payee,
                                     const std::optional<Currency>& currency);
 
+/// Adds --idempotency-key.
+void add_idempotency_flag(CLI::App& app, std::string& key);
+
+/// Warns of a doubt. In a terminal it then asks, and fails unless the answer is yes.
+[[nodiscard]] Result<void> ask_despite(const std::string& doubt, std::string_view question);
+
 /// In a terminal it asks, and fails unless the answer is yes.
 [[nodiscard]] Result<void> ask_to_go_on(std::string_view question);
 

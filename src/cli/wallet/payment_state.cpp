@@ -7,7 +7,6 @@
 #include <thread>
 
 #include <cstdio>
-#include "cli/client/node_answer.hpp"
 #include "cli/common/fitted_text.hpp"
 
 namespace bezant::cli {
@@ -16,11 +15,13 @@ namespace {
 /// After this time a node, too, reports that payments wait for signers.
 constexpr std::chrono::seconds finality_wait_max{3};
 
-bool is_pending(const json::value& item) { return text_in(item, "status") == "waiting"; }
+bool is_pending(const std::optional<HistoryItem>& item) {
+    return item && item->status == PaymentStatus::waiting;
+}
 
-std::string progress_text(const json::value& item, bool is_signed) {
-    if (item.is_null()) return "The payment was sent. 'bezant wallet history' shows its state.\n";
-    if (!is_pending(item)) return fmt::format("The payment is not final: {}.\n", state_text(item));
+std::string progress_text(const std::optional<HistoryItem>& item, bool is_signed) {
+    if (!item) return "The payment was sent. 'bezant wallet history' shows its state.\n";
+    if (!is_pending(item)) return fmt::format("The payment is not final: {}.\n", state_text(*item));
     return is_signed ? "The payment is pending: the signers have not signed it yet. Do not pay "
                        "again; 'bezant wallet history' shows when it is final.\n"
                      : "The payment is pending until a miner puts it into a block.\n";
@@ -28,42 +29,55 @@ std::string progress_text(const json::value& item, bool is_signed) {
 
 }  // namespace
 
-std::string state_text(const json::value& item) {
-    const std::string status = text_in(item, "status");
-    if (member_of(item, "undone") == json::value(true))
+std::string state_text(const HistoryItem& item) {
+    if (item.is_undone)
         return "undone: its block has left the chain, but it may be confirmed again";
-    if (status == "waiting") return "pending";
-    if (status == "lost") return "LOST: it cannot be confirmed on this chain";
-    if (status == "abandoned") return "abandoned";
-    if (member_of(item, "final") == json::value(true)) return "final";
-    const auto count = count_in(item, "confirmations");
-    // An older node does not weigh them.
-    const auto weighed = item.as_object().contains("weighed_confirmations")
-                             ? count_in(item, "weighed_confirmations")
-                             : count;
+    if (item.status == PaymentStatus::waiting) return "pending";
+    if (item.status == PaymentStatus::lost) return "LOST: it cannot be confirmed on this chain";
+    if (item.status == PaymentStatus::abandoned) return "abandoned";
+    if (item.is_final) return "final";
+    const std::uint32_t count = item.confirmations;
+    const std::uint32_t weighed = item.weighed_confirmations;
     return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
                        weighed < count && weighed < safe_confirmations
                            ? fmt::format(", counted as {}", weighed)
                            : "");
 }
 
+std::optional<HistoryItem> await_block(WalletBackend& wallet, const TransactionId& id,
+                                       std::chrono::steady_clock::time_point end) {
+    auto item = wallet.payment(id);
+    for (std::chrono::milliseconds pause{5};
+         is_pending(item) && std::chrono::steady_clock::now() < end;
+         pause = std::min(2 * pause, std::chrono::milliseconds{250})) {
+        std::this_thread::sleep_for(pause);
+        wallet.fetch_news(end);
+        item = wallet.payment(id);
+    }
+    return item;
+}
+
+Result<void> gather_coins(WalletBackend& wallet) {
+    constexpr std::size_t coins_max = 500;
+    while (wallet.coin_count() > coins_max) {
+        TransactionId id;
+        if (auto merged = wallet.merge({}, {}, [&](const SignedPayment& made) { id = made.id; });
+            !merged)
+            return merged;
+        std::ignore = await_block(wallet, id, std::chrono::steady_clock::now() + finality_wait_max);
+    }
+    return {};
+}
+
 void say_finality(WalletBackend& wallet, std::span<const TransactionId> ids) {
     if (ids.empty()) return;
     std::fflush(stdout);
     const bool is_signed = wallet.is_signed();
-    const auto end = std::chrono::steady_clock::now() + finality_wait_max;
-    for (const TransactionId& id : ids) {
-        json::value item = wallet.payment(id);
-        for (std::chrono::milliseconds pause{5};
-             is_signed && is_pending(item) && std::chrono::steady_clock::now() < end;
-             pause = std::min(2 * pause, std::chrono::milliseconds{250})) {
-            std::this_thread::sleep_for(pause);
-            wallet.fetch_news(end);
-            item = wallet.payment(id);
-        }
-        if (member_of(item, "final") != json::value(true))
+    const auto end =
+        std::chrono::steady_clock::now() + (is_signed ? finality_wait_max : std::chrono::seconds{});
+    for (const TransactionId& id : ids)
+        if (const auto item = await_block(wallet, id, end); !item || !item->is_final)
             return say_aside(progress_text(item, is_signed));
-    }
     say_aside(ids.size() == 1 ? "The payment is final.\n" : "The payments are final.\n");
 }
 

@@ -33,6 +33,13 @@ Result<Amount> typed_amount(const std::string& text, const std::optional<Currenc
                                   "write a number with a decimal point, such as 1.50")};
 }
 
+Result<Amount> typed_cents(const std::string& text, const std::optional<Currency>& currency) {
+    auto amount = typed_amount(text, currency);
+    if (!amount || !is_fractional(*amount, currency)) return amount;
+    return unexpected{
+        usage_error("amounts on this network have two decimals", "write it as in 2.50")};
+}
+
 ValueCheck allow_typed_amount() {
     return allow("an amount above 0, such as 2.50",
                  [](const std::string& text) { return !readings_of(text, "").empty(); });

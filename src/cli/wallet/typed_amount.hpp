@@ -19,6 +19,10 @@ namespace bezant::cli {
 [[nodiscard]] Result<Amount> typed_amount(const std::string& text,
                                           const std::optional<Currency>& currency);
 
+/// Does the same, and refuses more than two decimals of a club's money.
+[[nodiscard]] Result<Amount> typed_cents(const std::string& text,
+                                         const std::optional<Currency>& currency);
+
 /// Allows what `typed_amount` may take for some currency.
 [[nodiscard]] ValueCheck allow_typed_amount();
 

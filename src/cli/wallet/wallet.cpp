@@ -27,7 +27,10 @@ Command add_wallet(CLI::App& program) {
         add_wallet_name(*app),      add_wallet_refund(*app),       add_wallet_comment(*app),
         add_wallet_rescan(*app),    add_wallet_backup(*app),       add_wallet_recover(*app),
         add_wallet_export(*app),    add_wallet_gap_limit(*app),    add_wallet_password(*app),
-        add_wallet_sign(*app),      add_wallet_sign_message(*app), add_wallet_verify_message(*app)};
+        add_wallet_sign(*app),      add_wallet_sign_message(*app), add_wallet_verify_message(*app),
+        add_wallet_bar(*app),       add_wallet_register(*app),     add_wallet_top_up(*app),
+        add_wallet_cash_out(*app),  add_wallet_cash_box(*app),     add_wallet_report(*app),
+        add_wallet_take_over(*app), add_wallet_hand_over(*app)};
     return {app, [commands] {
                 if (const auto forbidden = system::forbid_core_files(); !forbidden)
                     return print_failure(forbidden.error());

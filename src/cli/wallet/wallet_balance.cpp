@@ -6,7 +6,6 @@
 #include <memory>
 #include <vector>
 
-#include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/text/json.hpp"
@@ -16,45 +15,20 @@ namespace bezant::cli {
 
 namespace {
 
-struct Balance {
-    std::string_view member;
-    std::string_view label;
-};
-
-constexpr std::array<Balance, 4> balances{{
-    {"trusted", "can be spent"},
-    {"change", "change, not yet spendable"},
-    {"untrusted_pending", "received, still pending"},
-    {"immature", "mined, not yet spendable"},
-}};
-
-/// Prints the result of getbalances.
-Result<void> print_balance(const json::value& object, WalletBackend& wallet, bool is_json) {
-    if (is_json) {
-        print_result(true, object, {});
-        return {};
-    }
-    report::AmountColumn column;
-    std::vector<Amount> amounts;
-    for (const Balance& balance : balances) {
-        const auto amount = amount_in(member_of(object, "mine"), balance.member);
-        if (!amount) return not_understood("getbalances");
-        amounts.push_back(*amount);
-    }
-    const Amount usable =
-        std::min(amounts[1], amount_in(object, "spendable_change").value_or(Amount{}));
-    amounts[0].value += usable.value;
-    amounts[1].value -= usable.value;
-    for (const Amount amount : amounts) column.make_room(amount);
-    const auto currency = wallet.currency();
+void print_balance(const ListedBalance& balance, const std::optional<Currency>& currency) {
+    const WalletBalance& money = balance.money;
+    const std::uint64_t usable = std::min(money.waiting_change, balance.spendable_change).value;
+    std::vector<std::pair<std::string_view, Amount>> rows{
+        {"can be spent", Amount{money.spendable.value + usable}},
+        {"change, not yet spendable", Amount{money.waiting_change.value - usable}},
+        {"received, still pending", money.waiting_incoming}};
     // Nobody mines a currency.
-    for (std::size_t i = 0; i < balances.size() - (currency ? 1 : 0); ++i)
-        fmt::print("  {:<30}{} {}\n", balances[i].label, column.text(amounts[i]),
-                   unit_of(currency));
-    for (const json::value& warning : items_of(member_of(object, "warnings")))
-        if (const auto* text = warning.if_string())
-            say(fmt::format("{}\n", std::string_view{*text}));
-    return {};
+    if (!currency) rows.emplace_back("mined, not yet spendable", money.immature);
+    report::AmountColumn column;
+    for (const auto& [label, amount] : rows) column.make_room(amount);
+    for (const auto& [label, amount] : rows)
+        fmt::print("  {:<30}{} {}\n", label, column.text(amount), unit_of(currency));
+    for (const std::string& warning : balance.warnings) say(warning + '\n');
 }
 
 Result<void> show_balance(const WalletLocation& location) {
@@ -62,7 +36,8 @@ Result<void> show_balance(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto answer = (*wallet)->balances();
     if (!answer) return unexpected{answer.error()};
-    if (auto printed = print_balance(*answer, **wallet, location.is_json); !printed) return printed;
+    if (location.is_json) print_result(true, listed_in_json(*answer), {});
+    if (!location.is_json) print_balance(*answer, (*wallet)->currency());
     return (*wallet)->check_complete("so it may have more or less than this");
 }
 

@@ -47,6 +47,16 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_refund(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_withdraw(CLI::App& wallet);
 
+// These keep the books of a club with its own money.
+[[nodiscard]] Command add_wallet_bar(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_register(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_top_up(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_cash_out(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_cash_box(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_report(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_take_over(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_hand_over(CLI::App& wallet);
+
 // This one is for light wallets only.
 [[nodiscard]] Command add_wallet_servers(CLI::App& wallet);
 

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/club_payee.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 
 namespace bezant::cli {

@@ -5,12 +5,12 @@
 
 #include <memory>
 
-#include "cli/client/node_answer.hpp"
 #include "cli/client/qr_code.hpp"
 #include "cli/common/fitted_text.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/members.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/dues_asking.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
@@ -20,7 +20,6 @@
 #include "core/books/club/dues.hpp"
 #include "core/ledger/address.hpp"
 #include "node/wallet/light_store.hpp"
-#include "study/report/text_style.hpp"
 #include "system/file_lock.hpp"
 #include "system/os/terminal.hpp"
 
@@ -70,24 +69,24 @@ Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& w
 
 /// Completes the links with the payee's name and a server. It prints them before it writes the
 /// sheet, so that a full disk loses none.
-Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests,
+Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRequest> listed,
                                WalletBackend& wallet) {
     std::vector<light::Link> links;
     std::string text;
     std::optional<std::string> server;
-    for (json::value& each : requests) {
-        auto link = light::link_from_text(text_in(each, "link"));
-        if (!link) return unexpected{link.error()};
-        if (link->server.empty()) {
+    json::array requests;
+    for (ListedRequest& each : listed) {
+        light::Link& link = each.link;
+        if (link.server.empty()) {
             if (!server) server = stored_server(flags.location.wallet);
-            link->server = *server;
+            link.server = *server;
         }
-        link->name = flags.name;
+        link.name = flags.name;
         // Scripts for the released form may pay one link several times.
-        if (flags.is_link && !flags.is_standing) link->kind = light::Link::Kind::unknown;
-        each.as_object()["link"] = to_text(*link);
-        text += to_text(*link) + '\n';
-        links.push_back(*std::move(link));
+        if (flags.is_link && !flags.is_standing) link.kind = light::Link::Kind::unknown;
+        requests.emplace_back(listed_in_json(each));
+        text += to_text(link) + '\n';
+        links.push_back(link);
     }
     print_result(flags.location.is_json,
                  flags.table.empty() ? requests.front() : json::value(requests), text);
@@ -98,36 +97,41 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests
                                : write_sheet(flags.sheet, links, wallet.currency());
 }
 
-void print_requests(const json::value& requests, const std::optional<Currency>& currency,
-                    bool is_json) {
+void print_requests(const std::vector<ListedRequest>& requests,
+                    const std::optional<Currency>& currency, bool is_json) {
     std::string text;
-    for (const json::value& each : items_of(requests)) {
-        const auto amount = [&](std::string_view name) {
-            return amount_in(each, name).value_or(Amount{});
-        };
-        std::string state = text_in(each, "state");
-        if (text_in(each, "kind") == "standing" && state != "withdrawn") state = "open";
+    json::array list;
+    for (const ListedRequest& each : requests) {
+        const RequestReport& report = each.report;
+        const PaymentRequest& terms = report.request;
+        std::string state{to_text(terms.is_standing && report.state != RequestState::withdrawn
+                                      ? RequestState::open
+                                      : report.state)};
         std::ranges::replace(state, '_', ' ');
         text += fmt::format(
             "{:%Y-%m-%d %H:%M}  {:>14}  {:<8}  {}",
-            fmt::gmtime(static_cast<std::time_t>(count_in(each, "time"))),
-            amount("amount") == Amount{} ? "any amount" : money_text(amount("amount"), currency),
-            text_in(each, "kind"), state);
-        if (amount("received") > Amount{})
-            text += fmt::format(", {} received", to_text(amount("received")));
-        if (amount("waiting") > Amount{})
-            text += fmt::format(", {} pending", to_text(amount("waiting")));
-        if (!text_in(each, "note").empty()) text += "  " + json_text(member_of(each, "note"));
-        text += fmt::format("\n    {}\n", text_in(each, "link"));
+            fmt::gmtime(static_cast<std::time_t>(terms.time)),
+            terms.amount == Amount{} ? "any amount" : money_text(terms.amount, currency),
+            to_text(each.link.kind), state);
+        if (report.received > Amount{})
+            text += fmt::format(", {} received", to_text(report.received));
+        if (report.waiting > Amount{}) text += fmt::format(", {} pending", to_text(report.waiting));
+        if (!report.note.empty()) text += "  " + json_text(json::value(report.note));
+        text += fmt::format("\n    {}\n", to_text(each.link));
+        list.emplace_back(listed_in_json(each));
     }
-    print_result(is_json, requests, text.empty() ? "no requests yet\n" : text);
+    print_result(is_json, list, text.empty() ? "no requests yet\n" : text);
 }
 
 /// Shows the requests even if the wallet is not up to date, and then fails.
 Result<void> list_requests(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::read);
     if (!wallet) return unexpected{wallet.error()};
-    const auto all = (*wallet)->requests();
+    const auto club = (*wallet)->currency()
+                          ? ClubWallet::open(**wallet, location, ClubWallet::Use::glance)
+                          : nullptr;
+    if (!club) print_warning("this list may lack dues of the register: " + club.error().what);
+    const auto all = requests_of(**wallet, club ? club->get() : nullptr);
     if (!all) return unexpected{all.error()};
     print_requests(*all, (*wallet)->currency(), location.is_json);
     return (*wallet)->check_complete("so payments may be missing");
@@ -148,57 +152,6 @@ Result<std::vector<Due>> read_dues(const ReceivingFlags& flags,
     return dues;
 }
 
-/// Refuses a name that the wallet does not know, unless it knows none, as after a restoration.
-Result<void> check_members(const std::vector<Due>& dues, WalletBackend& wallet) {
-    if (!wallet.currency()) return {};
-    const auto members = Members::of(wallet);
-    if (!members) return unexpected{members.error()};
-    for (const Due& due : dues) {
-        if (auto known = members->check(due.member); !known && !members->all().empty())
-            return unexpected{Error{due.where, known.error().what, known.error().advice}};
-    }
-    return {};
-}
-
-/// The whole list is checked before the first request is made.
-Result<void> request_of_members(const ReceivingFlags& flags, const std::vector<Due>& dues,
-                                WalletBackend& wallet, bool is_second_look = false) {
-    const auto all = wallet.requests();
-    if (!all) return unexpected{all.error()};
-    if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
-        return complete;
-    const auto facts = wallet.run_facts();
-    if (!facts) return unexpected{facts.error()};
-    std::vector<KnownRequest> known;
-    for (const json::value& each : items_of(*all)) {
-        known.push_back({text_in(each, "note"), amount_in(each, "amount").value_or(Amount{}),
-                         count_in(each, "time"), !items_of(member_of(each, "txids")).empty()});
-    }
-    const auto plan = plan_dues(dues, known, flags.note, flags.run, *facts);
-    if (!plan) return unexpected{plan.error()};
-    say_aside(plan->remarks);
-    json::array requests;
-    bool has_found_money = false;
-    for (std::size_t row = 0; row < dues.size(); ++row) {
-        const std::optional<std::size_t> kept = plan->kept[row];
-        const auto made = kept ? Result<json::value>{all->at(*kept)}
-                               : wallet.request(terms_of(dues[row], flags.note, flags.run,
-                                                         facts->currency.has_value()));
-        if (!made) return unexpected{made.error()};
-        has_found_money =
-            has_found_money || (!kept && !items_of(member_of(*made, "txids")).empty());
-        if (text_in(*made, "state") == "withdrawn") {
-            say_aside(
-                fmt::format("{}: that request was withdrawn, and is left out\n", dues[row].where));
-        } else {
-            requests.push_back(*made);
-        }
-    }
-    // A restored wallet has just learned that it made these requests before, perhaps last year.
-    if (has_found_money && !is_second_look) return request_of_members(flags, dues, wallet, true);
-    return hand_out_requests(flags, std::move(requests), wallet);
-}
-
 Result<void> make_request(ReceivingFlags flags) {
     for (const std::string& text : {flags.note, flags.name})
         if (auto plain = light::check_note(text); !plain) return plain;
@@ -215,17 +168,13 @@ Result<void> make_request(ReceivingFlags flags) {
     if (!wallet) return unexpected{wallet.error()};
     if (auto usable = check_server_of_links(flags, **wallet); !usable) return usable;
     if (!flags.table.empty()) {
-        if (auto known = check_members(*members, **wallet); !known) return known;
-        Amount sum;
-        for (const Due& due : *members) add(sum, due.amount);
-        say_aside(fmt::format("asking for {} in all, from {} of the list\n",
-                              money_text(sum, (*wallet)->currency()),
-                              report::counted(members->size(), "member", "members")));
-        return request_of_members(flags, *members, **wallet);
+        auto made = ask_for_dues({*members, flags.note, flags.run}, **wallet, flags.location);
+        if (!made) return unexpected{made.error()};
+        return hand_out_requests(flags, *std::move(made), **wallet);
     }
     const auto made = (*wallet)->request(flags.terms());
     if (!made) return unexpected{made.error()};
-    return hand_out_requests(flags, json::array(1, *made), **wallet);
+    return hand_out_requests(flags, {*made}, **wallet);
 }
 
 void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool is_json) {
@@ -265,7 +214,7 @@ Result<void> withdraw_request(const WalletLocation& location, const std::string&
     const auto wallet = open_backend(location, WalletUse::write);
     if (!wallet) return unexpected{wallet.error()};
     const std::string address = address_or_link(request);
-    if (auto done = (*wallet)->withdraw(address); !done) {
+    if (auto done = withdraw_everywhere(address, **wallet, location); !done) {
         if (done.error().advice.empty())
             done.error().advice =
                 "give the link of an open request, as 'bezant wallet requests --json' lists it";

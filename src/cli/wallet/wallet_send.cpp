@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-#include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/club_payee.hpp"
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -74,15 +74,34 @@ void print_tidied(const SignedPayment& paid, const std::optional<Currency>& curr
                              paid.coins, paid.coins == 1 ? "" : "s", id));
 }
 
+/// Signers confirm a payment within seconds. So if an equal one is pending, they are away, and the
+/// user may think that it has failed.
+Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee) {
+    constexpr std::size_t newest = 25;
+    if (payee.requested > Amount{} || !wallet.is_signed()) return {};
+    for (const ListedPayment& each :
+         wallet.history({.count = newest}).value_or(std::vector<ListedPayment>{})) {
+        if (each.item.status != PaymentStatus::waiting ||
+            each.item.payment.kind != PaymentKind::ours)
+            continue;
+        for (const ListedPayment::Party& paid : each.counterparts)
+            if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount))
+                return ask_despite(fmt::format("an equal payment of {} UTC is pending, and counts "
+                                               "as soon as the signers sign it",
+                                               statement_time(each.item.time)),
+                                   "Pay a second time?");
+    }
+    return {};
+}
+
 /// Says what a payment of `all` has left.
 void warn_of_rest(WalletBackend& wallet) {
     const auto money = wallet.balances();
-    const auto rest = money ? amount_in(member_of(*money, "mine"), "trusted") : std::nullopt;
-    if (rest.value_or(Amount{}) == Amount{}) return;
+    if (!money || money->money.spendable == Amount{}) return;
     print_warning(fmt::format(
         "the wallet still has {}; coins that are worth less than their fee stay, and for small "
         "ones that did not fit, repeat the command",
-        money_text(*rest, wallet.currency())));
+        money_text(money->money.spendable, wallet.currency())));
 }
 
 Result<void> send(const SendOptions& options) {
@@ -94,11 +113,15 @@ Result<void> send(const SendOptions& options) {
     auto payee = payee_of(flags);
     if (!payee) return unexpected{payee.error()};
     if (!options.comment.empty()) payee->note = options.comment;
-    const auto wallet =
-        open_to_pay(flags.location.with_link(flags.address), WalletUse::pay, *payee);
+    const auto wallet = open_to_pay(flags.location.with_link(flags.address), WalletUse::pay, *payee,
+                                    options.idempotency_key);
     if (!wallet) return unexpected{wallet.error()};
     const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
     const auto currency = (*wallet)->currency();
+    if (options.idempotency_key.empty())
+        if (auto meant = check_not_retyped(**wallet, *payee); !meant) return meant;
+    if (currency && payee->amount == "all")
+        if (auto gathered = gather_coins(**wallet); !gathered) return gathered;
     std::optional<SignedPayment> paid;
     auto sent =
         (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& made) {
@@ -164,13 +187,7 @@ Command add_wallet_send(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("send", "Pay an address, or a link that asks for money");
     const auto options = std::make_shared<SendOptions>();
     add_payment_flags(*app, options->payment);
-    app->add_option(
-           "--idempotency-key", options->idempotency_key,
-           "Any text that identifies this payment: a command that is repeated with the same "
-           "text pays only once")
-        ->option_text("TEXT")
-        ->check(allow("a text that is not empty",
-                      [](const std::string& text) { return !text.empty(); }));
+    add_idempotency_flag(*app, options->idempotency_key);
     app->add_option("--comment", options->comment,
                     "A text to keep with the payment in the wallet (default: the note of the link)")
         ->option_text("TEXT");

@@ -7,6 +7,7 @@
 #include "cli/common/fitted_text.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -112,6 +113,9 @@ Result<void> recover(const BackupFlags& flags) {
 Result<void> rescan(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::rescan);
     if (!wallet) return unexpected{wallet.error()};
+    std::error_code ignored;
+    if ((*wallet)->currency() && !(*wallet)->file().empty())
+        std::filesystem::remove(books_file_of((*wallet)->file()), ignored);
     const auto height = (*wallet)->rescan();
     if (!height) return unexpected{height.error()};
     print_result(location.is_json, json::object{{"height", *height}},

@@ -26,6 +26,15 @@ Short short_hash(std::string_view tag, ByteView bytes) {
     return Short::from(tagged_hash(tag, bytes).view().template first<Short::size_bytes>());
 }
 
+/// So many bytes at the start of an id may say what kind of order it is.
+constexpr std::size_t mark_bytes = 6;
+
+OrderId marked_id(std::string_view tag, ByteView rest) {
+    auto id = short_hash<OrderId>(tag, {});
+    std::ranges::copy(rest, id.bytes.begin() + mark_bytes);
+    return id;
+}
+
 OrderId id_of_run(const std::string& run) {
     return short_hash<OrderId>("bezant/id/run", as_bytes(likeness_of(run)));
 }
@@ -52,15 +61,40 @@ OrderId id_of_key(std::string_view key, std::uint32_t position) {
     return numbered_id("bezant/id/key", position, key);
 }
 
-OrderId id_of_voucher(std::string_view member, std::uint32_t number) {
+OrderId id_of_voucher(const MemberId& member, std::uint16_t number) {
+    Bytes rest;
+    Encoder{rest}.fields(member, number);
+    return marked_id("bezant/id/member-voucher", rest);
+}
+
+std::optional<MemberId> member_in(const OrderId& id) {
+    const ByteView rest = id.view().subspan(mark_bytes);
+    if (id != marked_id("bezant/id/member-voucher", rest)) return std::nullopt;
+    return MemberId::from(rest.first<MemberId::size_bytes>());
+}
+
+OrderId id_of_top_up(std::string_view key) {
+    return marked_id("bezant/id/top-up", id_of_key(key, 0).view().subspan(mark_bytes));
+}
+
+bool is_top_up(const OrderId& id) {
+    return id == marked_id("bezant/id/top-up", id.view().subspan(mark_bytes));
+}
+
+OrderId id_of_entry_after(const Hash256& head) {
+    return short_hash<OrderId>("bezant/id/entry", head.view());
+}
+
+OrderId released_id_of_voucher(std::string_view member, std::uint32_t number) {
     return numbered_id("bezant/id/voucher", number, member);
 }
 
 bool funds_voucher(std::string_view note, const OrderId& id) {
     constexpr std::uint32_t vouchers_of_name_max = 1000;
     if (!note.starts_with(voucher_note)) return false;
+    if (member_in(id)) return true;
     for (std::uint32_t number = 0; number < vouchers_of_name_max; ++number)
-        if (id == id_of_voucher(note.substr(voucher_note.size()), number)) return true;
+        if (id == released_id_of_voucher(note.substr(voucher_note.size()), number)) return true;
     return false;
 }
 
@@ -68,9 +102,10 @@ OrderId id_of_misdirected(const OutPoint& coin) {
     return numbered_id("bezant/id/misdirected", coin.index, to_hex(coin.transaction.view()));
 }
 
-OrderId id_of_request(const Address& request) {
+OrderId id_of_request(const Address& request, std::uint32_t instalment) {
     Bytes bytes;
     Encoder{bytes}.fields(request.owner, request.topic);
+    if (instalment > 0) Encoder{bytes}.u32(instalment);
     return short_hash<OrderId>("bezant/id/request", bytes);
 }
 
@@ -108,11 +143,19 @@ std::optional<Amount> price_in(const PaymentTopic& topic) {
     return Amount{std::min(hundredths, UINT64_MAX / hundredth.value) * hundredth.value};
 }
 
-std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale) {
+std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale,
+                                const PaidUnder& paid_under) {
     if (sale.id == OrderId{} || is_kind(sale.topic, TopicKind::refund)) return std::nullopt;
-    Bytes bytes;
-    Encoder{bytes}.fields(payer, sale.id);
-    return Refund{{payer, refund_topic(sale.id)}, short_hash<OrderId>("bezant/id/refund", bytes)};
+    Refund next{{payer, refund_topic(sale.id)}, {}, {}};
+    for (std::uint32_t number = 0;; ++number) {
+        Bytes bytes;
+        Encoder{bytes}.fields(payer, sale.id);
+        if (number > 0) Encoder{bytes}.u32(number);
+        next.id = short_hash<OrderId>("bezant/id/refund", bytes);
+        const std::optional<Amount> paid = paid_under(next.id);
+        if (!paid) return next;
+        next.earlier.value += paid->value;
+    }
 }
 
 PaymentTopic new_topic(Time now, std::string_view random) {

@@ -7,8 +7,10 @@
 #include <string_view>
 #include <vector>
 
+#include <functional>
 #include <optional>
 #include "core/base/time.hpp"
+#include "core/crypto/hash.hpp"
 #include "core/ledger/address.hpp"
 
 namespace bezant {
@@ -23,11 +25,29 @@ namespace bezant {
 /// Returns the id of one payee of an order with an idempotency key.
 [[nodiscard]] OrderId id_of_key(std::string_view key, std::uint32_t position);
 
-/// Returns the id that pays a request for one payment.
-[[nodiscard]] OrderId id_of_request(const Address& request);
+/// Returns the id that pays a request for one payment, or a later instalment of it.
+[[nodiscard]] OrderId id_of_request(const Address& request, std::uint32_t instalment = 0);
+
+/// Names a member for as long as her club exists. It does not reveal her name.
+using MemberId = FixedBytes<struct MemberIdTag, 8>;
 
 /// Returns the id that funds a member's voucher. Her first one has the number 0.
-[[nodiscard]] OrderId id_of_voucher(std::string_view member, std::uint32_t number);
+[[nodiscard]] OrderId id_of_voucher(const MemberId& member, std::uint16_t number);
+
+/// Returns the member in such an id; nothing for another id.
+[[nodiscard]] std::optional<MemberId> member_in(const OrderId& id);
+
+/// Returns the id that 0.3.0 gave a voucher. Anybody can compute it from a name, so it is only
+/// looked up.
+[[nodiscard]] OrderId released_id_of_voucher(std::string_view member, std::uint32_t number);
+
+/// Returns the id of the top-up with an idempotency key. No payee's link can make a payment look
+/// like a top-up, because it cannot choose the id.
+[[nodiscard]] OrderId id_of_top_up(std::string_view key);
+[[nodiscard]] bool is_top_up(const OrderId& id);
+
+/// Returns the first id of the register's entry that follows this one.
+[[nodiscard]] OrderId id_of_entry_after(const Hash256& head);
 
 /// Whether a row with this note and id funds a member's voucher. A payee's link can choose the note
 /// and the topic of a row, but not its id.
@@ -52,7 +72,13 @@ enum class TopicKind : Byte {
     voucher,      ///< the payment funds a voucher; the topic is the salt of its secret
     redemption,   ///< the payment redeems a voucher
     refund,       ///< the payment gives a sale back; the rest of the topic is that of the sale's id
+    entry,   ///< the payment is an entry of the register; its topics and ids are the entry's bytes
+    top_up,  ///< the treasurer has got cash for this payment
+    cash_out,  ///< the treasurer gives cash for this payment
 };
+
+/// What statements and histories call the payment for an entry.
+inline constexpr std::string_view entry_note = "entry in the register";
 
 /// Returns a topic of this kind that follows from a text.
 [[nodiscard]] PaymentTopic topic_of(TopicKind kind, std::string_view text);
@@ -66,11 +92,15 @@ enum class TopicKind : Byte {
 /// Returns the price in the topic of a standing request; nothing for another topic.
 [[nodiscard]] std::optional<Amount> price_in(const PaymentTopic& topic);
 
-/// Where the money of a sale goes back to, and the id under which that happens once.
+/// The next refund of a sale.
 struct Refund {
     Address payee;
     OrderId id;
+    Amount earlier;  ///< the sum of the sale's refunds so far
 };
+
+/// Returns what the seller has paid under an id; nothing if she has not used it.
+using PaidUnder = std::function<std::optional<Amount>(const OrderId&)>;
 
 /// Returns the topic by which a payer recognises the refund of her order with this id.
 [[nodiscard]] inline PaymentTopic refund_topic(const OrderId& sale) {
@@ -79,10 +109,12 @@ struct Refund {
     return topic;
 }
 
-/// Returns the refund of an output with this first reference, whose payment's first input is of
-/// `payer`. It depends on no transaction id, so a sale that was undone and repeated is refunded
-/// once. There is none for a refund, and none for a voucher's key, whose id is zeros.
-[[nodiscard]] std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale);
+/// Returns the next refund of an output with this first reference, whose payment's first input is
+/// of `payer`. A sale's refunds are numbered, and the ledger confirms each number once. Their ids
+/// depend on no transaction id, so a sale that was undone and repeated keeps its refunds. There is
+/// none for a refund, and none for a voucher's key, whose id is zeros.
+[[nodiscard]] std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale,
+                                              const PaidUnder& paid_under);
 
 [[nodiscard]] inline bool is_kind(const PaymentTopic& topic, TopicKind kind) {
     return topic.bytes.front() == static_cast<Byte>(kind);

@@ -3,8 +3,7 @@
 
 #include <set>
 
-#include "core/books/payment_plan.hpp"
-#include "core/books/wallet_state.hpp"
+#include "core/books/once_rule.hpp"
 
 namespace bezant {
 
@@ -18,21 +17,10 @@ namespace bezant {
 [[nodiscard]] bool repeats(const SendOrder& order, const PaymentFacts& payment);
 
 /// Chooses the coins for an order. If it repeats a lost or abandoned payment, no chain can have
-/// both. `of_key` are the earlier payments of its idempotency key or, on a network with a currency,
-/// of any of its ids.
+/// both. `of_key` are the order's earlier payments (OnceRule::attempts_at).
 [[nodiscard]] PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
+                                              const OnceRule& rule,
                                               const std::set<TransactionId>& of_key,
-                                              WalletState state, Time now, const Random& random);
-
-/// Returns the payments that use an id of an order, whatever their status.
-[[nodiscard]] std::set<TransactionId> users_of_ids(const SendOrder& order, const WalletBooks& books,
-                                                   const keys::Keyring& keyring);
-
-/// Finds the payment of an order on a network with a currency, from the chain and the mempool
-/// alone. It returns null if none of its ids is in use: then it may be paid, because the ledger
-/// confirms either the new payment or an earlier one that has failed or is unknown here. It fails
-/// if an id is in use for something else.
-[[nodiscard]] Result<const PaymentFacts*, SendError> payment_by_ids(const SendOrder& order,
-                                                                    const WalletBooks& books);
+                                              const Random& random);
 
 }  // namespace bezant

@@ -195,7 +195,8 @@ std::vector<Reference> references_of(const SendOrder& order, std::size_t output)
     const OrderId of_key = id_of_key(order.idempotency_key, static_cast<std::uint32_t>(output));
     std::vector<Reference> references{{purpose.topic, purpose.id.value_or(of_key)}};
     if (purpose.is_single_request || order.requested > Amount{})
-        references.push_back({purpose.topic, id_of_request(order.payee_at(output))});
+        references.push_back(
+            {purpose.topic, id_of_request(order.payee_at(output), purpose.instalment)});
     return references;
 }
 

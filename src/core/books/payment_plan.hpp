@@ -32,6 +32,7 @@ struct Purpose {
     PaymentTopic topic{};
     std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
     bool is_single_request = false;  ///< it is refused if its address has got anything
+    std::uint32_t instalment = 0;    ///< of the order's request; only UserWallet sets it
 };
 
 /// An order to pay.

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
+#include "core/books/club/entry.hpp"
 #include "core/books/club/till.hpp"
 #include "core/ledger/address.hpp"
 
@@ -34,6 +35,11 @@ std::string comment_on(const PaymentFacts& payment, const WalletRecords& records
     return payment.transaction.lock_height == Height{0} ? "as a first owner" : "for making a block";
 }
 
+std::string note_of_topic(const PaymentTopic& topic) {
+    if (is_kind(topic, TopicKind::top_up)) return "Top-up";
+    return is_kind(topic, TopicKind::cash_out) ? "Cash out" : "";
+}
+
 /// Completes the row of an output that others have paid.
 void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t output,
                const WalletBooks& books, const WalletRecords& records) {
@@ -44,6 +50,9 @@ void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t outpu
     row.coin = coin_text(first.previous);
     if (!rules.currency) return;
     row.name = records.label({LabelKind::address, payer.bytes});
+    if (row.name.starts_with('#')) row.name.clear();
+    if (row.note.empty())
+        row.note = note_of_topic(address_paid_by(payment.transaction, output).topic);
     if (const PaymentFacts* const purchase = purchase_refunded_by(payment, output, books);
         purchase != nullptr && row.note.empty())
         row.note = refund_note(comment_on(*purchase, records));
@@ -84,7 +93,10 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
         if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
             continue;
-        if (!is_outgoing && keys::is_crumb(outputs[i].amount)) {
+        const Address address = address_paid_by(payment.transaction, i);
+        const bool is_entry = is_outgoing && is_kind(address.topic, TopicKind::entry) &&
+                              address.owner == board_of(books.ledger().parameters().genesis_hash);
+        if (is_entry || (!is_outgoing && keys::is_crumb(outputs[i].amount))) {
             const auto [known, is_new] = rows_of_crumbs.emplace(outputs[i].owner, rows.size());
             if (!is_new) {
                 add(rows[known->second].amount, outputs[i].amount);
@@ -93,14 +105,16 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         }
         StatementRow& row = add_row(outputs[i].amount, is_outgoing);
         row.output = payment.coin_at(i).index;
-        const Address address = address_paid_by(payment.transaction, i);
-        row.address = address_of(address, prefix);
+        row.address = address_of(is_entry ? Address{address.owner} : address, prefix);
         row.ids = ids_after(payment.transaction, i);
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
+        // A label that begins with # is a mark of the wallet's own.
         if (is_outgoing)
-            row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
+            row.name = label.empty() || label.starts_with('#')
+                           ? records.label({LabelKind::payee, payment.id.bytes})
+                           : label;
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
-        if (!note.empty()) row.note = note;
+        if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;
         if (is_outgoing && row.note.empty() && is_kind(address.topic, TopicKind::refund))
             row.note = refund_note({});
         if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);

@@ -15,7 +15,8 @@ namespace bezant {
 
 /// One movement of a wallet's money. A payment of the wallet has a row for each payee, and a
 /// payment of others a row for each output that the wallet gets. Its crumbs to one address
-/// (keys::is_crumb) share the row of the first. Change has no row.
+/// (keys::is_crumb) share the row of the first, and so do the rows of a register's entry. Change
+/// has no row.
 struct StatementRow {
     TransactionId payment;
     std::string time;  ///< in UTC, such as "2026-12-31 18:30:00"

@@ -8,21 +8,6 @@
 
 namespace bezant {
 
-/// What a source of the chain says besides the books: a node, or the servers of a light wallet.
-struct SourceFacts {
-    WalletState state{};
-    Time now;
-    bool lacks_seen_blocks = false;  ///< the wallet has seen a chain with more work
-    Amount dust_limit{};             ///< mempools refuse smaller amounts
-    /// Returns the wallet's own payments that were not made with these records.
-    std::function<std::vector<TransactionId>()> found;
-    /// Returns whether a mempool holds a payment, and nothing is known to keep it from a block.
-    std::function<bool(const PaymentFacts&)> is_on_its_way;
-    /// The payees of pending payments that may be the wallet's own, but cannot be verified. The
-    /// wallet does not pay them until a block has shown what is true.
-    std::set<PublicKeyHash> unverified_payees{};
-};
-
 /// What the owner asks for.
 struct RequestTerms {
     Amount amount{};  ///< 0 if the payer chooses
@@ -49,8 +34,8 @@ struct RequestReport {
     PaymentRequest request;
     std::string note;
     RequestState state{};
-    Amount received{};                      ///< with at least one weighed confirmation
-    Amount waiting{};                       ///< with none, also if it is undone
+    Amount received{};  ///< with a weighed confirmation; if single, less refunds
+    Amount waiting{};   ///< with none, also if it is undone
     std::vector<TransactionId> payments{};  ///< of both sums, newest first
     PaymentTopic topic{};
     std::string run{};
@@ -59,20 +44,18 @@ struct RequestReport {
     [[nodiscard]] Address address() const { return {owner, topic}; }
 };
 
-/// The result of a decision, and what must be stored for it.
-template <class Value>
-struct Decided {
-    Value value;
-    ChangeSet changes{};
-};
-
 /// Makes all decisions of a person's wallet, for node, terminal and phone: pay, repeat, abandon,
 /// which address. It changes nothing, and is valid until its books or records change.
 class UserWallet {
 public:
     UserWallet(WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
                SourceFacts source)
-        : books_(books), keyring_(keyring), records_(records), source_(std::move(source)) {}
+        : books_(books),
+          keyring_(keyring),
+          records_(records),
+          once_((currency() ? once_by_ids : once_by_records)(books, keyring, records,
+                                                             std::move(source))),
+          source_(once_->source) {}
 
     [[nodiscard]] Time now() const { return source_.now; }
 
@@ -83,12 +66,11 @@ public:
     // Paying (user_wallet_paying.cpp and user_wallet_signing.cpp).
 
     using Payment = Result<Decided<Receipt>, SendError>;
-    /// Returns the payment that was made for an order, unless that is lost or abandoned. A network
-    /// with a currency answers from its chain, any other from the wallet's records.
+    /// Returns the payment that was made for an order, unless that is lost or abandoned.
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const;
     struct PaidTo {
-        Amount sum;
+        Amount sum;  ///< less the confirmed refunds of these payments
         std::optional<Receipt> newest;
     };
     /// Returns what own payments that have not failed give an address, or only those of one amount.
@@ -109,7 +91,9 @@ public:
     [[nodiscard]] std::optional<EarlierPayment> paid_before(SendOrder order, bool may_repeat) const;
     /// Returns the newest payment that may have been made for this order, although the records
     /// lack its idempotency key; null if there is none, or the owner has given it a comment.
-    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;
+    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const {
+        return once_->may_have_paid(order);
+    }
     /// Returns by how much the wallet's own payments that were seen or confirmed after this time,
     /// in seconds since 1970, have lowered its money, fees included. Those that can never be
     /// confirmed do not count.
@@ -158,17 +142,9 @@ public:
     [[nodiscard]] std::vector<RequestReport> requests(std::size_t single_max = SIZE_MAX) const;
 
 private:
-    [[nodiscard]] Hash256 key_of(const SendOrder& order) const;
-    [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const;
-    [[nodiscard]] Result<std::optional<Receipt>, SendError> recorded_before(
-        const SendOrder& order) const;
-    [[nodiscard]] Result<std::optional<Receipt>, SendError> chained_before(
-        const SendOrder& order) const;
+    [[nodiscard]] SendOrder as_next_instalment(SendOrder order) const;
     [[nodiscard]] std::optional<SendError> refusal_of_payees(const SendOrder& order) const;
     [[nodiscard]] bool counts_earlier_payments(const SendOrder& order) const;
-    [[nodiscard]] bool needs_sweep(const keys::CoinChoice& choice) const;
-    [[nodiscard]] std::vector<Output> outputs_with_references(const keys::CoinChoice& choice,
-                                                              SendOrder order) const;
     [[nodiscard]] Result<ChangeSet, SendError> signed_changes(const keys::CoinChoice& choice,
                                                               const SendOrder& order) const;
     [[nodiscard]] Result<ChangeSet, SendError> swept_changes(keys::CoinChoice choice,
@@ -178,8 +154,6 @@ private:
     [[nodiscard]] Random random_for(const SendOrder& order) const;
     [[nodiscard]] Result<Decided<keys::UnsignedPayment>, SendError> draw_up(
         keys::CoinChoice choice, const SendOrder& order) const;
-    [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const;
-    [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
     [[nodiscard]] std::uint32_t gap_for(AddressUse use) const;
     [[nodiscard]] std::uint32_t next_index(AddressUse use) const;
     [[nodiscard]] PublicKeyHash address_at(std::uint32_t index) const;
@@ -187,7 +161,8 @@ private:
     WalletBooks& books_;
     const keys::Keyring& keyring_;
     const WalletRecords& records_;
-    SourceFacts source_;
+    std::shared_ptr<const OnceRule> once_;
+    const SourceFacts& source_;
 };
 
 /// A wallet skips up to so many addresses that another device may have handed out. A light wallet

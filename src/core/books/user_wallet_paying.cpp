@@ -4,6 +4,7 @@
 
 #include "core/books/club/voucher_addresses.hpp"
 #include "core/books/node_policy.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/currency.hpp"
@@ -20,68 +21,30 @@ std::vector<WalletBooks::Payment> payments_to_offer(const WalletBooks& books, Ti
     return books.with_ancestors(std::move(payments));
 }
 
-Hash256 UserWallet::key_of(const SendOrder& order) const {
-    return Sha256{}.update(address_at(0).view()).update(as_bytes(order.idempotency_key)).finish();
-}
-
-/// A key has several payments if earlier ones have failed, or if released stores were merged.
-std::vector<const IdempotencyRecord*> UserWallet::records_of(const SendOrder& order) const {
-    std::vector<const IdempotencyRecord*> all;
-    if (order.idempotency_key.empty() || currency()) return all;
-    for (const Hash256& key : {key_of(order), sha256(as_bytes(order.idempotency_key))}) {
-        for (auto [each, end] = records_.orders.equal_range(key); each != end; ++each)
-            all.push_back(&each->second);
-    }
-    return all;
-}
-
-Result<std::optional<Receipt>, SendError> UserWallet::recorded_before(
-    const SendOrder& order) const {
-    const auto of_key = records_of(order);
-    // Released programs forgot abandoned payments.
-    const auto status_of = [&](const IdempotencyRecord* record) {
-        const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
-        return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
-    };
-    // The payment that is most likely to reach the payee decides. Among equals, one that was made
-    // for this very order goes first, and then a confirmed one.
-    const auto best = std::ranges::min_element(of_key, {}, [&](const IdempotencyRecord* record) {
-        const PaymentStatus status = status_of(record);
-        return std::tuple{status == PaymentStatus::abandoned, has_failed(status),
-                          record->order != digest_of(order), status != PaymentStatus::confirmed};
-    });
-    if (best != of_key.end()) {
-        if (status_of(*best) != PaymentStatus::abandoned && (*best)->order != digest_of(order))
-            return unexpected{SendError::key_of_another};
-        if (!has_failed(status_of(*best))) return (*best)->receipt;
-        if (source_.lacks_seen_blocks) return unexpected{SendError::scanning};
-    }
-    return std::nullopt;
-}
-
-Result<std::optional<Receipt>, SendError> UserWallet::chained_before(const SendOrder& order) const {
-    const auto found = payment_by_ids(order, books_);
-    if (!found) return unexpected{found.error()};
-    if (*found == nullptr) return std::nullopt;
-    const Transaction& payment = (*found)->transaction;
-    Receipt receipt{(*found)->id, {}, {}};
-    for (std::size_t i = 0; i < payment.outputs.size(); ++i)
-        if (!books_.is_change(*found, i)) add(receipt.paid, payment.outputs[i].amount);
-    return receipt;
-}
-
-/// Whether all payments to the order's address are for its request. Those to a lasting address
-/// without a topic are for anything.
+/// Whether the order is for a request, and all payments to its address count for that.
 bool UserWallet::counts_earlier_payments(const SendOrder& order) const {
-    return order.requested > Amount{} && (!currency() || order.payee_at(0).has_topic());
+    return order.requested > Amount{} && once_->serves_one_request(order.payee_at(0));
+}
+
+/// While a request is not paid in full, its order gets the first number whose id is free. Two
+/// devices that pay at once get the same number, so the ledger confirms one of them.
+SendOrder UserWallet::as_next_instalment(SendOrder order) const {
+    if (order.requested == Amount{} || !order.payee_at(0).has_topic() ||
+        paid_to(order.payee_at(0)).sum >= order.requested)
+        return order;
+    std::uint32_t& number = order.purposes.front().instalment;
+    while (books_.payment_with(id_of_request(order.payee_at(0), number)) != nullptr) ++number;
+    return order;
 }
 
 Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
-    auto known = currency() ? chained_before(order) : recorded_before(order);
+    auto known = once_->made_before(as_next_instalment(order));
     if (known ? known->has_value() : known.error() != SendError::request_is_paid) return known;
     if (counts_earlier_payments(order)) {
         const auto [sum, newest] = paid_to(order.payee_at(0));
-        if (sum >= order.requested && (known || sum == order.outputs.front().amount)) return newest;
+        const Amount amount = order.outputs.front().amount;
+        if (newest && sum >= order.requested && (known || sum == amount || newest->paid == amount))
+            return newest;
     }
     if (may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
     return known;
@@ -114,25 +77,31 @@ UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amoun
         spenders.merge(needed);
         return true;
     };
-    const auto amounts_in = [&](const PaymentFacts* payment) {
-        std::vector<Amount> amounts;
+    const auto outputs_in = [&](const PaymentFacts* payment) {
+        std::vector<std::size_t> places;
         for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
-            const auto& [amount, owner] = payment->transaction.outputs[i];
-            if (owner == payee.owner && amount > Amount{} && only.value_or(amount) == amount &&
+            const Output& output = payment->transaction.outputs[i];
+            if (output.owner == payee.owner && output.amount > Amount{} &&
+                only.value_or(output.amount) == output.amount &&
                 address_paid_by(payment->transaction, i) == payee &&
-                !(currency() && books_.is_change(payment, i)))
-                amounts.push_back(amount);
+                (!is_ours(output, keyring_) || books_.income_at(payment, i)))
+                places.push_back(i);
         }
-        return amounts;
+        return places;
     };
     std::vector<WalletBooks::Payment> payments;
     for (const PaymentFacts* payment : books_.own_payments())
-        if (!amounts_in(payment).empty()) payments.push_back(payment);
+        if (!outputs_in(payment).empty()) payments.push_back(payment);
     books_.sort_newest_first(payments);
     for (const PaymentFacts* payment : payments) {
         if (has_failed(books_.status_of(payment)) || !claims_coins(payment)) continue;
-        for (const Amount amount : amounts_in(payment)) {
-            add(paid.sum, amount);
+        for (const std::size_t at : outputs_in(payment)) {
+            const Amount amount = payment->transaction.outputs[at].amount;
+            const std::vector<OrderId> ids = ids_after(payment->transaction, at);
+            const Amount back =
+                ids.empty() ? Amount{}
+                            : books_.received_by(address_for(refund_topic(ids.front())), 1, false);
+            add(paid.sum, checked_subtract(amount, back).value_or(Amount{}));
             if (!paid.newest)
                 paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
         }
@@ -166,25 +135,6 @@ std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder orde
     return EarlierPayment{.receipt = *other, .is_of_order = false};
 }
 
-// A known key is no exception: another device may have repeated its failed payment.
-const PaymentFacts* UserWallet::may_have_paid(const SendOrder& order) const {
-    if (currency() || !order.has_named_key()) return nullptr;
-    const PaymentFacts* newest = nullptr;
-    for (const TransactionId& id : source_.found()) {
-        const PaymentFacts* const payment = books_.graph().find(id);
-        if (payment == nullptr || has_failed(books_.status_of(payment)) ||
-            !repeats(order, *payment) || !concerns({}, payment->spent, keyring_))
-            continue;
-        if (newest == nullptr || payment->seen_height > newest->seen_height) newest = payment;
-    }
-    if (newest == nullptr || !records_.label({LabelKind::payment, newest->id.bytes}).empty())
-        return nullptr;
-    const auto is_its_key = [&](const auto& each) {
-        return each.second.receipt.payment == newest->id;
-    };
-    return std::ranges::any_of(records_.orders, is_its_key) ? nullptr : newest;
-}
-
 // The same order in the same state gives the same coins, so the fee that was shown is the one paid.
 // Nobody has seen a key beyond the gap limit, so observers cannot repeat the choice.
 Random UserWallet::random_for(const SendOrder& order) const {
@@ -206,8 +156,7 @@ std::optional<SendError> UserWallet::refusal_of_payees(const SendOrder& order) c
             paid_to(order.payee_at(i)).newest)
             return SendError::request_is_paid;
     }
-    if (const auto known = currency() ? payment_by_ids(order, books_) : nullptr; !known)
-        return known.error();
+
     if (pays_voucher_address(order, books_, keyring_, records_)) return SendError::voucher_address;
     return std::nullopt;
 }
@@ -219,6 +168,9 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     if (has_unread_blocks(source_.state) || std::ranges::any_of(order.outputs, may_be_paid))
         return unexpected{SendError::scanning};
     if (const auto refusal = refusal_of_payees(order)) return unexpected{*refusal};
+    const SendOrder numbered = as_next_instalment(order);
+    const auto attempts = once_->attempts_at(numbered);
+    if (!attempts) return unexpected{attempts.error()};
     std::optional<Amount> rest;
     if (counts_earlier_payments(order)) {
         const Amount paid = paid_to(order.payee_at(0)).sum;
@@ -229,14 +181,9 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     const auto is_repeated = [&](const PaymentFacts* payment) {
         return concerns({}, payment->spent, keyring_) && repeats(order, *payment);
     };
-    if ((!currency() || !order.purpose_at(0).id) &&
-        std::ranges::any_of(books_.revived(), is_repeated))
+    if (!order.purpose_at(0).id && std::ranges::any_of(books_.revived(), is_repeated))
         return unexpected{SendError::cannot_exclude};
-    std::set<TransactionId> of_key;
-    if (currency()) of_key = users_of_ids(order, books_, keyring_);
-    for (const IdempotencyRecord* record : records_of(order))
-        of_key.insert(record->receipt.payment);
-    auto plan = plan_order(order, books_, of_key, source_.state, source_.now, random_for(order));
+    auto plan = plan_order(numbered, books_, *once_, *attempts, random_for(order));
     if (plan && rest && plan->paid > *rest) return unexpected{SendError::above_request};
     const auto is_dust = [&](const Output& output) {
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "core/books/club/till.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/ledger/currency.hpp"
@@ -39,6 +40,16 @@ void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) 
     }
 }
 
+/// Returns how much the wallet has given back of what a payment has paid to a single request.
+Amount refunded_of(const Income& income, const RequestReport& report, const WalletBooks& books) {
+    Amount sum;
+    const Transaction& payment = income.payment->transaction;
+    for (std::size_t i = 0; !report.request.is_standing && i < payment.outputs.size(); ++i)
+        if (books.income_at(income.payment, i) == report.address())
+            add(sum, refund_for(*income.payment, i, books).value_or(Refund{}).earlier);
+    return std::min(sum, income.sum);
+}
+
 /// Adds the confirmed payments, newest first. Those with fewer than `confirmations_min` still wait.
 void add_confirmed(RequestReport& report, const WalletBooks& books,
                    std::uint32_t confirmations_min) {
@@ -47,8 +58,9 @@ void add_confirmed(RequestReport& report, const WalletBooks& books,
         if (report.request.is_later_than(*income.payment)) continue;
         report.payments.push_back(income.payment->id);
         const bool counts = books.next_height().value - income.height.value >= confirmations_min;
-        add(counts ? report.received : report.waiting, income.sum);
-        if (counts) smallest = std::min(smallest, income.smallest);
+        const Amount kept{income.sum.value - refunded_of(income, report, books).value};
+        add(counts ? report.received : report.waiting, kept);
+        if (counts && kept > Amount{}) smallest = std::min({smallest, income.smallest, kept});
     }
     report.state = state_of(report, smallest);
 }
@@ -104,7 +116,7 @@ std::uint32_t UserWallet::next_index(AddressUse use) const {
 Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
     constexpr auto branch = keys::KeyBranch::receiving;
     const std::uint32_t index = next_index(use);
-    if (index >= restorable_keys(branch) + gap_for(use))
+    if (index >= once_->restorable_keys(branch) + gap_for(use))
         return unexpected{keys::KeyringError::gap_limit};
     if (index >= keyring_.keys().front().keys.size())
         return unexpected{keys::KeyringError::no_key_left};
@@ -114,7 +126,7 @@ Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse us
 std::uint32_t UserWallet::requests_left() const {
     if (currency()) return UINT32_MAX;
     constexpr auto use = AddressUse::one_payer;
-    const std::uint32_t end = restorable_keys(keys::KeyBranch::receiving) + gap_for(use);
+    const std::uint32_t end = once_->restorable_keys(keys::KeyBranch::receiving) + gap_for(use);
     return end - std::min(end, next_index(use));
 }
 

@@ -69,6 +69,7 @@ void WalletBooks::forget_unconfirmed() {
         changed_.erase(payment);
         own_payments_.erase(payment);
         voucher_payments_.erase(payment);
+        entry_payments_.erase(payment);
     }
     other_pending_owners_.clear();
     verdicts_.clear();
@@ -185,6 +186,8 @@ void WalletBooks::note_owners(Payment payment) {
         (std::ranges::count(own.outputs, voucher_salt_amount, &Output::amount) > 0 ||
          is_kind(address_paid_by(own, 0).topic, TopicKind::voucher)))
         voucher_payments_.insert(payment);
+    if (!own.outputs.empty() && is_kind(address_paid_by(own, 0).topic, TopicKind::entry))
+        entry_payments_.insert(payment);
 }
 
 bool WalletBooks::is_change(Payment payment, std::size_t output) const {

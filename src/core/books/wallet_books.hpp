@@ -123,6 +123,8 @@ public:
     /// Returns those of them that may fund vouchers, by a topic or by the amount of a salt.
     [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
 
+    /// Returns those that may be entries of a club's register.
+    [[nodiscard]] const std::set<Payment>& entry_payments() const { return entry_payments_; }
     /// Sorts payments as `visit_history` does.
     void sort_newest_first(std::vector<Payment>& payments) const;
     /// Returns for how many confirmations so many of the newest blocks count, by their work.
@@ -269,6 +271,7 @@ private:
     mutable std::optional<IncomeIndex> incomes_;
     std::set<Payment> own_payments_;
     std::set<Payment> voucher_payments_;
+    std::set<Payment> entry_payments_;
     std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
     mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least
     // Each coin that is unspent on the chain is in one of these.

@@ -147,6 +147,21 @@ std::optional<SealKey> argon2id(ByteView password, const SealSalt& salt, const S
     return key;
 }
 
+std::optional<SecretBytes<32>> shared_secret(const SecretSeed& own, const PublicKey& other) {
+    prepare_sodium();
+    PublicKey point;
+    SecretBytes<64> pair;
+    SecretBytes<32> scalar;
+    SecretBytes<32> shared;
+    crypto_sign_seed_keypair(point.data(), pair.writable().data(), own.view().data());
+    crypto_sign_ed25519_sk_to_curve25519(scalar.writable().data(), pair.view().data());
+    if (crypto_sign_ed25519_pk_to_curve25519(point.data(), other.data()) != 0 ||
+        crypto_scalarmult_curve25519(shared.writable().data(), scalar.view().data(),
+                                     point.data()) != 0)
+        return std::nullopt;
+    return shared;
+}
+
 Bytes xchacha20_poly1305_encrypt(ByteView secret, const SealKey& key, const SealNonce& nonce,
                                  ByteView associated) {
     static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == sizeof(SealKey));

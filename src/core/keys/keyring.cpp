@@ -156,6 +156,11 @@ bool Keyring::merge(const AccountKeys& other, std::uint32_t gap_limit) {
     return true;
 }
 
+SecretSeed first_key_of(const SecretBytes<64>& seed, const KeyAccount& account) {
+    return derive_path(seed.view(), std::array{purpose, account.coin_type, account.account, 0U, 0U})
+        .key;
+}
+
 Keyring::Secret Keyring::branch_secrets(const SecretBytes<64>& seed) const {
     const std::array path{purpose, account_.coin_type, account_.account};
     const ExtendedKey account = derive_path(seed.view(), path);

@@ -151,4 +151,7 @@ private:
     std::array<std::size_t, key_branches.size()> checked_{};
 };
 
+/// Returns the secret of an account's first receiving key.
+[[nodiscard]] SecretSeed first_key_of(const SecretBytes<64>& seed, const KeyAccount& account);
+
 }  // namespace bezant::keys

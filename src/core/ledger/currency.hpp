@@ -31,8 +31,8 @@ namespace bezant {
     return network.currency ? network.currency->title : network.name;
 }
 
-/// Returns the *reserve* of a network with a currency: its first owner. All money that others have
-/// is in members' hands.
+/// Returns the *reserve* of a network with a currency: its first owner, who is its first
+/// treasurer.
 [[nodiscard]] inline std::optional<PublicKeyHash> reserve_of(const Parameters& network) {
     const std::vector<Output>& owners = network.genesis.transactions.front().outputs;
     if (!network.currency || owners.empty()) return std::nullopt;

@@ -189,8 +189,8 @@ Link with_few_servers(Link invitation) {
     return cut_to(std::move(invitation), short_server_list_bytes_max);
 }
 
-Link link_to(const RequestReport& report, Link invitation, const Parameters& parameters) {
-    invitation.address = address_of(report.address(), parameters.address_prefix);
+Link link_to(const RequestReport& report, Link invitation, std::string_view address_prefix) {
+    invitation.address = address_of(report.address(), address_prefix);
     if (report.request.amount > Amount{}) invitation.amount = report.request.amount;
     // A node's owner may have set any label since.
     if (check_note(report.note)) invitation.note = report.note;

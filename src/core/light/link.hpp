@@ -78,7 +78,7 @@ inline constexpr std::size_t servers_max = 8;
 
 /// Returns the link of a request. It is an invitation, too, because the payer may have no wallet.
 [[nodiscard]] Link link_to(const RequestReport& report, Link invitation,
-                           const Parameters& parameters);
+                           std::string_view address_prefix);
 
 /// Returns "once", "standing" or an empty text.
 [[nodiscard]] std::string_view to_text(Link::Kind kind);

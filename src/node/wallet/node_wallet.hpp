@@ -88,6 +88,7 @@ public:
 
     /// The wallet's file as it is on the disk: its password may have been changed.
     [[nodiscard]] const keys::WalletFile& file() const { return file_; }
+    [[nodiscard]] const std::filesystem::path& path() const { return path_; }
     /// Unlocks the wallet for this time, and derives missing keys. The seed comes from
     /// unsealed_seed.
     [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Duration length);

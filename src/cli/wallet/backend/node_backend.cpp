@@ -6,8 +6,10 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
+#include "cli/wallet/backend/node_answers.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
+#include "core/ledger/codec.hpp"
 #include "node/wallet/random_key.hpp"
 #include "system/wall_clock.hpp"
 
@@ -76,38 +78,36 @@ public:
         return not_understood("getblockhash");
     }
 
-    std::optional<Currency> currency() override {
-        if (!wallet_info_) wallet_info_ = ask("getwalletinfo").value_or(json::value());
-        return currency_in(*wallet_info_);
-    }
+    std::optional<Currency> currency() override { return currency_in(wallet_info()); }
 
     bool is_signed() override {
         return !member_of(ask("getblockchaininfo").value_or(json::value()), "signers").is_null();
     }
 
-    json::value payment(const TransactionId& id) override {
-        return ask("gettransaction", {text_argument("txid", to_hex_reversed(id.view()))})
-            .value_or(json::value());
+    std::optional<HistoryItem> payment(const TransactionId& id) override {
+        return state_in(ask("gettransaction", {text_argument("txid", to_hex_reversed(id.view()))})
+                            .value_or(json::value()));
     }
 
     void fetch_news(std::chrono::steady_clock::time_point /*end*/) override {}
 
-    Result<json::value> balances() override { return ask("getbalances"); }
+    Result<ListedBalance> balances() override { return one_of("getbalances", {}, balance_in); }
 
-    Result<json::value> history(const HistoryQuery& query) override {
+    Result<std::vector<ListedPayment>> history(const HistoryQuery& query) override {
         Arguments arguments{fmt::format("count={}", query.count)};
         if (query.after) arguments.push_back("after=" + to_hex_reversed(query.after->view()));
         if (query.since) arguments.push_back(fmt::format("since={}", *query.since));
         if (query.until) arguments.push_back(fmt::format("until={}", *query.until));
-        auto page = ask("listtransactions", arguments);
-        const auto has_amounts = [](const json::value& item) {
-            return amount_in(item, "received") && amount_in(item, "sent");
-        };
-        if (!page || std::ranges::all_of(items_of(*page), has_amounts)) return page;
-        return not_understood("listtransactions");
+        return list_of("listtransactions", arguments, payment_in);
     }
 
-    Result<json::value> requests() override { return ask("listrequests"); }
+    Result<std::vector<ListedRequest>> requests() override {
+        return list_of("listrequests", {}, request_in);
+    }
+
+    std::size_t coin_count() override {
+        return items_of(ask("listunspent", {"minconf=1"}).value_or(json::value())).size();
+    }
 
     Result<void> check_complete(std::string_view /*consequence*/) override { return {}; }
 
@@ -174,7 +174,7 @@ public:
         return call(connection(), "getnewaddress", Arguments{label});
     }
 
-    Result<json::value> request(const RequestTerms& terms) override {
+    Result<ListedRequest> request(const RequestTerms& terms) override {
         Arguments arguments{text_argument("note", terms.note),
                             fmt::format("standing={}", terms.is_standing),
                             fmt::format("repeat_last={}", terms.may_repeat_last)};
@@ -182,18 +182,25 @@ public:
         for (const auto& [name, text] :
              {std::pair{"key", terms.key}, {"run", terms.run}, {"member", terms.member}})
             if (!text.empty()) arguments.push_back(text_argument(name, text));
-        auto made = ask("createrequest", arguments);
-        if (!made) return made;
-        const auto link = light::link_from_text(text_in(*made, "link"));
-        if (!link || link->address.empty()) return not_understood("createrequest");
-        return made;
+        return one_of("createrequest", arguments, request_in);
     }
 
     Result<void> withdraw(const std::string& address) override {
         return order("withdrawrequest", {address});
     }
 
-    Result<json::value> payees() override { return ask("listpayees"); }
+    Result<std::map<PublicKeyHash, std::string>> payees() override {
+        const auto list = ask("listpayees");
+        if (!list) return unexpected{list.error()};
+        std::map<PublicKeyHash, std::string> labels;
+        for (const json::value& each : items_of(*list)) {
+            const std::string address = text_in(each, "address");
+            const auto owner = owner_of_address(address, prefix_of_address(address));
+            if (!owner) return not_understood("listpayees");
+            labels.emplace(*owner, text_in(each, "label"));
+        }
+        return labels;
+    }
 
     Result<void> name_payee(const std::string& address, const std::string& name) override {
         return order("setlabel", {address, json_text(json::value(name))});
@@ -209,6 +216,55 @@ public:
         if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer))
             return light::BlockName{height, *hash};
         return not_understood("getblockhash");
+    }
+
+    Result<ClubIdentity> identity() override {
+        const auto hash = genesis();
+        const auto first = hash ? block(*hash) : unexpected{hash.error()};
+        if (!first) return unexpected{first.error()};
+        const std::string own = text_in(wallet_info(), "lasting_address");
+        const auto owner = owner_of_address(own, prefix_of_address(own));
+        if (!owner)
+            return unexpected{environment_error(
+                "the node is older than this program, and knows no register", "start it again")};
+        return ClubIdentity{*hash, first->transactions.front(), std::string{prefix_of_address(own)},
+                            *owner};
+    }
+
+    // The node is the user's own, so its blocks need no proofs. It needs no index either.
+    Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> /*owners*/,
+                                        const BlockName& after, const BlockName& last) override {
+        FetchedPayments fetched{.has_all_owners = true};
+        BlockName at = last;
+        for (; at.height > after.height; --at.height.value) {
+            auto read = block(at.hash);
+            if (!read) return unexpected{read.error()};
+            for (auto i = static_cast<std::uint32_t>(read->transactions.size()); i > 1; --i)
+                fetched.payments.push_back(chain_payment(std::move(read->transactions[i - 1]),
+                                                         at.height, i - 1, read->header.time));
+            at.hash = read->header.previous;
+        }
+        std::ranges::reverse(fetched.payments);
+        fetched.is_other_chain = at != after;
+        return fetched;
+    }
+
+    std::string file() override {
+        if (!location_.wallet.empty()) return location_.wallet;
+        const std::string path = text_in(wallet_info(), "file");
+        const auto read = node::read_wallet_file(path);
+        const bool is_same =
+            read && !read->keys.front().keys.empty() &&
+            read->genesis == genesis().value_or(BlockHash{}) &&
+            address_of(public_key_hash(read->keys.front().keys.front()),
+                       prefix_of_address(text_in(wallet_info(), "lasting_address"))) ==
+                text_in(wallet_info(), "lasting_address");
+        return is_same ? path : "";
+    }
+
+    bool is_unlocked() override {
+        return !passwords_.empty() ||
+               count_in(ask("getwalletinfo").value_or(json::value()), "unlocked_until") != 0;
     }
 
     Result<void> comment(const TransactionId& id, const std::string& text) override {
@@ -249,10 +305,14 @@ public:
     }
 
     Result<SecretBytes<64>> seed() override {
-        const auto file = node::read_wallet_file(location_.wallet);
-        if (!file) return unexpected{file.error()};
-        if (!file->secret) return unexpected{watch_only_error(location_.wallet + " is")};
-        const auto secret = secret_of(*file, location_.password_file, &passwords_);
+        const std::string path = file();
+        if (path.empty())
+            return unexpected{
+                usage_error("this command needs the wallet's file", "add --wallet FILE")};
+        const auto read = node::read_wallet_file(path);
+        if (!read) return unexpected{read.error()};
+        if (!read->secret) return unexpected{watch_only_error(path + " is")};
+        const auto secret = secret_of(*read, location_.password_file, &passwords_);
         if (!secret) return unexpected{secret.error()};
         return secret->seed();
     }
@@ -340,6 +400,43 @@ private:
         return json_or_null(*answer);
     }
 
+    const json::value& wallet_info() {
+        if (!wallet_info_) wallet_info_ = ask("getwalletinfo").value_or(json::value());
+        return *wallet_info_;
+    }
+
+    template <class Item>
+    Result<Item> one_of(std::string_view method, const Arguments& arguments,
+                        std::optional<Item> (*read)(const json::value&)) {
+        const auto answer = ask(method, arguments);
+        if (!answer) return unexpected{answer.error()};
+        if (auto item = read(*answer)) return *std::move(item);
+        return not_understood(method);
+    }
+
+    template <class Item>
+    Result<std::vector<Item>> list_of(std::string_view method, const Arguments& arguments,
+                                      std::optional<Item> (*read)(const json::value&)) {
+        const auto answer = ask(method, arguments);
+        if (!answer) return unexpected{answer.error()};
+        std::vector<Item> items;
+        for (const json::value& each : items_of(*answer)) {
+            auto item = read(each);
+            if (!item) return not_understood(method);
+            items.push_back(*std::move(item));
+        }
+        return items;
+    }
+
+    Result<Block> block(const BlockHash& hash) {
+        const auto answer =
+            call(connection(), "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
+        if (!answer) return unexpected{answer.error()};
+        if (auto read = block_from_bytes(from_hex(*answer).value_or(Bytes{})))
+            return *std::move(read);
+        return not_understood("getblock");
+    }
+
     /// Calls a method with arguments in their order, and ignores its result.
     Result<void> order(std::string_view method, const std::vector<std::string>& words) {
         const auto answer = call(connection(), method, words);
@@ -374,7 +471,7 @@ private:
     WalletLocation location_;
     std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
     bool has_warned_of_age_ = false;
-    std::optional<json::value> wallet_info_;  ///< once `currency` has asked for it
+    std::optional<json::value> wallet_info_;  ///< as it was at the first question
     std::vector<SecretBuffer> passwords_;     ///< the readings of the password; none if unlocked
 };
 

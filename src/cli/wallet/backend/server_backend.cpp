@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/wallet_server.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "core/base/hex.hpp"
 #include "core/books/order_ids.hpp"
@@ -46,11 +47,8 @@ public:
 
     bool is_signed() override { return rules().is_signed(); }
 
-    json::value payment(const TransactionId& id) override {
-        const WalletBooks& books = wallet_.books();
-        const PaymentFacts* const facts = books.graph().find(id);
-        if (facts == nullptr || !books.item_of(facts)) return {};
-        return rpc::payment_in_json(*facts, books, wallet_.keyring(), wallet_.stored().records);
+    std::optional<HistoryItem> payment(const TransactionId& id) override {
+        return wallet_.books().item_of(wallet_.books().graph().find(id));
     }
 
     void fetch_news(std::chrono::steady_clock::time_point end) override {
@@ -58,37 +56,37 @@ public:
         if (driver_->sync(LightDriver::Offers::send, end)) driver_->warn();
     }
 
-    Result<json::value> balances() override {
-        json::object object = rpc::balances_in_json(wallet_.books());
-        json::array warnings;
+    Result<ListedBalance> balances() override {
+        ListedBalance listed = rpc::listed_balance(wallet_.books());
         for (const light::Problem& each : wallet_.source().problems(time_of_day()))
-            warnings.emplace_back(each.text);
-        if (is_json_) object["warnings"] = std::move(warnings);
-        return object;
+            if (is_json_) listed.warnings.push_back(each.text);
+        return listed;
     }
 
-    Result<json::value> history(const HistoryQuery& query) override {
+    Result<std::vector<ListedPayment>> history(const HistoryQuery& query) override {
         const WalletBooks& books = wallet_.books();
-        json::array page;
+        std::vector<ListedPayment> page;
         const PaymentFacts* const after = query.after ? books.graph().find(*query.after) : nullptr;
         books.visit_history(after, [&](const PaymentFacts* payment) {
             if (page.size() == query.count) return false;
             const std::int64_t time = books.item_of(payment).value().time;
             if (time >= query.since.value_or(0) && time <= query.until.value_or(UINT32_MAX))
-                page.emplace_back(rpc::payment_in_json(*payment, books, wallet_.keyring(),
-                                                       wallet_.stored().records));
+                page.push_back(rpc::listed_payment(*payment, books, wallet_.keyring(),
+                                                   wallet_.stored().records));
             return true;
         });
         return page;
     }
 
-    Result<json::value> requests() override {
+    Result<std::vector<ListedRequest>> requests() override {
         const light::Link link = invitation_of(wallet_);
-        json::array list;
+        std::vector<ListedRequest> list;
         for (const RequestReport& each : decider().requests())
-            list.emplace_back(rpc::request_in_json(each, link, rules()));
+            list.push_back({each, link_to(each, link, rules().address_prefix)});
         return list;
     }
+
+    std::size_t coin_count() override { return wallet_.books().free_coins().size(); }
 
     Result<void> check_complete(std::string_view consequence) override {
         driver_->warn();
@@ -142,7 +140,7 @@ public:
         return address_of(*address, rules().address_prefix);
     }
 
-    Result<json::value> request(const RequestTerms& terms) override {
+    Result<ListedRequest> request(const RequestTerms& terms) override {
         // A long list of requests may outlast the servers' last answers, and the derived keys.
         auto ready = std::exchange(has_requested_, true) ? driver_->refresh() : Result<void>{};
         if (!ready) return unexpected{ready.error()};
@@ -159,7 +157,7 @@ public:
         const auto made = wallet_.request(with_key, time_of_day());
         if (!made) return unexpected{made.error()};
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
-        return rpc::request_in_json(*made, invitation_of(wallet_), rules());
+        return ListedRequest{*made, link_to(*made, invitation_of(wallet_), rules().address_prefix)};
     }
 
     Result<void> withdraw(const std::string& address) override {
@@ -171,8 +169,8 @@ public:
         return driver_->save();
     }
 
-    Result<json::value> payees() override {
-        return rpc::payees_in_json(wallet_.stored().records, wallet_.keyring(), rules());
+    Result<std::map<PublicKeyHash, std::string>> payees() override {
+        return rpc::payees_of(wallet_.stored().records, wallet_.keyring());
     }
 
     Result<void> name_payee(const std::string& address, const std::string& name) override {
@@ -188,6 +186,21 @@ public:
         height = chain.next_known(std::min(height, chain.tip().height()));
         return light::BlockName{height, chain.hash_at(height).value()};
     }
+
+    Result<ClubIdentity> identity() override {
+        return ClubIdentity{rules().genesis_hash, rules().genesis.transactions.front(),
+                            rules().address_prefix,
+                            public_key_hash(lasting_key_of(wallet_.keyring()))};
+    }
+
+    Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
+                                        const BlockName& after, const BlockName& last) override {
+        return WalletServer{invitation_of(wallet_).server, rules().genesis_hash}.payments_of(
+            owners, after, last);
+    }
+
+    std::string file() override { return driver_->path(); }
+    bool is_unlocked() override { return wallet_.keyring().is_unlocked(); }
 
     Result<void> comment(const TransactionId& id, const std::string& text) override {
         if (auto plain = light::check_note(text); !plain) return plain;
@@ -329,14 +342,14 @@ private:
     }
 
     /// `address --link` works without a server. It then makes no request, but labels an address.
-    Result<json::value> link_without_server(const RequestTerms& terms) {
+    Result<ListedRequest> link_without_server(const RequestTerms& terms) {
         const auto address = issue(UserWallet::AddressUse::one_payer, terms.note);
         if (!address) return unexpected{address.error()};
         print_warning("the link is not listed among the wallet's requests");
-        const light::Link link =
-            light::link_to({address->owner, {terms.amount, terms.is_standing, 0, {}}, terms.note},
-                           invitation_of(wallet_), rules());
-        return json::value{{"address", link.address}, {"link", to_text(link)}};
+        const RequestReport report{
+            address->owner, {terms.amount, terms.is_standing, 0, {}}, terms.note};
+        return ListedRequest{report,
+                             link_to(report, invitation_of(wallet_), rules().address_prefix)};
     }
 
     /// Returns the limits of the flags, or else the fee rate that the servers advise.

@@ -6,10 +6,16 @@
 
 #include <chrono>
 #include "cli/wallet/payment_flags.hpp"
+#include "core/books/club/club_chain.hpp"
 #include "core/books/club/payout_table.hpp"
 #include "core/keys/unsigned_payment.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 
 namespace bezant::cli {
+
+using rpc::ListedBalance;
+using rpc::ListedPayment;
+using rpc::ListedRequest;
 
 /// A payment that a wallet has signed and stored.
 struct SignedPayment {
@@ -31,9 +37,8 @@ struct HistoryQuery {
     std::optional<std::uint32_t> until{};  ///< likewise
 };
 
-/// The wallet of one command: that of a running node, or a light wallet with its servers. JSON has
-/// the form of the node's method that the comment names (docs/api.md). A method that signs asks for
-/// the password if it needs one.
+/// The wallet of one command: that of a running node, or a light wallet with its servers. A method
+/// that signs asks for the password if it needs one.
 ///
 /// The two backends differ in the following, and released programs rely on it:
 /// - A node gives its warnings with each answer, and its balance lists them on standard output. A
@@ -58,20 +63,18 @@ public:
     /// Whether signers make the network's blocks; false if a node does not answer.
     [[nodiscard]] virtual bool is_signed() = 0;
 
-    /// Returns the result of gettransaction; null if the payment is unknown or a node does not
-    /// answer.
-    [[nodiscard]] virtual json::value payment(const TransactionId& id) = 0;
-
+    /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
+    [[nodiscard]] virtual std::optional<HistoryItem> payment(const TransactionId& id) = 0;
     /// Asks a light wallet's servers once more, but waits for no answer beyond `end`. After a
     /// failure the wallet knows what it knew before.
     virtual void fetch_news(std::chrono::steady_clock::time_point end) = 0;
 
-    /// Returns the result of getbalances.
-    [[nodiscard]] virtual Result<json::value> balances() = 0;
-    /// Returns the result of listtransactions. Each item has the amounts `received` and `sent`.
-    [[nodiscard]] virtual Result<json::value> history(const HistoryQuery& query) = 0;
-    /// Returns the result of listrequests.
-    [[nodiscard]] virtual Result<json::value> requests() = 0;
+    [[nodiscard]] virtual Result<ListedBalance> balances() = 0;
+    [[nodiscard]] virtual Result<std::vector<ListedPayment>> history(const HistoryQuery& query) = 0;
+    /// Returns how many confirmed coins are free; 0 if a node does not answer.
+    [[nodiscard]] virtual std::size_t coin_count() = 0;
+    /// Returns all requests, newest first.
+    [[nodiscard]] virtual Result<std::vector<ListedRequest>> requests() = 0;
     /// Call it after printing one of those three. It prints the warnings that are left, and fails
     /// unless the result was complete. `consequence` continues "the wallet is not up to date,".
     [[nodiscard]] virtual Result<void> check_complete(std::string_view consequence) = 0;
@@ -90,13 +93,13 @@ public:
 
     /// Hands out an address, and gives it the label unless that is empty.
     [[nodiscard]] virtual Result<std::string> new_address(const std::string& label) = 0;
-    /// Makes a request for money, and returns the result of createrequest.
-    [[nodiscard]] virtual Result<json::value> request(const RequestTerms& terms) = 0;
+    /// Makes a request for money.
+    [[nodiscard]] virtual Result<ListedRequest> request(const RequestTerms& terms) = 0;
     /// Withdraws the request with this address (UserWallet::withdraw).
     [[nodiscard]] virtual Result<void> withdraw(const std::string& address) = 0;
 
-    /// Returns the result of listpayees.
-    [[nodiscard]] virtual Result<json::value> payees() = 0;
+    /// Returns the labels of others' addresses.
+    [[nodiscard]] virtual Result<std::map<PublicKeyHash, std::string>> payees() = 0;
 
     /// Replaces the label of a payee's address.
     [[nodiscard]] virtual Result<void> name_payee(const std::string& address,
@@ -106,6 +109,17 @@ public:
     /// else its tip.
     [[nodiscard]] virtual Result<light::BlockName> known_block_from(Height height) = 0;
 
+    /// Returns the first owner of the network, and the wallet's lasting one. The network must have
+    /// a currency.
+    [[nodiscard]] virtual Result<ClubIdentity> identity() = 0;
+    /// Returns the confirmed payments of other owners, as ChainSource specifies.
+    [[nodiscard]] virtual Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
+                                                              const BlockName& after,
+                                                              const BlockName& last) = 0;
+    /// Returns the path of the wallet's file; an empty one if it is not on this machine.
+    [[nodiscard]] virtual std::string file() = 0;
+    /// Whether a payment needs no password.
+    [[nodiscard]] virtual bool is_unlocked() = 0;
     /// Replaces the comment of a payment that the wallet knows.
     [[nodiscard]] virtual Result<void> comment(const TransactionId& id,
                                                const std::string& text) = 0;
@@ -120,7 +134,7 @@ public:
 
     /// Gets the password now, unless it is known or needless, so that no later method asks.
     [[nodiscard]] virtual Result<void> unlock() = 0;
-    /// Decrypts and returns the seed in the file of --wallet, and unlocks with the same password.
+    /// Decrypts and returns the seed in the wallet's `file`, and unlocks with the same password.
     [[nodiscard]] virtual Result<SecretBytes<64>> seed() = 0;
     /// Prints the cost and pays, unless the idempotency key or the payee's request was paid before.
     /// An error after which the payment may have been made says how to repeat it safely.
@@ -150,10 +164,5 @@ using Backend = std::unique_ptr<WalletBackend>;
 /// Locks the wallet's files until the backend is destroyed, and asks its servers for news. It
 /// succeeds even if none answers.
 [[nodiscard]] Result<Backend> server_backend(const WalletLocation& location, WalletUse use);
-
-/// Opens the wallet that is to pay a payee, and refuses a link for another network, and an amount
-/// that is unclear in its currency. If the payee is a member's name, it puts her address there.
-[[nodiscard]] Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use,
-                                          Payee& payee);
 
 }  // namespace bezant::cli

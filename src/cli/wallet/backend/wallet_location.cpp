@@ -7,9 +7,7 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/light/joining.hpp"
-#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
@@ -85,26 +83,6 @@ Result<Backend> open_backend(const WalletLocation& location, WalletUse use) {
     if (!node) return unexpected{node.error()};
     if (!*node) return server_backend(location, use);
     return node_backend(**std::move(node), location);
-}
-
-Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee& payee) {
-    auto wallet = open_backend(location, use);
-    if (wallet && !payee.doubtful_amount.empty()) {
-        const auto amount = typed_amount(payee.doubtful_amount, (*wallet)->currency());
-        if (!amount) return unexpected{amount.error()};
-    }
-    if (wallet && is_name(payee.address) && (*wallet)->currency()) {
-        const auto members = Members::of(**wallet);
-        const auto address =
-            members ? members->address_of(payee.address) : unexpected{members.error()};
-        if (!address) return unexpected{address.error()};
-        payee.member = std::exchange(payee.address, *address);
-    }
-    if (!wallet || payee.network.empty()) return wallet;
-    const auto genesis = (*wallet)->genesis();
-    if (!genesis) return unexpected{genesis.error()};
-    if (auto fits = check_network(payee.network, *genesis); !fits) return unexpected{fits.error()};
-    return wallet;
 }
 
 // --data may come from the environment, so it is no mistake beside --wallet.

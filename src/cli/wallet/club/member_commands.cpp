@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet members`, `name` and `refund`, on a network with a currency.
+// `bezant wallet members`, `name`, `bar` and `register`, on a network with a currency.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/json.hpp>
 
-#include "cli/wallet/club/members.hpp"
-#include "cli/wallet/payment_state.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
-#include "core/books/order_ids.hpp"
+#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -16,189 +17,301 @@ namespace {
 
 struct MemberFlags {
     WalletLocation location;
-    std::string subject;  ///< a name, or the id of a payment
+    std::string name;
     std::string address;
-    std::optional<std::uint32_t> output;
+    std::string former_name;
+    std::string cash;
+    bool is_new = false;
+    bool has_lost = false;
+    bool has_left = false;
+    bool is_agreed = false;
 };
 
-Result<Backend> open_with_currency(const WalletLocation& location, WalletUse use) {
-    auto wallet = open_backend(location, use);
-    const auto facts = wallet ? (*wallet)->run_facts() : unexpected{wallet.error()};
-    if (!facts) return unexpected{facts.error()};
-    if (facts->currency) return wallet;
-    return unexpected{input_error("members have no lasting address on this network",
-                                  "that needs a club with its own unit; see 'bezant club'")};
-}
-
-/// Returns what each member has yet to pay of her dues, oldest first.
-std::map<std::string, json::array> debts_in(const json::value& requests) {
-    std::map<std::string, json::array> debts;
-    for (const json::value& each : items_of(requests)) {
-        const Amount asked = amount_in(each, "amount").value_or(Amount{});
-        const Amount paid = amount_in(each, "received").value_or(Amount{});
-        if (text_in(each, "member").empty() || text_in(each, "state") == "withdrawn" ||
-            paid >= asked)
-            continue;
-        json::array& own = debts[text_in(each, "member")];
-        own.insert(own.begin(), json::object{{"run", text_in(each, "run")},
-                                             {"note", text_in(each, "note")},
-                                             {"amount", in_json(Amount{asked.value - paid.value})},
-                                             {"link", text_in(each, "link")}});
+/// Adds a member to both forms of the list. Her balance is that of the wallet at which she is paid.
+void add_member(const KnownMember& member, const MemberAccount& account, ClubWallet& club,
+                json::array& list, std::string& text) {
+    const ClubBooks& books = club.treasury().books();
+    const std::string address =
+        member.address ? address_of(*member.address, books.club.prefix) : "";
+    const auto held = member.address ? books.balances.find(*member.address) : books.balances.end();
+    const Amount balance = held == books.balances.end() ? Amount{} : amount_of(held->second);
+    if (member.has_left && balance == Amount{} && account.debts.empty() &&
+        account.credit == Amount{})
+        return;
+    text += fmt::format("{}  {}{}\n", member.shown(), address, member.obstacle);
+    if (member.has_left) text += "    has left the club\n";
+    if (member.is_ambiguous)
+        text += "    cannot be paid by name, because another address has this name, too\n";
+    if (member.address)
+        text += fmt::format("    has {}{}\n", club.money(balance),
+                            member.is_confirmed || !club.treasury().may_enter()
+                                ? ""
+                                : "; the address is not confirmed yet");
+    json::array owes;
+    for (const auto& [request, amount] : account.debts) {
+        owes.push_back({{"run", request.run},
+                        {"note", request.note},
+                        {"amount", in_json(amount)},
+                        {"link", to_text(club.listed(request).link)}});
+        text += fmt::format("    owes {} for {}\n", club.money(amount),
+                            json_text(json::value(request.note)));
     }
-    return debts;
+    if (account.credit > Amount{})
+        text += fmt::format("    has paid {} more than her dues\n", club.money(account.credit));
+    list.push_back({{"name", member.shown()},
+                    {"address", address},
+                    {"owes", std::move(owes)},
+                    {"id", member.id ? to_hex(member.id->view()) : ""},
+                    {"confirmed", member.is_confirmed},
+                    {"left", member.has_left},
+                    {"balance", in_json(balance)},
+                    {"credit", in_json(account.credit)}});
 }
 
 Result<void> list_members(const WalletLocation& location) {
-    const auto wallet = open_with_currency(location, WalletUse::write);
-    if (!wallet) return unexpected{wallet.error()};
-    const auto members = Members::of(**wallet);
-    const auto requests = members ? (*wallet)->requests() : unexpected{members.error()};
-    if (!requests) return unexpected{requests.error()};
-    std::map<std::string, json::array> debts = debts_in(*requests);
-    auto all = members->all();
-    for (const auto& [name, owed] : debts)
-        if (!all.contains(name))
-            all.emplace(name, Members::Member{.obstacle = "has no known address"});
+    const auto opened = open_club(location, WalletUse::write, ClubWallet::Use::list);
+    if (!opened) return unexpected{opened.error()};
+    const Treasury& treasury = opened->club->treasury();
+    std::multimap<std::string, const KnownMember*> sorted;
+    for (const KnownMember& member : treasury.members().all())
+        sorted.emplace(member.shown(), &member);
+    auto accounts = treasury.accounts();
     json::array list;
     std::string text;
-    for (const auto& [name, member] : all) {
-        list.push_back({{"name", name}, {"address", member.address}, {"owes", debts[name]}});
-        text += fmt::format("{}  {}{}\n", name, member.address, member.obstacle);
-        for (const json::value& debt : debts[name]) {
-            text +=
-                fmt::format("    owes {} for {}\n",
-                            money_text(amount_in(debt, "amount").value(), (*wallet)->currency()),
-                            json_text(member_of(debt, "note")));
-        }
-    }
+    for (const auto& [name, member] : sorted)
+        add_member(*member, accounts[member], *opened->club, list, text);
     print_result(location.is_json, list,
                  text.empty() ? "this wallet knows no members; 'bezant wallet vouchers' invites "
                                 "new ones, and 'bezant wallet name' adds others\n"
                               : text);
-    return {};
+    if (treasury.members().has_unread_names())
+        print_warning(
+            "this device cannot read the register's names yet; repeat this command with the "
+            "password");
+    return opened->wallet->check_complete("so payments may be missing");
 }
 
-/// A name belongs to one address, so an earlier address loses it.
-Result<void> name_member(const MemberFlags& flags) {
-    const std::string& name = flags.subject;
-    if (name.empty() || !is_name(name) || !light::check_note(name))
-        return unexpected{usage_error("a name is one short line without # and /",
-                                      "write it first, as in: bezant wallet name Mia ADDRESS")};
-    const auto wallet = open_with_currency(flags.location, WalletUse::write);
-    if (!wallet) return unexpected{wallet.error()};
-    const std::string given = address_or_link(flags.address);
-    const auto is_own = (*wallet)->owns(given);
+/// Reads the address of somebody else's wallet, or a link with it.
+Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) {
+    const std::string given = address_or_link(text);
+    const auto is_own = wallet.owns(given);
     if (!is_own) return unexpected{is_own.error()};
-    const std::string prefix{prefix_of_address(given)};
-    const Address read = address_from_text(given, prefix).value_or(Address{});
-    if (*is_own || read == Address{} || is_kind(read.topic, TopicKind::voucher))
-        return unexpected{
-            input_error("this address is this wallet's own, or that of a voucher",
-                        "ask the member for the one that her wallet shows to receive")};
-    const std::string address = address_of(read.owner, prefix);
-    const auto payees = (*wallet)->payees();
-    if (!payees) return unexpected{payees.error()};
-    for (const json::value& each : items_of(*payees)) {
-        const std::string known = text_in(each, "label");
-        if (text_in(each, "address") == address && known != name && is_name(known))
-            print_warning("this address had the name " + known + ", which it now loses");
-        if (known != name) continue;
-        if (auto freed = (*wallet)->name_payee(text_in(each, "address"), {}); !freed) return freed;
+    const Address read = address_from_text(given, prefix_of_address(given)).value_or(Address{});
+    if (!*is_own && read != Address{} && !is_kind(read.topic, TopicKind::voucher)) return read;
+    return unexpected{input_error("this address is this wallet's own, or that of a voucher",
+                                  "ask for the one that the other wallet shows to receive")};
+}
+
+/// Without the password, or while the signers are away, only this device learns the name.
+Result<void> name_address(const MemberFlags& flags, const MemberName& name,
+                          const OpenClub& opened) {
+    ClubWallet& club = *opened.club;
+    const auto given = foreign_address(flags.address, *opened.wallet);
+    if (!given) return unexpected{given.error()};
+    const std::string prefix = club.treasury().books().club.prefix;
+    bool is_entered = false;
+    if (club.can_enter()) {
+        auto done = club.prepare_entry();
+        if (done) done = club.enter(club.treasury().name_address(name, given->owner, flags.is_new));
+        if (!done && done.error().kind != ErrorKind::environment) return done;
+        if (!done) print_warning(to_text(done.error()));
+        is_entered = done.has_value();
+    } else if (const KnownMember* const holder = club.treasury().members().at(given->owner);
+               holder != nullptr && holder->shown() != name.text()) {
+        print_warning("this address had the name " + holder->shown() + ", which it now loses");
     }
-    if (auto named = (*wallet)->name_payee(address, name); !named) return named;
-    print_result(flags.location.is_json, json::object{{"name", name}, {"address", address}},
-                 fmt::format("{}  {}\n", name, address));
+    const auto labels = club.treasury().label_address(name, given->owner);
+    if (!labels) return unexpected{labels.error()};
+    for (const auto& [owner, label] : *labels)
+        if (auto stored = opened.wallet->name_payee(address_of(owner, prefix), label); !stored)
+            return stored;
+    if (!is_entered && club.treasury().may_enter())
+        print_warning(
+            "only this device knows that, until you run 'bezant wallet register' with the "
+            "password");
+    const std::string address = address_of(given->owner, prefix);
+    print_result(flags.location.is_json, json::object{{"name", name.text()}, {"address", address}},
+                 fmt::format("{}  {}\n", name.text(), address));
     return {};
 }
 
-/// Returns the one row of a payment that another wallet has paid to this one.
-Result<StatementRow> sale_in(const WalletStatement& statement, const MemberFlags& flags) {
-    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
-    WalletStatement rows;
-    std::ranges::copy_if(statement, std::back_inserter(rows), [&](const StatementRow& row) {
-        return row.payment == id && !row.payer.empty() &&
-               (!flags.output || row.output == flags.output);
-    });
-    if (rows.empty() || rows.front().status != PaymentStatus::confirmed)
-        return unexpected{input_error("this wallet has got no confirmed payment with this id",
-                                      "copy the id from 'bezant wallet history'")};
-    if (rows.size() == 1) return rows.front();
-    return unexpected{usage_error("this payment has several sales",
-                                  "choose one with --output, as the statement numbers them")};
+Result<void> name_member(const MemberFlags& flags) {
+    const auto name = MemberName::of(flags.name);
+    if (!name) return unexpected{as_kind(ErrorKind::usage, name.error())};
+    if (flags.address.empty() && flags.former_name.empty() && !flags.has_lost && !flags.has_left)
+        return unexpected{
+            usage_error("no address is named",
+                        "write it after the name, as in: bezant wallet name Mia ADDRESS")};
+    const auto opened = open_club(flags.location, WalletUse::write, ClubWallet::Use::list);
+    if (!opened) return unexpected{opened.error()};
+    if (!flags.address.empty()) return name_address(flags, *name, *opened);
+    ClubWallet& club = *opened->club;
+    if (auto ready = club.prepare_entry(); !ready) return ready;
+    const Treasury& treasury = club.treasury();
+    const KnownMember* const renamed =
+        flags.former_name.empty() ? nullptr : treasury.members().once_called(flags.former_name);
+    const auto member = renamed != nullptr && renamed->name == name->text()
+                            ? renamed
+                            : treasury.members().known(
+                                  flags.former_name.empty() ? name->text() : flags.former_name);
+    if (!member) return unexpected{member.error()};
+    auto change = flags.has_lost   ? treasury.lose_wallet(**member)
+                  : flags.has_left ? treasury.leave(**member)
+                                   : treasury.rename(**member, *name);
+    if (auto done = club.enter(std::move(change)); !done) return done;
+    print_result(flags.location.is_json, json::object{{"name", name->text()}},
+                 "the register has it\n");
+    return {};
 }
 
-Result<void> refund_sale(const MemberFlags& flags) {
-    const auto wallet = open_with_currency(flags.location, WalletUse::pay);
-    const auto statement = wallet ? (*wallet)->statement() : unexpected{wallet.error()};
-    const auto sale = statement ? sale_in(*statement, flags) : unexpected{statement.error()};
-    if (!sale) return unexpected{sale.error()};
-    const std::string prefix{prefix_of_address(sale->payer)};
-    const auto refund =
-        refund_of(address_from_text(sale->payer, prefix).value_or(Address{}).owner,
-                  {address_from_text(sale->address, prefix).value_or(Address{}).topic,
-                   sale->ids.empty() ? OrderId{} : sale->ids.front()});
-    if (!refund)
-        return unexpected{
-            input_error("this is a voucher or a refund, or names no order of its payer",
-                        "ask the payer for her address, and pay that")};
-    const bool is_repeated = used_ids(*statement).contains(refund->id);
-    const std::string note = refund_note(sale->note);
-    const Payout payout{.address = address_of(refund->payee, prefix),
-                        .amount = sale->amount,
-                        .note = light::check_note(note) ? note : refund_note({}),
-                        .id = refund->id};
-    const auto paid = (*wallet)->send_many({&payout, 1}, {}, {}, {});
-    if (!paid) return unexpected{paid.error()};
-    const std::string id = to_hex_reversed(paid->view());
-    print_result(flags.location.is_json,
-                 {{"txid", id}, {"amount", in_json(sale->amount)}, {"repeated", is_repeated}},
-                 fmt::format("{} {} back to {}\npayment {}\n",
-                             money_text(sale->amount, (*wallet)->currency()),
-                             is_repeated ? "has already gone" : "goes",
-                             sale->name.empty() ? sale->payer : sale->name, id));
-    if (!flags.location.is_json) say_finality(**wallet, {&*paid, 1});
+void print_bar(const ClubWallet& club, bool is_json) {
+    const Register& book = club.treasury().book();
+    const std::string& prefix = club.treasury().books().club.prefix;
+    const std::string bar = book.bars.empty() ? "" : address_of(book.bars.back().owner, prefix);
+    std::string text = bar.empty() ? "the register has no wallet of the bar\n"
+                                   : fmt::format("the bar's wallet is {}\n", bar);
+    json::array signs;
+    for (const auto& [address, sign] : book.signs) {
+        if (sign.is_withdrawn) continue;
+        signs.push_back({{"address", address_of(address, prefix)},
+                         {"amount", in_json(sign.record.price)},
+                         {"note", sign.record.note}});
+        text +=
+            fmt::format("{:>16}  {}\n    {}\n",
+                        sign.record.price > Amount{} ? club.money(sign.record.price) : "any amount",
+                        json_text(json::value(sign.record.note)), address_of(address, prefix));
+    }
+    print_result(is_json, {{"address", bar}, {"signs", std::move(signs)}}, text);
+}
+
+Result<void> name_bar(const MemberFlags& flags) {
+    const bool only_lists = flags.address.empty();
+    const auto opened = open_club(flags.location, only_lists ? WalletUse::read : WalletUse::pay,
+                                  only_lists ? ClubWallet::Use::glance : ClubWallet::Use::list);
+    if (!opened) return unexpected{opened.error()};
+    ClubWallet& club = *opened->club;
+    if (!only_lists) {
+        const auto link = looks_like_link(flags.address)
+                              ? light::link_from_text(flags.address)
+                              : light::Link{.server = {}, .address = flags.address};
+        if (!link) return unexpected{link.error()};
+        const auto own = address_from_text(link->address, club.treasury().books().club.prefix);
+        const auto address = own && own->owner == club.treasury().books().club.own
+                                 ? *own
+                                 : foreign_address(link->address, *opened->wallet);
+        if (!address) return unexpected{address.error()};
+        std::optional<SignRecord> sign;
+        if (price_in(address->topic))
+            sign = {address->owner, link->amount.value_or(Amount{}), link->note};
+        if (sign && standing_topic(sign->price, sign->note) != address->topic)
+            return unexpected{input_error("this is not the whole link of a sign",
+                                          "copy it again, and put it in quotes")};
+        auto done = club.prepare_entry();
+        if (done) done = club.enter(club.treasury().name_bar({address->owner, link->name}, sign));
+        if (!done) return done;
+    }
+    print_bar(club, flags.location.is_json);
+    return opened->wallet->check_complete("so signs may be missing");
+}
+
+Result<void> enter_drafts(const MemberFlags& flags) {
+    const auto opened = open_club(flags.location, WalletUse::pay, ClubWallet::Use::decide);
+    if (!opened) return unexpected{opened.error()};
+    ClubWallet& club = *opened->club;
+    const auto cash =
+        flags.cash.empty() ? Amount{} : typed_cents(flags.cash, opened->wallet->currency());
+    if (!cash) return unexpected{cash.error()};
+    if (auto ready = club.prepare_entry(); !ready) return ready;
+    auto change = club.treasury().drafts();
+    if (!change) return unexpected{change.error()};
+    // A register needs an entry to begin, even if that says nothing.
+    if (*cash > Amount{} || !club.treasury().may_enter()) {
+        const auto opening =
+            club.treasury().note_cash(cents_of(*cash), nullptr, "opening sum",
+                                      *cash > Amount{} ? "opening sum" : "no opening sum");
+        if (opening.value().records.empty())
+            print_warning(
+                "the register has an opening sum; correct it with 'bezant wallet cash-box'");
+        change->add(opening.value());
+    }
+    const std::size_t count = change->records.size();
+    if (count > 0 && !flags.is_agreed && !system::is_terminal(system::standard_input)) {
+        say_aside(change->description);
+        return unexpected{usage_error("nothing was entered", "check these lines, and add --yes")};
+    }
+    if (flags.is_agreed) say_aside(change->description);
+    if (auto done = club.enter(
+            change, flags.is_agreed ? ClubWallet::Asking::never : ClubWallet::Asking::at_terminal);
+        !done)
+        return done;
+    print_result(flags.location.is_json, json::object{{"records", count}},
+                 "the register has all that this device knows\n");
     return {};
 }
 
 }  // namespace
 
 Command add_wallet_members(CLI::App& wallet) {
-    CLI::App* app =
-        wallet.add_subcommand("members", "List a club's members, and which dues they owe");
+    CLI::App* app = wallet.add_subcommand(
+        "members", "List a club's members, their balances, and the dues that they owe");
     const auto location = std::make_shared<WalletLocation>();
     add_wallet_location(*app, *location);
     app->footer(
-        "The wallet learns a member's address when she has used her voucher.\nExample: bezant "
-        "wallet members");
+        "A voucher that a member has used proposes her address.\nExample: bezant wallet members");
     return {app, [location] { return exit_code_of(list_members(*location)); }};
 }
 
 Command add_wallet_name(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("name", "Give a member's address a name to pay her by");
+    CLI::App* app = wallet.add_subcommand("name", "Add a member, or change her name or address");
     const auto flags = std::make_shared<MemberFlags>();
-    app->add_option("name", flags->subject,
-                    "The member's name; an address that had this name before loses it")
+    app->add_option("name", flags->name,
+                    "The member's name. A new name for a known address renames its member")
         ->required();
-    app->add_option("address", flags->address, "Her address; or, in quotes, a link with it")
-        ->required();
+    CLI::Option* const address =
+        app->add_option("address", flags->address, "Her address; or, in quotes, a link with it");
+    app->add_flag("--new", flags->is_new,
+                  "She is a new member, although her wallet has used another one's voucher")
+        ->needs(address);
+    CLI::Option* const was =
+        app->add_option("--was", flags->former_name, "Rename the member who has this name")
+            ->option_text("NAME")
+            ->excludes(address);
+    CLI::Option* const lost =
+        app->add_flag("--lost", flags->has_lost,
+                      "She has lost her wallet, so pay her nothing until she has a new address")
+            ->excludes(address, was);
+    app->add_flag("--left", flags->has_left, "She has left the club")->excludes(address, was, lost);
     add_wallet_location(*app, flags->location);
     app->footer("Example: bezant wallet name Mia tbzt1example");
     return {app, [flags] { return exit_code_of(name_member(*flags)); }};
 }
 
-Command add_wallet_refund(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("refund", "Give a payment back to its payer, once");
+Command add_wallet_bar(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand(
+        "bar", "Enter the bar's wallet and a sign in the register, or list them");
     const auto flags = std::make_shared<MemberFlags>();
-    app->add_option("payment", flags->subject, "Id of the payment, as the history shows it")
-        ->required()
-        ->check(allow_payment_id());
-    app->add_option("--output", flags->output,
-                    "Which of its outputs, if it has paid several things")
-        ->option_text("NUMBER")
-        ->check(allow_whole_number(0, UINT32_MAX));
+    app->add_option("sign", flags->address,
+                    "The link of a sign, in quotes; or the address of the bar's wallet");
     add_wallet_location(*app, flags->location);
-    app->footer("Example: bezant wallet refund 65a6…13a4");
-    return {app, [flags] { return exit_code_of(refund_sale(*flags)); }};
+    app->footer(
+        "'bezant wallet withdraw' takes a sign off the list.\nExample: bezant wallet bar "
+        "tbzt1example");
+    return {app, [flags] { return exit_code_of(name_bar(*flags)); }};
+}
+
+Command add_wallet_register(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand(
+        "register", "Enter the names, addresses and dues that only this device knows");
+    const auto flags = std::make_shared<MemberFlags>();
+    app->add_option("--cash", flags->cash, "What the cash box holds when the register begins")
+        ->option_text("AMOUNT")
+        ->check(allow_typed_amount());
+    app->add_flag("--yes", flags->is_agreed, "Do not ask");
+    add_wallet_location(*app, flags->location);
+    app->footer(
+        "This also gives a club of version 0.3.0 its register. A name in it can never be "
+        "erased.\nExample: bezant wallet register --cash 250");
+    return {app, [flags] { return exit_code_of(enter_drafts(*flags)); }};
 }
 
 }  // namespace bezant::cli

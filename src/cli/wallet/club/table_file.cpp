@@ -5,9 +5,9 @@
 #include <set>
 #include "cli/client/secret_input.hpp"
 #include "cli/common/fitted_text.hpp"
-#include "cli/wallet/club/members.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/books/payment_plan.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/text/json.hpp"
@@ -36,12 +36,12 @@ bool is_total_label(std::string text) {
         "total général|somme|合计|总计|总和|";
     text.erase(text.find_last_not_of(": ") + 1);
     if (text.ends_with("：")) text.resize(text.size() - std::string_view{"："}.size());
-    return !text.contains('|') && labels.contains('|' + in_lower_case(text) + '|');
+    return !text.contains('|') && labels.contains('|' + folded(text) + '|');
 }
 
 /// Whether the last row names no address, and has the sum of two or more others.
 bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
-    if (rows.size() < 3 || rows.back().cells[0].empty() || !is_name(rows.back().cells[0]))
+    if (rows.size() < 3 || rows.back().cells[0].empty() || !looks_like_name(rows.back().cells[0]))
         return false;
     Amount sum;
     for (const TableRow& row : rows) {
@@ -99,8 +99,16 @@ Result<Table> table_in(const std::string& text, const Cells& columns,
     }
     if (!table) return table;
     if (currency) drop_money_signs(*table, currency->unit);
-    for (TableRow& row : table->rows)
-        if (row.cells[0].empty() && row.cells.size() > 3) row.cells[0] = row.cells[3];
+    bool has_streets = false;
+    for (TableRow& row : table->rows) {
+        if (row.cells.size() <= 3 || row.cells[3].empty()) continue;
+        const bool is_street = row.cells[0].contains(' ') &&
+                               row.cells[0].find_first_of("0123456789") != std::string::npos &&
+                               looks_like_name(row.cells[0]);
+        if (row.cells[0].empty() || is_street) row.cells[0] = row.cells[3];
+        if (is_street && !std::exchange(has_streets, true))
+            table->remarks.emplace_back("a row with a postal address is paid by its name");
+    }
     return table;
 }
 
@@ -139,14 +147,17 @@ Result<Amount> amount_in_cell(const std::string& cell, const std::optional<Curre
 }
 
 Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Currency>& currency) {
-    const bool is_link = cells[0].find_first_of("#/") != std::string::npos;
+    const bool is_link = looks_like_link(cells[0]);
     auto link =
         is_link ? light::link_from_text(cells[0]) : light::Link{.server = {}, .address = cells[0]};
     if (!link) return link;
     if (link->address.empty())
         return unexpected{input_error("this row has no address", "add one, or remove the row")};
-    if (currency && !is_link && is_name(link->address))
-        link->name = std::exchange(link->address, {});
+    if (currency && !is_link && looks_like_name(link->address)) {
+        const auto name = MemberName::of(std::exchange(link->address, {}));
+        if (!name) return unexpected{name.error()};
+        link->name = name->text();
+    }
     link->address = in_lower_case(link->address);
     if (!cells[2].empty()) link->note = cells[2];
     if (auto plain = light::check_note(link->note); !plain) return unexpected{plain.error()};
@@ -173,15 +184,13 @@ Result<std::vector<ListedRow>> read_payees(const std::string& path,
 
 Result<std::vector<ListedRow>> read_members(const std::string& path, std::optional<Amount> amount,
                                             const std::optional<Currency>& currency) {
-    constexpr std::size_t name_bytes_max = 100;
     std::set<std::string> names;
     return read_rows(
         path, {"name", "amount"}, currency, [&](const Cells& cells) -> Result<light::Link> {
-            const std::string& name = cells[0];
-            if (name.empty() || name.size() > name_bytes_max || !light::check_note(name))
-                return unexpected{input_error("this row has no plain name of 1 to 100 bytes",
-                                              "correct it, or remove the row")};
-            if (!names.insert(name).second)
+            const auto read = MemberName::of(cells[0]);
+            if (!read) return unexpected{read.error()};
+            const std::string& name = read->text();
+            if (!names.insert(read->key()).second)
                 return unexpected{
                     input_error(name + " is in the list twice", "give each a name of her own")};
             if (names.size() > payees_max)

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/members.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "core/base/hex.hpp"
@@ -22,18 +22,17 @@ PublicKeyHash owner_in(const std::string& address) {
 }
 
 /// Gives each row that has only a member's name her address.
-Result<void> find_members(std::vector<ListedRow>& rows, WalletBackend& wallet) {
-    const auto is_by_name = [](const ListedRow& row) { return !row.member.empty(); };
-    if (std::ranges::none_of(rows, is_by_name)) return {};
-    const auto members = Members::of(wallet);
-    if (!members) return unexpected{members.error()};
+Result<void> find_members(std::vector<ListedRow>& rows, ClubWallet& club) {
+    std::vector<const KnownMember*> members;
     for (ListedRow& row : rows) {
-        if (!is_by_name(row)) continue;
-        const auto address = members->address_of(row.member);
-        if (!address) return row.refusal(address.error().what, address.error().advice);
-        row.link.address = *address;
+        if (row.member.empty()) continue;
+        const auto member = club.treasury().members().payee(row.member);
+        if (!member) return row.refusal(member.error().what, member.error().advice);
+        row.link.address =
+            address_of((*member)->address.value(), club.treasury().books().club.prefix);
+        members.push_back(*member);
     }
-    return {};
+    return club.confirm_addresses(members);
 }
 
 /// Returns the rows that pay others. Their addresses and networks are then checked.
@@ -79,15 +78,18 @@ Payout payout_of(const ListedRow& row) {
 
 /// Compares the rows with the wallet's statement as it is now.
 Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& wallet,
-                            const RunTerms& run) {
-    const auto statement = wallet.statement();
+                            ClubWallet* club, const RunTerms& run) {
+    if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
+        return unexpected{settled.error()};
+    const auto statement = club != nullptr ? club->statement() : wallet.statement();
     if (!statement) return unexpected{statement.error()};
     const auto facts = wallet.run_facts();
     if (!facts) return unexpected{facts.error()};
     std::vector<ListedPayout> table;
     table.reserve(rows.size());
     for (const ListedRow& row : rows) table.push_back({row.where, payout_of(row)});
-    return plan_table(table, *statement, run, *facts);
+    return club != nullptr ? club->treasury().plan_rows(table, *statement, run, *facts)
+                           : plan_table(table, *statement, run, *facts);
 }
 
 /// With its references, a row takes up to three times the room. The rows of one payee then stay in
@@ -99,6 +101,28 @@ std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     std::size_t count = most;
     while (count > 0 && owner_in(rest[count - 1].address) == owner_in(rest[most].address)) --count;
     return count == 0 ? most : count;
+}
+
+Result<void> confirm_plan(const TablePlan& plan, WalletBackend& wallet,
+                          const std::function<Result<TablePlan>()>& replan) {
+    if (plan.twin) {
+        const std::string run = plan.twin->run.empty()
+                                    ? "another run"
+                                    : "the run " + json_text(json::value(plan.twin->run));
+        if (auto agreed = ask_despite(
+                fmt::format("{} has paid exactly these rows on {} UTC", run, plan.twin->time),
+                "Is this a new run?");
+            !agreed)
+            return agreed;
+    }
+    if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
+    if (auto unlocked = wallet.unlock(); !unlocked) return unlocked;
+    // Another device may have paid while the user has read and typed.
+    const auto now = replan();
+    if (!now) return unexpected{now.error()};
+    if (now->identities == plan.identities && now->ids == plan.ids) return {};
+    return unexpected{
+        environment_error("the wallet's payments have changed meanwhile", "repeat this command")};
 }
 
 Result<std::vector<TransactionId>> pay_in_parts(std::span<const Payout> payouts,
@@ -140,10 +164,14 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     if (!all) return unexpected{all.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
-    if (auto found = find_members(*all, wallet); !found) return found;
+    const auto club =
+        currency ? ClubWallet::open(wallet, flags.location, ClubWallet::Use::decide) : nullptr;
+    if (!club) return unexpected{club.error()};
+    if (auto found = currency ? find_members(*all, **club) : Result<void>{}; !found) return found;
     const auto rows = foreign_rows(*all, wallet);
     if (!rows) return unexpected{rows.error()};
-    const auto plan = plan_rows(*rows, wallet, run);
+    const auto replan = [&] { return plan_rows(*rows, wallet, club->get(), run); };
+    const auto plan = replan();
     if (!plan) return unexpected{plan.error()};
     std::vector<Payout> payouts;
     bool is_epoch_unknown = false;
@@ -158,16 +186,9 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
                                             payouts.size(), all->size());
     say_aside(fmt::format("{}paying {}\n", plan->remarks, summary));
-    if (!payouts.empty()) {
-        if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
-        if (auto unlocked = wallet.unlock(); !unlocked) return unlocked;
-        // Another device may have paid while the user has read and typed.
-        const auto now = plan_rows(*rows, wallet, run);
-        if (!now) return unexpected{now.error()};
-        if (now->identities != plan->identities || now->ids != plan->ids)
-            return unexpected{environment_error("the wallet's payments have changed meanwhile",
-                                                "repeat this command")};
-    }
+    if (auto agreed = payouts.empty() ? Result<void>{} : confirm_plan(*plan, wallet, replan);
+        !agreed)
+        return agreed;
     const auto ids = pay_in_parts(payouts, *plan, wallet, flags, run);
     if (!ids) return unexpected{ids.error()};
     json::array txids;

@@ -4,9 +4,10 @@
 #include <thread>
 #include "cli/common/fitted_text.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
-#include "cli/wallet/club/voucher_server.hpp"
+#include "cli/wallet/club/wallet_server.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
@@ -38,13 +39,23 @@ struct Issuer {
     light::Link invitation;
     std::string prefix;  ///< of addresses
     std::optional<Currency> currency;
+    std::unique_ptr<ClubWallet> club;  ///< null without a currency
+    std::vector<VoucherOrder> orders{};
+
+    Result<WalletStatement> history() const {
+        if (!club) return wallet->statement();
+        if (auto settled = club->settle(); !settled) return unexpected{settled.error()};
+        return club->treasury().with_history(club->statement());
+    }
 
     /// Reads the statement until no payment for a voucher, or back from one, is pending.
     Result<void> settle() {
         for (int tries = 1;; ++tries) {
-            const auto rows = wallet->statement();
+            const auto rows = history();
             if (!rows) return unexpected{rows.error()};
-            if (auto known = book.read(*rows); !known || !book.has_pending()) return known;
+            auto known = book.read(*rows);
+            book.recognise(orders);
+            if (!known || !book.has_pending()) return known;
             if (tries == 2)
                 fmt::print(stderr, "waiting for a block; after Ctrl+C, repeat this command\n");
             std::this_thread::sleep_for(std::chrono::seconds{std::min(tries, 3)});
@@ -68,15 +79,42 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto invitation = (*wallet)->invitation();
     if (!invitation) return unexpected{invitation.error()};
-    const auto seed = (*wallet)->seed();
-    if (!seed) return unexpected{seed.error()};
     const std::string prefix = network_of(location.wallet, *file).address_prefix;
     const auto facts = (*wallet)->run_facts();
     if (!facts) return unexpected{facts.error()};
-    Issuer issuer{*std::move(wallet), VoucherBook{*seed, prefix, facts->currency}, *invitation,
-                  prefix, facts->currency};
+    auto club =
+        facts->currency ? ClubWallet::open(**wallet, location, ClubWallet::Use::decide) : nullptr;
+    if (!club) return unexpected{club.error()};
+    const auto seed = *club ? (*club)->unlock() : (*wallet)->seed();
+    if (!seed) return unexpected{seed.error()};
+    Issuer issuer{*std::move(wallet), VoucherBook{*seed, prefix, facts->currency},
+                  *invitation,        prefix,
+                  facts->currency,    *std::move(club)};
+    if (issuer.club) issuer.book.inherit(issuer.club->keys().vouchers);
     if (auto known = issuer.settle(); !known) return unexpected{known.error()};
     return issuer;
+}
+
+/// Gives each row of a list its member's present name, and her id. `may_repeat` takes a name that a
+/// member had earlier for that of a new one.
+Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
+    std::set<MemberId> ids;
+    for (const ListedRow& row : rows) {
+        VoucherOrder& order =
+            issuer.orders.emplace_back(row.where, row.link.name, row.link.amount.value());
+        if (!issuer.club) continue;
+        const Treasury& treasury = issuer.club->treasury();
+        const auto member = treasury.members().find(order.name);
+        if (!member && !may_repeat)
+            return row.refusal(member.error().what,
+                               member.error().advice + " or, for another person, add --again");
+        if (member.value_or(nullptr) != nullptr) order.name = (*member)->shown();
+        order.member = treasury.member_id(MemberName::of(row.link.name).value());
+        if (!ids.insert(order.member).second)
+            return row.refusal(order.name + " is in the list twice", "remove one row");
+    }
+    issuer.book.recognise(issuer.orders);
+    return {};
 }
 
 /// Lists all orders, and pays for the `unfunded` ones.
@@ -94,6 +132,11 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
                money_text(sum, issuer.currency));
     if (unfunded.empty()) return {};
     if (auto agreed = ask_to_go_on("Pay for them?"); !agreed) return agreed;
+    if (issuer.club && issuer.club->treasury().may_enter())
+        if (auto entered = issuer.club->enter(issuer.club->treasury().admit(orders),
+                                              ClubWallet::Asking::never);
+            !entered)
+            return entered;
     const auto paid = issuer.wallet->send_many(
         issuer.book.payouts_for(unfunded, system::random_bytes<PublicKeyHash>()), fee,
         issuer.book.next_idempotency_key(), {});
@@ -120,7 +163,7 @@ Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
         if (made == nullptr)
             return unexpected{Error{order.where, "the payment for this voucher has failed",
                                     "repeat this command"}};
-        links.push_back(issuer.link_of(*made));
+        if (made->has_secret()) links.push_back(issuer.link_of(*made));
     }
     if (auto written = write_sheet(sheet, links, issuer.currency); !written)
         return repeatable(written.error());
@@ -139,9 +182,8 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     auto issuer = open_issuer(flags.location);
     if (!issuer) return unexpected{issuer.error()};
     if (auto usable = check_server_of_sheet(issuer->invitation.server); !usable) return usable;
-    std::vector<VoucherOrder> orders;
-    for (const ListedRow& row : *rows)
-        orders.push_back({row.where, row.link.name, row.link.amount.value()});
+    if (auto taken = take_orders(*issuer, *rows, flags.may_repeat); !taken) return taken;
+    const std::vector<VoucherOrder>& orders = issuer->orders;
     const auto unfunded = issuer->book.unfunded(orders, flags.may_repeat);
     if (!unfunded) return unexpected{unfunded.error()};
     if (auto funded = fund_vouchers(*issuer, orders, *unfunded, flags.fee); !funded) return funded;
@@ -162,28 +204,30 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
 using Taking = std::function<Transaction(const Voucher&, Amount, const OrderId&)>;
 
 /// Takes back all other coins at the addresses of the wallet's vouchers: somebody has mistaken
-/// those for a member's. Returns their sum. Each payment is signed for the coin that the server
-/// reports, so a false report only makes it invalid.
-Result<Amount> take_misdirected(const VoucherBook& book, const VoucherServer& server,
-                                const Taking& taking) {
+/// those for a member's. Returns their sum.
+Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
+                                const WalletServer& server, const Taking& taking) {
+    const VoucherBook& book = issuer.book;
     std::map<PublicKeyHash, Voucher> by_owner;
     std::vector<PublicKeyHash> owners;
     for (const IssuedVoucher& each : book.all())
-        by_owner[owners.emplace_back(voucher_owner(each.voucher.secret))] = each.voucher;
-    const auto payments = server.payments_of(owners);
-    if (!payments) return unexpected{payments.error()};
+        if (each.has_secret())
+            by_owner[owners.emplace_back(voucher_owner(each.voucher.secret))] = each.voucher;
+    const auto tip = issuer.wallet->known_block_from(Height{UINT32_MAX});
+    const auto fetched =
+        tip ? server.payments_of(owners, {Height{0}, genesis}, *tip) : unexpected{tip.error()};
+    if (!fetched) return unexpected{fetched.error()};
     std::map<OutPoint, Output> coins;
-    for (const light::ProvenPayment& each : *payments) {
+    for (const ChainPayment& each : fetched->payments) {
         const std::vector<Output>& outputs = each.transaction.outputs;
-        for (OutPoint coin{transaction_id(each.transaction), 0}; coin.index < outputs.size();
-             ++coin.index) {
+        for (OutPoint coin{each.id, 0}; coin.index < outputs.size(); ++coin.index) {
             const auto voucher = by_owner.find(outputs[coin.index].owner);
             if (voucher != by_owner.end() && voucher->second.coin != coin &&
                 outputs[coin.index].amount.value > 2 * book.reserve().value)
                 coins[coin] = outputs[coin.index];
         }
     }
-    for (const light::ProvenPayment& each : *payments)
+    for (const ChainPayment& each : fetched->payments)
         for (const Input& input : each.transaction.inputs) coins.erase(input.previous);
     Amount sum;
     for (const auto& [coin, output] : coins) {
@@ -223,7 +267,9 @@ Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
     for (const std::string& word : flags.chosen) {
         const IssuedVoucher* found = word.empty() ? nullptr : book.named(word);
         for (const IssuedVoucher& each : book.issued())
-            if (found == nullptr && std::to_string(each.number) == word) found = &each;
+            if (found == nullptr && (std::to_string(each.number) == word ||
+                                     (!word.empty() && folded(each.name) == folded(word))))
+                found = &each;
         if (found == nullptr)
             return unexpected{
                 input_error(fmt::format("there is no voucher '{}', or it was taken back", word),
@@ -254,14 +300,16 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     const auto address = issuer->wallet->new_address("voucher taken back");
     if (!address) return unexpected{address.error()};
     const Address payee = address_from_text(*address, issuer->prefix).value();
-    const VoucherServer server{issuer->invitation.server, *genesis, *issuer->wallet};
+    const WalletServer server{issuer->invitation.server, *genesis};
     const auto taking = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
         return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis, id);
     };
-    for (const IssuedVoucher& each : *chosen)
+    for (const IssuedVoucher& each : *chosen) {
+        if (!each.has_secret()) continue;
         if (const auto outcome = server.redeem(taking(each.voucher, each.amount, {})); !outcome)
             return unexpected{outcome.error()};
-    const auto misdirected = take_misdirected(issuer->book, server, taking);
+    }
+    const auto misdirected = take_misdirected(*issuer, *genesis, server, taking);
     if (!misdirected) return unexpected{misdirected.error()};
     if (*misdirected > Amount{} || flags.is_only_misdirected)
         say_aside(fmt::format(
@@ -298,7 +346,7 @@ Result<void> redeem_voucher(const WalletLocation& location, const std::string& t
     const auto payee = redeeming_address(**wallet);
     if (!payee) return unexpected{payee.error()};
     const std::string own_server = (*wallet)->invitation().value_or(light::Link{}).server;
-    const VoucherServer server{own_server.empty() ? link->server : own_server, *genesis, **wallet};
+    const WalletServer server{own_server.empty() ? link->server : own_server, *genesis};
     const Transaction payment = redemption_of(*link->voucher, *link->amount, *payee, 0, *genesis);
     const auto outcome = server.redeem(payment);
     if (!outcome) return unexpected{outcome.error()};

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/hex.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/books/statement.hpp"
 #include "core/text/table.hpp"
 
@@ -58,22 +60,31 @@ RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& r
     return terms;
 }
 
+std::string key_of_dues(const MemberId& member, const std::string& note, const std::string& run) {
+    return fmt::format("charge\n{}\n{}\n{}", to_hex(member.view()), likeness_of(run_spelling(note)),
+                       likeness_of(run_spelling(run)));
+}
+
+std::string title_of_dues(const RequestReport& request) {
+    const std::string ending = terms_of({{}, request.member, {}}, {}, {request.run}).note;
+    return request.note.ends_with(ending)
+               ? request.note.substr(0, request.note.size() - ending.size())
+               : "Dues";
+}
+
 Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,
                            const std::string& note, const RunTerms& run, const RunFacts& facts) {
-    if (facts.currency && run.name.empty())
-        return unexpected{usage_error("on this network, each list of dues needs the name of a run",
-                                      "add one, such as --run June")};
     std::multimap<std::string, std::size_t> positions;
     for (std::size_t i = known.size(); i > 0; --i)
-        positions.emplace(likeness_of(known[i - 1].note), i - 1);
+        positions.emplace(likeness_of(run_spelling(known[i - 1].note)), i - 1);
     // Only the name of a run may be spelt in another way: Müller is not Möller.
     const auto find = [&](const Due& due) {
         const std::string wanted = terms_of(due, note, run).note;
-        const auto [first, end] = positions.equal_range(likeness_of(wanted));
+        const auto [first, end] = positions.equal_range(likeness_of(run_spelling(wanted)));
         const auto found = std::find_if(first, end, [&](const auto& each) {
-            const std::string& text = known[each.second].note;
-            return run.name.empty() ? text == wanted
-                                    : text.ends_with(fmt::format(": {}", due.member));
+            const std::string text = decomposed(known[each.second].note);
+            return run.name.empty() ? text == decomposed(wanted)
+                                    : text.ends_with(": " + decomposed(due.member));
         });
         return found == end ? positions.end() : found;
     };

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/books/club/run.hpp"
+#include "core/books/order_ids.hpp"
 #include "core/books/user_wallet.hpp"
 
 namespace bezant {
@@ -33,6 +34,14 @@ struct KnownRequest {
 /// each device, and the member's wallet pays them once.
 [[nodiscard]] RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run,
                                     bool has_currency = false);
+
+/// Returns the key of the dues of a register's member. It does not reveal her name.
+[[nodiscard]] std::string key_of_dues(const MemberId& member, const std::string& note,
+                                      const std::string& run);
+
+/// Returns the note of a request for dues without its run and member. If the owner has changed that
+/// text, it may have a name anywhere, and must not become public; the result is then "Dues".
+[[nodiscard]] std::string title_of_dues(const RequestReport& request);
 
 struct DuesPlan {
     /// For each row the position of the known request that it keeps; nothing if it needs a new one.

@@ -9,6 +9,7 @@
 
 #include <set>
 #include "core/base/hex.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/currency.hpp"
@@ -35,10 +36,13 @@ EarlierPayouts::key_type key_of(const std::string& address, Amount amount, const
 /// payment and its repeat from both being confirmed.
 EarlierPayouts earlier_payouts(const WalletStatement& statement, const std::string& run,
                                const RunFacts& facts) {
-    const std::string name = likeness_of(run);
+    const std::string spelling = run_spelling(run);
+    const std::string name = likeness_of(spelling);
+    // The ids of 0.3.0 follow from the name as it was typed.
     const auto is_in_run = [&](const StatementRow& row) {
-        if (!facts.currency) return likeness_of(row.run) == name;
-        return !row.ids.empty() && is_of_run(row.ids.front(), run);
+        if (!row.run.empty() && likeness_of(run_spelling(row.run)) == name) return true;
+        return !row.ids.empty() && (is_of_run(row.ids.front(), spelling) ||
+                                    (row.run.empty() && is_of_run(row.ids.front(), run)));
     };
     EarlierPayouts earlier;
     // Of equal ones, the newest comes first.
@@ -56,7 +60,10 @@ EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPa
     // With a currency, a payout whose note this device lacks may be that of any row.
     for (const std::string& note : {likeness_of(payout.note), std::string{}}) {
         const auto found = std::find_if(first, end, [&](const auto& each) {
-            return !facts.currency || likeness_of(each.second->note) == note;
+            const StatementRow& paid = *each.second;
+            if (!facts.currency) return true;
+            return likeness_of(paid.note) == note &&
+                   (note == likeness_of(payout.note) || paid.run.empty());
         });
         if (found != end) return found;
     }
@@ -77,7 +84,7 @@ std::vector<OrderId> ids_of_unpaid(std::span<const ListedPayout> table, const Ta
         const std::string_view prefix = prefix_of_address(payout.address);
         rows.push_back({payout.amount, address_from_text(payout.address, prefix).value().owner});
     }
-    return ids_of_rows(run, rows, used_ids(statement));
+    return ids_of_rows(run_spelling(run), rows, used_ids(statement));
 }
 
 /// Refuses an unpaid row that may be an edit of one that was paid. If it `may_repeat`, only a row
@@ -171,6 +178,29 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
     return check_nameless_payouts(table, plan, all, facts);
 }
 
+/// Returns a row of a recent run that has paid exactly these payees these amounts; nothing if there
+/// is none, or if a part of the table is paid.
+std::optional<StatementRow> twin_of(std::span<const ListedPayout> table, const TablePlan& plan,
+                                    const WalletStatement& statement, const RunFacts& facts) {
+    constexpr std::size_t run_id_bytes = 8;
+    using Rows = std::multiset<std::pair<std::string, Amount>>;
+    if (plan.rows.size() < table.size()) return std::nullopt;
+    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
+    std::map<std::string, std::pair<Rows, const StatementRow*>> runs;
+    for (const StatementRow& row : statement) {
+        if (!row.is_outgoing || has_failed(row.status) || row.time < recent) continue;
+        auto& [rows, newest] =
+            runs[row.ids.empty() ? row.run : to_hex(row.ids.front().view().first(run_id_bytes))];
+        rows.emplace(row.address, row.amount);
+        newest = &row;
+    }
+    Rows wanted;
+    for (const ListedPayout& each : table) wanted.emplace(each.payout.address, each.payout.amount);
+    for (const auto& [name, run] : runs)
+        if (!name.empty() && run.first == wanted) return *run.second;
+    return std::nullopt;
+}
+
 Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPayouts& unmatched,
                            bool may_repeat, const RunFacts& facts, const TablePlan& plan) {
     if (!facts.has_undone_blocks) return check_novelty(table, plan, unmatched, may_repeat, facts);
@@ -212,8 +242,10 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
             if (paid.time < earliest && (run.name.empty() || !facts.has_signed_blocks))
                 return unexpected{error_of_old_match(where, paid, run)};
+            const bool is_blind = paid.note.empty() && !payout.note.empty();
             plan.remarks +=
-                fmt::format("{}: paid on {}, {}\n", where, paid.time, status_text(paid));
+                fmt::format("{}: paid on {}, {}{}\n", where, paid.time, status_text(paid),
+                            is_blind ? "; this device cannot see with which note" : "");
             earlier.erase(found);
             continue;
         }
@@ -230,6 +262,7 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                              ? check_unnamed(table, earlier, run.may_repeat, facts, plan)
                              : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
+    plan.twin = twin_of(table, plan, statement, facts);
     if (facts.currency) plan.ids = ids_of_unpaid(table, plan, statement, run.name);
     if (facts.has_undone_blocks && !facts.currency)
         plan.remarks +=

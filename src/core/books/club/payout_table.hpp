@@ -37,6 +37,9 @@ struct TablePlan {
     std::vector<OrderId> ids;  ///< of each, on a network with a currency
     Amount sum;
     std::string remarks;  ///< lines about rows that are skipped or in the table twice
+    /// A payout of another run of the last 20 days that equals the whole table. A person should
+    /// confirm that she has not just named that run in another way.
+    std::optional<StatementRow> twin{};
 
     /// Returns the idempotency key for paying `count` of these rows, from the one at `first`.
     [[nodiscard]] std::string idempotency_key(std::size_t first, std::size_t count) const;

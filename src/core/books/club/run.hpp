@@ -36,7 +36,7 @@ struct RunFacts {
 
 /// What the treasurer has said about a run.
 struct RunTerms {
-    std::string name{};  ///< empty for none; names of the same `likeness_of` are one
+    std::string name{};  ///< empty for none; case, accents and most spaces do not count
     /// Rows that only resemble paid ones are paid, too.
     bool may_repeat = false;
 

@@ -17,23 +17,10 @@ PublicKeyHash payer_of(const PaymentFacts& payment) {
     return public_key_hash(payment.transaction.inputs.front().public_key);
 }
 
-/// Returns the addresses, with their topics, that the wallet's refunds have paid.
-std::set<Address> refunded_by(const WalletBooks& books) {
-    std::set<Address> refunded;
-    for (const PaymentFacts* payment : books.own_payments()) {
-        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
-            const Address payee = address_paid_by(payment->transaction, i);
-            if (is_kind(payee.topic, TopicKind::refund) && !has_failed(books.status_of(payment)))
-                refunded.insert(payee);
-        }
-    }
-    return refunded;
-}
-
 class TillReader {
 public:
     TillReader(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records)
-        : books_(books), keyring_(keyring), records_(records), refunded_(refunded_by(books)) {}
+        : books_(books), keyring_(keyring), records_(records) {}
 
     /// Returns the sales of a payment, without their notes. Its outputs to one code are one sale.
     [[nodiscard]] std::vector<Sale> sales_in(const PaymentFacts& payment) const {
@@ -51,13 +38,14 @@ public:
                 add(sales.back().amount, amount);
                 continue;
             }
+            const Amount refunded = refund_for(payment, i, books_).value_or(Refund{}).earlier;
             sales.push_back({&payment,
                              i,
                              amount,
                              *price,
                              {},
                              unix_seconds(payment.seen_at),
-                             is_refunded(payment, i)});
+                             std::min(refunded, amount)});
         }
         return sales;
     }
@@ -88,16 +76,9 @@ private:
         return request.amount;
     }
 
-    [[nodiscard]] bool is_refunded(const PaymentFacts& payment, std::size_t output) const {
-        if (refunded_.empty()) return false;
-        const std::vector<OrderId> ids = ids_after(payment.transaction, output);
-        return !ids.empty() && refunded_.contains({payer_of(payment), refund_topic(ids.front())});
-    }
-
     const WalletBooks& books_;
     const keys::Keyring& keyring_;
     const WalletRecords& records_;
-    std::set<Address> refunded_;
 };
 
 std::optional<Duration> clock_error_of(const PaymentFacts& payment, const Sighting& block) {
@@ -121,11 +102,11 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
             if (block != nullptr && !std::exchange(has_confirmed, true) &&
                 sale.time >= days.yesterday)
                 till.clock_error = clock_error_of(*payment, *block);
-            if (block != nullptr && !sale.is_refunded && sale.time >= days.yesterday &&
+            if (block != nullptr && !sale.is_refunded() && sale.time >= days.yesterday &&
                 books.next_height().value - block->height.value >= confirmations_min) {
                 DayTotal& day = sale.time >= days.today ? till.today : till.yesterday;
                 ++day.count;
-                add(day.sum, sale.amount);
+                add(day.sum, Amount{sale.amount.value - sale.refunded.value});
             }
             if (till.newest.size() == listed_max ||
                 (block == nullptr && !books.ledger().holds(payment->id)))
@@ -138,12 +119,21 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
     return till;
 }
 
-std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output) {
+std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
+                                 const WalletBooks& books) {
     const Transaction& sale = payment.transaction;
     if (output + 1 >= sale.outputs.size() || is_reference(sale, output) ||
         !is_reference(sale, output + 1))
         return std::nullopt;
-    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]));
+    const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
+        const PaymentFacts* const refund = books.payment_with(id);
+        if (refund == nullptr) return std::nullopt;
+        const Transaction& paying = refund->transaction;
+        for (std::size_t i = 0; i < paying.outputs.size(); ++i)
+            if (std::ranges::count(ids_after(paying, i), id) > 0) return paying.outputs[i].amount;
+        return Amount{};
+    };
+    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]), paid_under);
 }
 
 // The topic lacks the first byte of the id, so all 256 are tried.

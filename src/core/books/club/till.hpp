@@ -25,13 +25,15 @@ struct Sale {
     /// When it was made, in seconds since 1970. That is its block's time, unless the wallet knows
     /// better (PaymentFacts::seen_at).
     std::int64_t time = 0;
-    bool is_refunded = false;  ///< by a payment that has not failed
+    Amount refunded{};  ///< by payments that have not failed
     /// This device has standing codes, and this is none of them. A payer can make up such a code,
     /// with any price.
     bool is_foreign = false;
+
+    [[nodiscard]] bool is_refunded() const { return refunded == amount; }
 };
 
-/// The confirmed sales of one day that were not refunded.
+/// The confirmed sales of one day, less their refunds.
 struct DayTotal {
     std::size_t count = 0;
     Amount sum;
@@ -53,12 +55,13 @@ struct Till {
 };
 
 /// Returns the till with at most `listed_max` sales. Undone and failed payments are no sales. It
-/// reads the history back to yesterday, and the wallet's own payments.
+/// reads the history back to yesterday.
 [[nodiscard]] Till till_of(const WalletBooks& books, const keys::Keyring& keyring,
                            const WalletRecords& records, TillDays days, std::size_t listed_max);
 
-/// Returns the refund of an output that another wallet has paid; see `refund_of`.
-[[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output);
+/// Returns the next refund of an output that another wallet has paid; see `refund_of`.
+[[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
+                                               const WalletBooks& books);
 
 /// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
 /// come from the payee of that purchase.

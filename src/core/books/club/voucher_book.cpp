@@ -8,6 +8,7 @@
 
 #include <set>
 #include "core/base/hex.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
@@ -29,7 +30,7 @@ const StatementRow* return_of(const IssuedVoucher& issued, std::string_view addr
     const Amount least{issued.amount.value / 100 * 99};
     for (auto [each, end] = income.equal_range(address); each != end; ++each) {
         const StatementRow& row = *each->second;
-        if (row.is_counted && row.amount >= least &&
+        if ((row.is_counted || row.status == PaymentStatus::confirmed) && row.amount >= least &&
             (row.coin.empty() || row.coin == coin_text(issued.voucher.coin)))
             return &row;
     }
@@ -62,8 +63,12 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
             if (!currency_) continue;
         }
         if (!row.is_outgoing || !row.output || row.amount <= reserve()) continue;
-        const Voucher::Secret secret = voucher_secret(seed_, salt, index);
-        if (paid.owner != voucher_owner(secret)) continue;
+        // Only the rows of a former treasurer are confirmed without counting.
+        const bool is_inherited = row.status == PaymentStatus::confirmed && !row.is_counted;
+        if (currency_ && !is_kind(paid.topic, TopicKind::voucher)) continue;
+        const Voucher::Secret secret =
+            is_inherited ? inherited_[paid.owner] : voucher_secret(seed_, salt, index);
+        if (!is_inherited && paid.owner != voucher_owner(secret)) continue;
         if (++index == 1) ++payments_;
         if (row.is_stuck) return unexpected{error_of_stuck(row)};
         if (row.status == PaymentStatus::waiting) has_pending_ = true;
@@ -73,7 +78,8 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
                         .voucher = {secret, {row.payment, *row.output}},
                         .amount = Amount{row.amount.value - reserve().value},
                         .name = has_name ? row.note.substr(voucher_note.size()) : "",
-                        .time = row.time});
+                        .time = row.time,
+                        .id = row.ids.empty() ? OrderId{} : row.ids.front()});
         const auto* const back = return_of(all_.back(), address_of(paid.owner, prefix_), income);
         if (back == nullptr) issued_.push_back(all_.back());
         if (back != nullptr && back->status != PaymentStatus::confirmed) has_pending_ = true;
@@ -82,8 +88,27 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
     return {};
 }
 
+void VoucherBook::recognise(std::span<const VoucherOrder> orders) {
+    constexpr std::uint16_t numbers_max = 8;
+    if (!currency_) return;
+    std::map<OrderId, std::string> names;
+    for (const VoucherOrder& order : orders) {
+        for (std::uint16_t number = 0; number < numbers_max; ++number)
+            for (const OrderId& id :
+                 {id_of_voucher(order.member, number), released_id_of_voucher(order.name, number),
+                  released_id_of_voucher(decomposed(order.name), number)})
+                names[id] = order.name;
+    }
+    for (IssuedVoucher& each : issued_)
+        if (names.contains(each.id) && (each.name.empty() || member_in(each.id)))
+            each.name = names[each.id];
+}
+
 const IssuedVoucher* VoucherBook::named(std::string_view name) const {
-    const auto found = std::ranges::find(issued_, name, &IssuedVoucher::name);
+    auto found = std::ranges::find(issued_, name, &IssuedVoucher::name);
+    if (found == issued_.end())
+        found = std::ranges::find(issued_, decomposed(name),
+                                  [](const IssuedVoucher& each) { return decomposed(each.name); });
     return found == issued_.end() ? nullptr : &*found;
 }
 
@@ -92,7 +117,7 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
     std::map<std::string, std::string> unlisted;  // names by their likeness
     for (const IssuedVoucher& each : issued_)
         if (std::ranges::count(orders, each.name, &VoucherOrder::name) == 0)
-            unlisted[likeness_of(each.name)] = each.name;
+            unlisted[likeness_of(folded(each.name))] = each.name;
     std::vector<VoucherOrder> open;
     for (const VoucherOrder& order : orders) {
         const auto refusal = [&](std::string what, std::string advice) {
@@ -108,7 +133,7 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
                                        money_text(old->amount, currency_)),
                            "take that back, or give the second one another name");
         }
-        if (const auto like = unlisted.find(likeness_of(order.name));
+        if (const auto like = unlisted.find(likeness_of(folded(order.name)));
             like != unlisted.end() && !may_repeat)
             return refusal(like->second + " has got a voucher, with this name in another spelling",
                            "remove the row or, for another person, add --again");
@@ -134,8 +159,8 @@ std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> order
         payouts.push_back({address_of(Address{voucher_owner(secret), topic}, prefix_), amount,
                            std::string{voucher_note} + orders[index].name});
         std::optional<OrderId>& id = payouts.back().id;
-        for (std::uint32_t number = 0; currency_ && (!id || used_ids_.contains(*id)); ++number)
-            id = id_of_voucher(orders[index].name, number);
+        for (std::uint16_t number = 0; currency_ && (!id || used_ids_.contains(*id)); ++number)
+            id = id_of_voucher(orders[index].member, number);
     }
     return payouts;
 }

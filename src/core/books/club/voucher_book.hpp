@@ -7,6 +7,7 @@
 
 #include "core/books/club/payout_table.hpp"
 #include "core/books/club/voucher.hpp"
+#include "core/books/order_ids.hpp"
 
 namespace bezant {
 
@@ -17,6 +18,10 @@ struct IssuedVoucher {
     Amount amount;     ///< what its holder gets
     std::string name;  ///< of the member; empty after the wallet was restored from its seed phrase
     std::string time;  ///< of its block, as in a StatementRow
+    OrderId id{};      ///< of its funding, on a network with a currency
+
+    /// A treasurer lacks the secrets of the vouchers that were used before her term.
+    [[nodiscard]] bool has_secret() const { return !voucher.secret.is_zero(); }
 };
 
 /// A row of a list of members who are to get vouchers.
@@ -24,6 +29,7 @@ struct VoucherOrder {
     std::string where;  ///< file and line, for messages
     std::string name;
     Amount amount;
+    MemberId member{};  ///< on a network with a currency
 };
 
 /// The vouchers that a wallet has issued. They follow from its statement and its seed alone, so no
@@ -34,6 +40,15 @@ public:
     VoucherBook(const SecretBytes<64>& seed, std::string prefix,
                 std::optional<Currency> currency = {})
         : seed_(seed), prefix_(std::move(prefix)), currency_(std::move(currency)) {}
+
+    /// Lets the book use these vouchers of former treasurers, whose rows `read` must then get.
+    void inherit(std::span<const Voucher::Secret> secrets) {
+        for (const Voucher::Secret& secret : secrets) inherited_[voucher_owner(secret)] = secret;
+    }
+
+    /// Gives the names of these orders to the vouchers whose ids show that they are for them. It
+    /// holds until the next `read`.
+    void recognise(std::span<const VoucherOrder> orders);
 
     /// Returns how much more a voucher's coin has than its holder gets.
     [[nodiscard]] Amount reserve() const { return currency_ ? Amount{} : voucher_reserve; }
@@ -59,7 +74,7 @@ public:
                                                              bool may_repeat) const;
     /// Returns the outputs of one payment that funds these orders, which must keep their order.
     /// The salt must be drawn at random for each payment, or two members would get the same key.
-    /// With a currency, each has the first id of its name that is free. So an undone voucher and
+    /// With a currency, each has the first id of its member that is free. So an undone voucher and
     /// its repeat are never both funded.
     [[nodiscard]] std::vector<Payout> payouts_for(std::span<const VoucherOrder> orders,
                                                   const PublicKeyHash& salt) const;
@@ -71,6 +86,7 @@ private:
     SecretBytes<64> seed_;
     std::string prefix_;
     std::optional<Currency> currency_;
+    std::map<PublicKeyHash, Voucher::Secret> inherited_;
     std::vector<IssuedVoucher> all_;
     std::vector<IssuedVoucher> issued_;
     std::size_t payments_ = 0;  ///< for vouchers, with those that have failed

@@ -3,12 +3,11 @@
 
 #include <boost/json.hpp>
 
+#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 
 namespace bezant::rpc {
-
-namespace {
 
 std::string_view category_name(PaymentKind kind) {
     using enum PaymentKind;
@@ -23,25 +22,17 @@ std::string_view category_name(PaymentKind kind) {
     return "";
 }
 
-}  // namespace
-
-json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books,
+ListedPayment listed_payment(const PaymentFacts& facts, const WalletBooks& books,
                              const keys::Keyring& keyring, const WalletRecords& records) {
-    const auto labelled = [&](const Address& address, Amount amount) {
-        return json::object{
-            {"address", bezant::address_of(address, books.ledger().parameters().address_prefix)},
-            {"amount", in_json(amount)},
-            {"label", records.label_in(facts, record_key_of(address, keyring))}};
+    const auto party = [&](const Address& address, Amount amount) {
+        return ListedPayment::Party{
+            bezant::address_of(address, books.ledger().parameters().address_prefix), amount,
+            records.label_in(facts, record_key_of(address, keyring))};
     };
-    const HistoryItem item = *books.item_of(&facts);
-    const WalletPayment& payment = item.payment;
-    json::object object{{"txid", shown_hash(payment.id)},
-                        {"time", item.time},
-                        {"category", category_name(payment.kind)},
-                        {"received", in_json(payment.received)},
-                        {"sent", in_json(payment.sent)}};
-    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
-    json::array others;
+    ListedPayment listed{.item = books.item_of(&facts).value(),
+                         .comment = records.label({LabelKind::payment, facts.id.bytes}),
+                         .payee = records.label({LabelKind::payee, facts.id.bytes})};
+    const WalletPayment& payment = listed.item.payment;
     const std::vector<Output>& outputs = facts.transaction.outputs;
     for (auto next = outputs.begin(); const Output& output : payment.counterparts) {
         Address address{output.owner};
@@ -50,15 +41,38 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
             address = address_paid_by(facts.transaction,
                                       static_cast<std::size_t>(next++ - outputs.begin()));
         }
-        others.emplace_back(labelled(address, output.amount));
+        // The rows of a register's entry only carry its bytes.
+        if (is_kind(address.topic, TopicKind::entry)) {
+            listed.counterparts = {
+                {bezant::address_of(address.owner, books.ledger().parameters().address_prefix),
+                 Amount{payment.sent.value - payment.received.value}, std::string{entry_note}}};
+            break;
+        }
+        listed.counterparts.push_back(party(address, output.amount));
     }
-    object["counterparts"] = std::move(others);
-    json::array own;
-    for (std::size_t i = 0; i < facts.transaction.outputs.size(); ++i) {
+    for (std::size_t i = 0; i < outputs.size(); ++i)
         if (const auto address = books.income_at(&facts, i); address && !books.is_change(&facts, i))
-            own.emplace_back(labelled(*address, facts.transaction.outputs[i].amount));
-    }
-    object["addresses"] = std::move(own);
+            listed.addresses.push_back(party(*address, outputs[i].amount));
+    return listed;
+}
+
+json::object listed_in_json(const ListedPayment& listed) {
+    const auto parties = [](const std::vector<ListedPayment::Party>& all) {
+        json::array list;
+        for (const auto& [address, amount, label] : all)
+            list.push_back({{"address", address}, {"amount", in_json(amount)}, {"label", label}});
+        return list;
+    };
+    const HistoryItem& item = listed.item;
+    const WalletPayment& payment = item.payment;
+    json::object object{{"txid", shown_hash(payment.id)},
+                        {"time", item.time},
+                        {"category", category_name(payment.kind)},
+                        {"received", in_json(payment.received)},
+                        {"sent", in_json(payment.sent)}};
+    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
+    object["counterparts"] = parties(listed.counterparts);
+    object["addresses"] = parties(listed.addresses);
     object["status"] = to_text(item.status);
     object["confirmations"] = item.confirmations;
     object["weighed_confirmations"] = item.weighed_confirmations;
@@ -66,19 +80,19 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
     object["undone"] = item.is_undone;
     if (item.block) object["blockheight"] = item.block->height.value;
     object["walletconflicts"] = conflicts_of(item);
-    object["comment"] = records.label({LabelKind::payment, facts.id.bytes});
-    object["to"] = records.label({LabelKind::payee, facts.id.bytes});
+    object["comment"] = listed.comment;
+    object["to"] = listed.payee;
     return object;
 }
 
-json::object request_in_json(const RequestReport& report, const light::Link& invitation,
-                             const Parameters& parameters) {
-    const light::Link link = light::link_to(report, invitation, parameters);
+json::object listed_in_json(const ListedRequest& listed) {
+    const auto& [report, link] = listed;
     json::array ids;
     for (const TransactionId& id : report.payments) ids.emplace_back(shown_hash(id));
     json::object object{{"address", link.address},
                         {"link", to_text(link)},
-                        {"kind", to_text(link.kind)},
+                        {"kind", to_text(report.request.is_standing ? light::Link::Kind::standing
+                                                                    : light::Link::Kind::once)},
                         {"amount", link.amount ? in_json(*link.amount) : json::value()},
                         {"note", report.note},
                         {"time", report.request.time},
@@ -91,29 +105,41 @@ json::object request_in_json(const RequestReport& report, const light::Link& inv
     return object;
 }
 
-json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
-                           const Parameters& parameters) {
-    json::array payees;
+std::map<PublicKeyHash, std::string> payees_of(const WalletRecords& records,
+                                               const keys::Keyring& keyring) {
+    std::map<PublicKeyHash, std::string> payees;
     for (const auto& [subject, label] : records.labels) {
         if (subject.first != LabelKind::address) break;
         const Address address = address_of_record({subject.second}, keyring);
-        if (!label.empty() && !keyring.path_of(address.owner))
-            payees.push_back({{"address", bezant::address_of(address, parameters.address_prefix)},
-                              {"label", label}});
+        if (!label.empty() && !keyring.path_of(address.owner)) payees.emplace(address.owner, label);
     }
     return payees;
 }
 
-json::object balances_in_json(const WalletBooks& books) {
-    const WalletBalance balance = books.balance();
-    Amount usable;
+json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
+                           const Parameters& parameters) {
+    json::array payees;
+    for (const auto& [owner, label] : payees_of(records, keyring))
+        payees.push_back(
+            {{"address", bezant::address_of(owner, parameters.address_prefix)}, {"label", label}});
+    return payees;
+}
+
+ListedBalance listed_balance(const WalletBooks& books) {
+    ListedBalance listed{books.balance(), {}};
     for (const keys::SpentCoin& coin : books.free_change())
-        if (books.is_usable(coin.coin)) add(usable, coin.output.amount);
+        if (books.is_usable(coin.coin)) add(listed.spendable_change, coin.output.amount);
+    return listed;
+}
+
+json::object listed_in_json(const ListedBalance& listed) {
+    const WalletBalance& balance = listed.money;
     return {{"mine", json::object{{"trusted", in_json(balance.spendable)},
                                   {"change", in_json(balance.waiting_change)},
                                   {"untrusted_pending", in_json(balance.waiting_incoming)},
                                   {"immature", in_json(balance.immature)}}},
-            {"spendable_change", in_json(usable)}};
+            {"spendable_change", in_json(listed.spendable_change)},
+            {"warnings", json::array(listed.warnings.begin(), listed.warnings.end())}};
 }
 
 json::array conflicts_of(const HistoryItem& item) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <boost/json.hpp>
 
+#include "core/books/club/register.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/ledger/reference.hpp"
@@ -26,21 +27,40 @@ Answer get_tx_out(const Call& call) {
     return object;
 }
 
+/// Nobody can spend the board's coins, so their heights lead to all entries, even without an index.
+Register register_in(const std::set<Height>& heights, node::RunningNode& node) {
+    std::vector<ChainPayment> payments;
+    for (const Height height : heights) {
+        const BlockIndex index = node.participant().chain().block_at(height);
+        node.load(index);
+        Block block = node.archive().assemble(index);
+        for (std::uint32_t i = 1; i < block.transactions.size(); ++i)
+            payments.push_back(
+                chain_payment(std::move(block.transactions[i]), height, i, block.header.time));
+    }
+    const Parameters& rules = node.archive().parameters();
+    return Register::of({rules.genesis_hash, rules.genesis.transactions.front(), {}, {}}, payments);
+}
+
 Answer get_tx_out_set_info(const Call& call) {
     Sha256 hash;
     std::uint64_t coins = 0;
     std::uint64_t transactions = 0;
     TransactionId last;
     Amount sum;
-    Amount circulating;
-    const auto reserve = reserve_of(call.node.archive().parameters());
+    std::map<PublicKeyHash, Amount> held;
+    std::set<Height> with_entries;
+    const Parameters& rules = call.node.archive().parameters();
+    const bool is_club = reserve_of(rules).has_value();
+    const PublicKeyHash board = board_of(rules.genesis_hash);
     call.node.each_coin([&](const OutPoint& outpoint, const Coin& coin) {
         hash.update(store::coin_key(outpoint)).update(store::bytes_of(coin));
         if (is_id_coin(outpoint)) return true;
         if (std::exchange(last, outpoint.transaction) != outpoint.transaction) ++transactions;
         ++coins;
         sum.value += coin.output.amount.value;
-        if (coin.output.owner != reserve) circulating.value += coin.output.amount.value;
+        if (is_club) held[coin.output.owner].value += coin.output.amount.value;
+        if (is_club && coin.output.owner == board) with_entries.insert(coin.height);
         return true;
     });
     const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
@@ -50,7 +70,11 @@ Answer get_tx_out_set_info(const Call& call) {
                         {"transactions", transactions},
                         {"hash_serialized", to_hex(hash.finish().view())},
                         {"total_amount", in_json(sum)}};
-    if (reserve) object["in_circulation"] = in_json(circulating);
+    if (!is_club) return object;
+    sum.value -= held[board].value;
+    for (const Register::Term& term : register_in(with_entries, call.node).terms)
+        sum.value -= std::exchange(held[term.treasurer], {}).value;
+    object["in_circulation"] = in_json(sum);
     return object;
 }
 
@@ -85,7 +109,8 @@ std::vector<Method> coin_methods() {
          "of each coin, as in the [store](formats.md#store), in the order of the keys. Nodes with "
          "the same tip have the same hash. On a [network with a "
          "unit](node-reference.md#a-clubs-own-money), "
-         "`in_circulation` is all money outside the reserve.",
+         "`in_circulation` is all money but that of the present and former treasurers, and what "
+         "entries of the register have cost.",
          {},
          "",
          get_tx_out_set_info},

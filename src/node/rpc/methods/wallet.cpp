@@ -26,7 +26,7 @@ Answer get_balance(const Call& call) {
 Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    json::object balances = balances_in_json((*wallet)->books());
+    json::object balances = listed_in_json(listed_balance((*wallet)->books()));
     balances["warnings"] = warnings_of(**wallet);
     return balances;
 }

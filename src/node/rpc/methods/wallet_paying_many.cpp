@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/hex.hpp"
+#include "core/books/club/member_name.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/books/statement.hpp"
 #include "core/ledger/address.hpp"
@@ -108,7 +109,12 @@ Result<void, RpcError> add_ids_of_rows(SendOrder& order, const Call& call) {
     }
     if (!given.empty() && given.size() != order.outputs.size())
         return wrong("there must be one for each link");
-    const std::vector<OrderId> usual = ids_of_rows(order.run, order.outputs);
+    // A run that 0.3.0 has paid keeps the ids of its name as it was typed.
+    std::vector<OrderId> usual = ids_of_rows(order.run, order.outputs);
+    const WalletBooks& books = call.node.wallet()->books();
+    if (std::ranges::none_of(usual,
+                             [&](const OrderId& id) { return books.payment_with(id) != nullptr; }))
+        usual = ids_of_rows(run_spelling(order.run), order.outputs);
     for (std::size_t i = 0; i < usual.size(); ++i) {
         order.purposes[i].id = given.empty() ? usual[i] : fixed_from_hex<OrderId>(given[i]);
         if (!order.purposes[i].id) return wrong("each has 32 hexadecimal digits");

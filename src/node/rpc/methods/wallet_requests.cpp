@@ -45,7 +45,9 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
     if (!(*wallet)->knows_its_addresses() && !made->address().has_topic())
         warn_of_doubt(call, **wallet, "another device may have used this address");
-    co_return request_in_json(*made, own_invitation(call), call.node.archive().parameters());
+    co_return listed_in_json(ListedRequest{
+        *made,
+        link_to(*made, own_invitation(call), call.node.archive().parameters().address_prefix)});
 }
 
 Answer withdraw_request(const Call& call) {
@@ -64,7 +66,8 @@ Answer list_requests(const Call& call) {
     const light::Link invitation = own_invitation(call);
     json::array list;
     for (const RequestReport& each : (*wallet)->now().requests())
-        list.emplace_back(request_in_json(each, invitation, call.node.archive().parameters()));
+        list.emplace_back(listed_in_json(ListedRequest{
+            each, link_to(each, invitation, call.node.archive().parameters().address_prefix)}));
     return list;
 }
 

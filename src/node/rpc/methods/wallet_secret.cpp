@@ -62,6 +62,10 @@ Answer get_wallet_info(const Call& call) {
     if (const auto& currency = decider.currency()) {
         object["title"] = currency->title;
         object["unit"] = currency->unit;
+        object["lasting_address"] =
+            address_of(decider.address_for({}), call.node.archive().parameters().address_prefix);
+        std::error_code ignored;
+        object["file"] = std::filesystem::absolute((*wallet)->path(), ignored).string();
     }
     object["unlocked_until"] = locks_at ? unix_seconds(*locks_at) : 0;
     return object;
@@ -117,8 +121,7 @@ std::vector<Method> wallet_secret_methods() {
          "`requests_left` (that the gap limit allows), `undone_blocks` (whether its chain has a "
          "forced handover), `unlocked_until` (seconds "
          "since 1970; 0: locked). On a [network with a unit](node-reference.md#a-clubs-own-money) "
-         "it also has `title` and "
-         "`unit`.",
+         "it also has `title`, `unit`, `lasting_address`, and the path of its `file`.",
          {no_wallet},
          "",
          get_wallet_info},

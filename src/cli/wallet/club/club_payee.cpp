@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/club/club_payee.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/typed_amount.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
+                         const std::string& key) {
+    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::decide);
+    if (!club) return unexpected{club.error()};
+    const Treasury& treasury = (*club)->treasury();
+    const auto member = treasury.members().payee(payee.address);
+    if (!member) return unexpected{member.error()};
+    if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
+        return unexpected{input_error("a former treasurer has paid with this idempotency key",
+                                      "for a new payment, use a new key")};
+    payee.member = (*member)->shown();
+    payee.address = address_of((*member)->address.value(), treasury.books().club.prefix);
+    return (*club)->confirm_addresses({&*member, 1});
+}
+
+/// The books only add to what the wallet checks itself. If they cannot be read, it pays without
+/// them, so that no entry and no server can stop a member's payment.
+Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee) {
+    const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
+    const bool is_dues =
+        address && payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
+    if (!address || (!is_dues && payee.amount != "all")) return {};
+    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
+    if (!club) return {};
+    const Treasury& treasury = (*club)->treasury();
+    if (!is_dues && treasury.is_treasurer() && !treasury.book().entries.empty() &&
+        address->owner != treasury.book().treasurer())
+        return unexpected{input_error(
+            "this would move all of the club's money, but not its register",
+            "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
+    const auto charge = treasury.book().charges.find(address->topic);
+    if (!is_dues || charge == treasury.book().charges.end()) return {};
+    if (charge->second.is_withdrawn)
+        if (auto agreed = ask_despite("the treasurer has withdrawn these dues", "Pay them anyway?");
+            !agreed)
+            return agreed;
+    const auto statement = wallet.statement();
+    const Amount paid = statement ? treasury.paid_by_others(*address, *statement) : Amount{};
+    if (paid == Amount{}) return {};
+    const Amount rest = checked_subtract(payee.requested, paid).value_or(Amount{});
+    if (amount_from_text(payee.amount).value_or(payee.requested) > rest)
+        return unexpected{input_error(
+            fmt::format("{} of these dues was paid from another wallet, by another link or in cash",
+                        (*club)->money(paid)),
+            rest == Amount{} ? "nothing is left to pay"
+                             : fmt::format("name at most {} as the amount", to_text(rest)))};
+    payee.requested = rest;
+    return {};
+}
+
+}  // namespace
+
+Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee& payee,
+                            const std::string& idempotency_key) {
+    auto wallet = open_backend(location, use);
+    if (!wallet) return wallet;
+    const auto currency = (*wallet)->currency();
+    if (!payee.doubtful_amount.empty())
+        if (const auto amount = typed_amount(payee.doubtful_amount, currency); !amount)
+            return unexpected{amount.error()};
+    if (!payee.network.empty()) {
+        const auto genesis = (*wallet)->genesis();
+        if (!genesis) return unexpected{genesis.error()};
+        if (auto fits = check_network(payee.network, *genesis); !fits)
+            return unexpected{fits.error()};
+    }
+    Result<void> checked;
+    if (currency && looks_like_name(payee.address))
+        checked = find_member(**wallet, location, payee, idempotency_key);
+    if (currency && checked) checked = check_with_books(**wallet, location, payee);
+    if (!checked) return unexpected{checked.error()};
+    return wallet;
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/club/dues_asking.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "study/report/text_style.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+void warn_of_draft() {
+    print_warning(
+        "only this device knows that, until you run 'bezant wallet register' with the password");
+}
+
+/// Gives each row its member's present name. It refuses a name that the wallet does not know,
+/// unless it knows none, as after the restoration of a wallet without a register.
+Result<void> find_debtors(std::vector<Due>& dues, ClubWallet& club) {
+    const bool can_enter = club.can_enter();
+    if (can_enter)
+        if (auto ready = club.prepare_entry(); !ready) return ready;
+    const MemberList& members = club.treasury().members();
+    std::vector<VoucherOrder> people;
+    std::set<std::string> names;
+    for (Due& due : dues) {
+        if (!members.all().empty()) {
+            const auto member = members.known(due.member);
+            if (!member)
+                return unexpected{Error{due.where, member.error().what, member.error().advice}};
+            due.member = (*member)->shown();
+            if ((*member)->has_left)
+                return unexpected{
+                    Error{due.where, due.member + " has left the club", "remove the row"}};
+        }
+        if (!names.insert(due.member).second)
+            return unexpected{
+                Error{due.where, due.member + " is in the list twice", "remove one row"}};
+        people.push_back({{}, due.member, {}});
+    }
+    return can_enter ? club.enter(club.treasury().admit(people), ClubWallet::Asking::never)
+                     : Result<void>{};
+}
+
+Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
+                                                 ClubWallet* club, bool is_second_look) {
+    const auto all = requests_of(wallet, club);
+    if (!all) return all;
+    if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
+        return unexpected{complete.error()};
+    const auto facts = wallet.run_facts();
+    if (!facts) return unexpected{facts.error()};
+    std::vector<KnownRequest> known;
+    for (const auto& [report, link] : *all)
+        known.push_back({report.note, report.request.amount, report.request.time,
+                         !report.payments.empty() || report.received > Amount{}});
+    const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
+    if (!plan) return unexpected{plan.error()};
+    say_aside(plan->remarks);
+    std::vector<ListedRequest> requests;
+    bool has_found_money = false;
+    for (std::size_t row = 0; row < list.dues.size(); ++row) {
+        const Due& due = list.dues[row];
+        const std::optional<std::size_t> kept = plan->kept[row];
+        const auto made =
+            kept ? all->at(*kept)
+                 : wallet.request(club != nullptr
+                                      ? club->treasury().dues_of(due, list.note, list.run)
+                                      : terms_of(due, list.note, list.run));
+        if (!made) return unexpected{made.error()};
+        has_found_money = has_found_money || (!kept && !made->report.payments.empty());
+        if (made->report.state == RequestState::withdrawn)
+            say_aside(fmt::format("{}: that request was withdrawn, and is left out\n", due.where));
+        if (made->report.state != RequestState::withdrawn) requests.push_back(*made);
+    }
+    // A restored wallet has just learned that it made these requests before, perhaps last year.
+    if (!has_found_money || is_second_look) return requests;
+    if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
+        return unexpected{settled.error()};
+    return make_requests(list, wallet, club, true);
+}
+
+}  // namespace
+
+Result<std::vector<ListedRequest>> requests_of(WalletBackend& wallet, ClubWallet* club) {
+    if (club == nullptr || !club->treasury().is_treasurer()) return wallet.requests();
+    std::vector<ListedRequest> requests;
+    for (const RequestReport& each : club->treasury().requests())
+        requests.push_back(club->listed(each));
+    return requests;
+}
+
+Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wallet,
+                                                const WalletLocation& location) {
+    const auto currency = wallet.currency();
+    if (currency && list.run.name.empty())
+        return unexpected{usage_error("on this network, each list of dues needs the name of a run",
+                                      "add one, such as --run June")};
+    const auto opened =
+        currency ? ClubWallet::open(wallet, location, ClubWallet::Use::decide) : nullptr;
+    if (!opened) return unexpected{opened.error()};
+    ClubWallet* const club = opened->get();
+    if (auto found = club != nullptr ? find_debtors(list.dues, *club) : Result<void>{}; !found)
+        return unexpected{found.error()};
+    Amount sum;
+    for (const Due& due : list.dues) add(sum, due.amount);
+    say_aside(fmt::format("asking for {} in all, from {} of the list\n", money_text(sum, currency),
+                          report::counted(list.dues.size(), "member", "members")));
+    auto requests = make_requests(list, wallet, club, false);
+    if (!requests || club == nullptr || !club->treasury().may_enter()) return requests;
+    std::vector<RequestReport> unentered;
+    for (const ListedRequest& each : *requests)
+        if (!club->treasury().book().charges.contains(each.report.topic))
+            unentered.push_back(each.report);
+    if (unentered.empty()) return requests;
+    // The links work without the register, also while the signers are away.
+    const auto entered = club->can_enter()
+                             ? std::optional{club->enter(club->treasury().charge(unentered),
+                                                         ClubWallet::Asking::never)}
+                             : std::nullopt;
+    if (entered && !*entered) print_warning(to_text(entered->error()));
+    if (!entered || !*entered) warn_of_draft();
+    return requests;
+}
+
+Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wallet,
+                                 const WalletLocation& location) {
+    const auto request = address_from_text(address, prefix_of_address(address));
+    if (!request || !wallet.currency()) return wallet.withdraw(address);
+    const auto opened = ClubWallet::open(wallet, location, ClubWallet::Use::list);
+    if (!opened) return unexpected{opened.error()};
+    ClubWallet& club = **opened;
+    const Register& book = club.treasury().book();
+    if (!club.treasury().is_treasurer() ||
+        (!book.charges.contains(request->topic) && !book.signs.contains(*request)))
+        return wallet.withdraw(address);
+    if (const auto change = club.treasury().withdraw(*request); !change)
+        return unexpected{change.error()};
+    if (!club.can_enter()) {
+        auto done = wallet.withdraw(address);
+        if (done) warn_of_draft();
+        if (!done)
+            done.error().advice = "the register has it, so repeat this command with the password";
+        return done;
+    }
+    auto done = club.prepare_entry();
+    if (done) done = club.enter(club.treasury().withdraw(*request), ClubWallet::Asking::never);
+    // Only the device that has made a request has a record of it, for its programs.
+    if (done) std::ignore = wallet.withdraw(address);
+    return done;
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/books/club/club_chain.hpp"
+#include "core/light/messages.hpp"
+#include "core/light/redemption.hpp"
+
+namespace bezant::cli {
+
+/// Asks one server of wallets about addresses that the wallet does not watch.
+class WalletServer {
+public:
+    WalletServer(std::string url, const BlockHash& genesis)
+        : url_(std::move(url)), genesis_(genesis) {}
+
+    /// Offers a payment that spends a coin of a voucher, as a member's phone would.
+    [[nodiscard]] Result<light::Redeemed> redeem(const Transaction& redemption) const;
+
+    /// Is a ChainSource. The wallet must know that `last` is on its chain.
+    [[nodiscard]] Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
+                                                      const BlockName& after,
+                                                      const BlockName& last) const;
+
+private:
+    using Proven = std::map<light::Place, light::ProvenPayment>;
+
+    [[nodiscard]] Bytes reply_to(light::Question question) const;
+    [[nodiscard]] Result<void> fetch(light::GetPayments question, Proven& into) const;
+    [[nodiscard]] Result<bool> leads_to(BlockName from, const BlockName& last,
+                                        const Proven& payments) const;
+    [[nodiscard]] unexpected<Error> no_answer() const;
+    [[nodiscard]] unexpected<Error> false_answer() const;
+
+    std::string url_;
+    BlockHash genesis_;
+};
+
+}  // namespace bezant::cli

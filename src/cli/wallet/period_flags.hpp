@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include "core/base/error.hpp"
+#include "core/base/result.hpp"
+#include "core/books/club/club_report.hpp"
+
+namespace bezant::cli {
+
+/// The flags --since and --until.
+struct PeriodFlags {
+    std::string since;
+    std::string until;
+
+    void add_to(CLI::App& app);
+    [[nodiscard]] Result<Period> read() const;
+};
+
+}  // namespace bezant::cli
