@@ -210,7 +210,18 @@ Result<std::string> new_address(const WalletLocation& location, const keys::Wall
     return address_of(*owner, prefix);
 }
 
-Result<void> withdraw_request(const WalletLocation& location, const std::string& request) {
+Result<void> withdraw_request(const WalletLocation& location, const std::string& request,
+                              const std::string& run) {
+    if (request.empty() && run.empty())
+        return unexpected{
+            usage_error("no request is named", "give its link in quotes, or use --run")};
+    if (!run.empty()) {
+        const auto count = withdraw_run(run, location);
+        if (!count) return unexpected{count.error()};
+        print_result(location.is_json, json::object{{"withdrawn", *count}},
+                     fmt::format("open dues of this run that are now withdrawn: {}\n", *count));
+        return {};
+    }
     const auto wallet = open_backend(location, WalletUse::write);
     if (!wallet) return unexpected{wallet.error()};
     const std::string address = address_or_link(request);
@@ -305,11 +316,16 @@ Command add_wallet_withdraw(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("withdraw", "Withdraw a request for money");
     const auto location = std::make_shared<WalletLocation>();
     const auto request = std::make_shared<std::string>();
-    app->add_option("request", *request, "Its address or, in quotes, its link")->required();
+    const auto run = std::make_shared<std::string>();
+    app->add_option("request", *request, "Its address or, in quotes, its link");
+    app->add_option("--run", *run, "Withdraw all open dues of this run from a club's register")
+        ->option_text("NAME")
+        ->excludes("request");
     add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet withdraw tbzt1example --wallet my.bzw");
-    return {app,
-            [location, request] { return exit_code_of(withdraw_request(*location, *request)); }};
+    return {app, [location, request, run] {
+                return exit_code_of(withdraw_request(*location, *request, *run));
+            }};
 }
 
 Command add_wallet_requests(CLI::App& wallet) {

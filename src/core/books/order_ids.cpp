@@ -81,6 +81,11 @@ bool is_top_up(const OrderId& id) {
     return id == marked_id("bezant/id/top-up", id.view().subspan(mark_bytes));
 }
 
+bool is_refund_of_top_up(const PaymentTopic& topic) {
+    return std::ranges::equal(topic.view().first(mark_bytes),
+                              refund_topic(id_of_top_up({})).view().first(mark_bytes));
+}
+
 OrderId id_of_entry_after(const Hash256& head) {
     return short_hash<OrderId>("bezant/id/entry", head.view());
 }

@@ -45,6 +45,7 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 /// like a top-up, because it cannot choose the id.
 [[nodiscard]] OrderId id_of_top_up(std::string_view key);
 [[nodiscard]] bool is_top_up(const OrderId& id);
+[[nodiscard]] bool is_refund_of_top_up(const PaymentTopic& topic);
 
 /// Returns the first id of the register's entry that follows this one.
 [[nodiscard]] OrderId id_of_entry_after(const Hash256& head);

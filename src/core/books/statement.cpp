@@ -115,8 +115,9 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
                            : label;
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
         if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;
-        if (is_outgoing && row.note.empty() && is_kind(address.topic, TopicKind::refund))
-            row.note = refund_note({});
+        if (is_outgoing && row.note.empty())
+            row.note = is_kind(address.topic, TopicKind::refund) ? refund_note({})
+                                                                 : note_of_topic(address.topic);
         if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);
     }
     if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);

@@ -180,6 +180,9 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         run("wallet request", *mia, "--amount", 1)
         run("wallet withdraw", *mia, self.listed("mia", "requests")[0]["address"])
         self.wallet("ada/ada", "send", "Mia", 2)
+        for line in (f"bar {self.join('bar')}", "register --yes --cash 5", "top-up Mia 1", "cash-box add 1", "report"):
+            run("wallet " + line.split()[0], *ada, *line.split()[1:])
+        run("wallet cash-out", *ada, 1, "--no-wait")
         for command in ("balance", "history", "requests", "members", "rescan", "address", "merge"):
             self.settle()
             run(f"wallet {command}", *(ada if command == "members" else mia))
@@ -197,6 +200,9 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         run("wallet create", "cy.bzw", "--server", self.invitation, *PASSWORD)
         run("network create", "other.toml", "--owner", "dee.bzw=5", "--signer", "dee.key", *PASSWORD)
         run("network show", "club.toml")
+        self.join("nora")
+        run("wallet take-over", "nora.bzw", *PASSWORD)
+        run("wallet hand-over", *ada, self.listed("nora", "take-over")["code"], "--yes")
         run("status", *node)
         self.change_signers(run, node)
 

@@ -51,7 +51,7 @@ class Currency(OwnMoneyTest):
         self.assertEqual(self.rpc("gettxoutsetinfo")["in_circulation"], Decimal("12.5"))
         self.restore("again", ADA)
         self.assertIn("12.50 Pawn came back", self.wallet("again", "take-back", "--all").stdout)
-        self.assertEqual(self.balance(ADA), 100_000)
+        self.assertEqual(self.balance(ADA), 100_000 - self.cost_of_register())
         self.assertEqual(address_in(self.request("again", "--amount", 2, "--note", "Beer", "--standing")), address_in(beer))
         self.assertIn("20.00 received", self.wallet("again", "requests").stdout)
         self.assertEqual(self.wallet("mia", "address").stdout.strip(), mia)
@@ -130,10 +130,8 @@ class Currency(OwnMoneyTest):
         self.wallet("mia", "send", self.wallet(ADA, *dues, 5).stdout.strip())
         self.settle()
         self.restore("again", ADA)
-        raised = self.wallet("again", *dues, 7)
-        self.assertIn("has got money", raised.stderr)
-        self.assertIn("owes 2.00 Pawn", self.wallet("again", "members").stdout)
-        self.wallet("mia", "send", raised.stdout.strip(), code=INPUT)
+        self.assertIn("another amount", self.wallet("again", *dues, 7, code=INPUT).stderr)
+        self.wallet("mia", "send", self.wallet("again", *dues, 5).stdout.strip().replace("=5.00", "=7.00"), code=INPUT)
 
     def test_ids_and_topics_are_those_of_the_specification(self):
         def short(tag, data):

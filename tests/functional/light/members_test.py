@@ -9,28 +9,12 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-from support.nodes import wait_until  # noqa: E402
-from support.own_money import OwnMoneyTest  # noqa: E402
+from support.own_money import ADA, MembersTest  # noqa: E402
 from support.program import INPUT, USAGE  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
-ADA = "ada/ada"
 
-
-class Members(OwnMoneyTest):
-    def ada(self, *words, **options):
-        return self.wallet(ADA, *words, "--data", "ada/data", **options)
-
-    def admit(self, *names, absent=()):
-        """Gives each a voucher of 20, which all but the absent redeem in a terminal."""
-        self.write("name,amount", *(f"{name},20" for name in (*names, *absent)))
-        vouchers = self.listed(ADA, "vouchers", "t.csv", "--data", "ada/data")
-        self.links = {each["name"]: each["link"] for each in vouchers}
-        self.addresses = {name: self.join(name) for name in names}
-        for name in names:
-            self.wallet(name, "redeem", self.links[name])
-            wait_until(lambda name=name: self.balance(name) == 20, "the voucher")
-
+class Members(MembersTest):
     def funding_of(self, name):
         return next(row for row in self.listed(ADA, "statement", "--data", "ada/data") if row.get("note") == f"voucher for {name}")
 
@@ -121,7 +105,7 @@ class Members(OwnMoneyTest):
         self.assertEqual(self.balance("Jon"), 17)
         self.assertIn("3.00 Pawn that was sent", self.ada("take-back", "--misdirected").stderr)
         self.settle()
-        self.assertEqual(self.rpc("getbalance"), 100_000 - 37)
+        self.assertEqual(self.rpc("getbalance"), 100_000 - 37 - self.cost_of_register())
 
     def test_taking_back_misdirected_money_leaves_an_unused_voucher_whole(self):
         self.admit("Jon", absent=["Zoe"])

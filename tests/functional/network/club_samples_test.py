@@ -106,6 +106,25 @@ class ClubOf5295e556(SignedClub):
         self.assert_released(ADA, "balance", "statement", "requests", "members")
         self.assertEqual([each["taken_back"] for each in self.wallet(f"take-back --all {ADA}")], [False, False, True])
 
+    def test_the_club_gets_its_register_and_its_vouchers_and_links_stay_valid(self):
+        self.start_club("node", "ben", "cy")
+        debts = {each["name"]: [debt["amount"] for debt in each["owes"]] for each in self.wallet(f"members {ADA}")}
+        self.pay(f"register --yes --cash 50 {ADA}")
+        self.wallet("create nora.bzw --server", self.invitation)
+        self.wallet(f"hand-over --yes {ADA}", self.wallet("take-over --wallet nora.bzw")["code"])
+        self.height += 2
+        self.wait_for("node", blocks=self.height)
+        nora = "--wallet nora.bzw"
+        self.assertEqual({each["name"]: [debt["amount"] for debt in each["owes"]] for each in self.wallet(f"members {nora}")}, debts)
+        self.assertEqual(self.wallet(f"send --table expenses.csv --run May {nora}")["txids"], [])
+        self.assertEqual([each["link"].rpartition("&")[2] for each in self.wallet(f"vouchers members.csv {nora}")],
+                         [self.links["vouchers"]["open"].rpartition("&")[2]])
+        self.assertEqual([each["note"] for each in self.wallet(f"bar {nora}")["signs"]], ["Beer"])
+        self.wallet("create new.bzw --server", self.invitation)
+        self.pay("redeem --wallet new.bzw", self.links["vouchers"]["open"])
+        self.pay("send --wallet new.bzw", self.links["requests"]["duesOfJoerg"])
+        self.assertEqual([each["name"] for each in self.wallet(f"members {nora}") if each["owes"]], ["Zoë"])
+
     def test_the_light_wallet_has_its_servers_and_its_books_and_pays_only_what_is_open(self):
         requests = self.links["requests"]
         self.run_good("wallet", "servers", "mia.bzw", *(f"--remove={url}" for url in SERVERS))  # it fails for an unknown one

@@ -9,6 +9,8 @@ from .light_wallets import PASSWORD, SERVING, invitation_of
 from .nodes import Node, wait_until
 from .program import GOOD, ProgramTest, bezant
 
+ADA = "ada/ada"
+
 
 class OwnMoneyTest(ProgramTest):
     """Ada signs, and her node has the reserve. `self.said` collects all that commands have printed."""
@@ -24,9 +26,9 @@ class OwnMoneyTest(ProgramTest):
         self.words["ada/ada"] = self.founding.split("\n\n")[1]
         self.start()
 
-    def start(self):
-        self.node = Node(self.folder / "ada", "--network", "club.toml", "--sign", "ada/ada.key", "--wallet", "ada/ada.bzw",
-                         *SERVING, cwd=self.folder)
+    def start(self, signs=True):
+        self.node = Node(self.folder / "ada", "--network", "club.toml", *["--sign", "ada/ada.key"] * signs,
+                         "--wallet", "ada/ada.bzw", *SERVING, cwd=self.folder)
         self.addCleanup(self.node.kill)
         self.invitation = invitation_of(self.node)
         self.rpc("--wait", 60, "walletpassphrase", "correct horse", 100_000)
@@ -67,5 +69,24 @@ class OwnMoneyTest(ProgramTest):
         self.settle()
         return self.listed(name, "balance")["mine"]["trusted"]
 
+    def cost_of_register(self):
+        rows = self.listed("ada/ada", "statement")
+        return -sum(Decimal(row["amount"]) for row in rows if row["note"] == "entry in the register")
+
     def write(self, *lines):
         (self.folder / "t.csv").write_text("\n".join(lines))
+
+
+class MembersTest(OwnMoneyTest):
+    def ada(self, *words, **options):
+        return self.wallet(ADA, *words, "--data", "ada/data", **options)
+
+    def admit(self, *names, absent=()):
+        """Gives each a voucher of 20, which all but the absent redeem in a terminal."""
+        self.write("name,amount", *(f"{name},20" for name in (*names, *absent)))
+        vouchers = self.listed(ADA, "vouchers", "t.csv", "--data", "ada/data")
+        self.links = {each["name"]: each["link"] for each in vouchers}
+        self.addresses = {name: self.join(name) for name in names}
+        for name in names:
+            self.wallet(name, "redeem", self.links[name])
+            wait_until(lambda name=name: self.balance(name) == 20, "the voucher")

@@ -29,6 +29,7 @@ struct CashFlags {
     std::string note;
     std::string key;
     std::optional<std::uint32_t> output;
+    bool only_prints = false;
 };
 
 /// An equal entry within so many seconds is probably the same one, typed again.
@@ -167,7 +168,9 @@ Result<void> cash_out(const CashFlags& flags) {
     print_result(flags.location.is_json,
                  {{"address", link.address}, {"link", to_text(link)}, {"amount", in_json(amount)}},
                  to_text(link) + '\n');
-    if (flags.location.is_json || !system::is_terminal(system::standard_output)) return {};
+    if (flags.only_prints || flags.location.is_json ||
+        !system::is_terminal(system::standard_output))
+        return {};
     if (draws_qr_codes() && !link.server.empty())
         fmt::print("{}", qr_code_text(to_text(link), output_style(Colour::automatic)));
     say("Let the member pay this. Waiting; Ctrl+C stops.\n");
@@ -191,12 +194,17 @@ Result<void> note_cash(const CashFlags& flags) {
     const auto change =
         club.treasury().note_cash(is_out ? -cents_of(amount) : cents_of(amount), *member,
                                   flags.note, node::key_or_random(flags.key));
-    for (const auto& [id, cash] : club.treasury().book().cash)
-        if (flags.key.empty() && flags.member.empty() && cash.record.is_out == is_out &&
-            cash.record.amount == amount &&
-            cash.time + retyped_seconds >= unix_seconds(system::time_of_day()))
-            print_warning(fmt::format("the register has an equal entry of {} UTC",
-                                      statement_time(cash.time)));
+    const auto is_twin = [&](const auto& each) {
+        const auto& [record, time] = each.second;
+        return record.dues.is_zero() == flags.member.empty() && record.is_out == is_out &&
+               record.amount == amount &&
+               time + retyped_seconds >= unix_seconds(system::time_of_day());
+    };
+    if (flags.key.empty() && std::ranges::any_of(club.treasury().book().cash, is_twin))
+        print_warning("the register has got an entry of this amount within the last hour");
+    if (const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
+        is_out && cents_of(amount) > box)
+        print_warning("by the books, the cash box holds only " + cents_text(box));
     if (auto done = club.enter(change); !done) return done;
     const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
     print_result(flags.location.is_json,
@@ -248,6 +256,7 @@ Command add_wallet_cash_out(CLI::App& wallet) {
         "cash-out", "Print a link with which a member turns her money into cash");
     const auto flags = std::make_shared<CashFlags>();
     add_amount(*app, *flags);
+    app->add_flag("--no-wait", flags->only_prints, "Only print the link, to send it to her");
     add_wallet_location(*app, flags->location);
     app->footer(
         "In a terminal it waits until she has paid. The report then takes that from the cash "

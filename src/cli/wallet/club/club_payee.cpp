@@ -12,16 +12,12 @@ namespace bezant::cli {
 
 namespace {
 
-Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
-                         const std::string& key) {
+Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, Payee& payee) {
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::decide);
     if (!club) return unexpected{club.error()};
     const Treasury& treasury = (*club)->treasury();
     const auto member = treasury.members().payee(payee.address);
     if (!member) return unexpected{member.error()};
-    if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
-        return unexpected{input_error("a former treasurer has paid with this idempotency key",
-                                      "for a new payment, use a new key")};
     payee.member = (*member)->shown();
     payee.address = address_of((*member)->address.value(), treasury.books().club.prefix);
     return (*club)->confirm_addresses({&*member, 1});
@@ -29,22 +25,26 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
 
 /// The books only add to what the wallet checks itself. If they cannot be read, it pays without
 /// them, so that no entry and no server can stop a member's payment.
-Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee) {
+Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
+                              const std::string& key) {
     const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
     const bool is_dues =
         address && payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
-    if (!address || (!is_dues && payee.amount != "all")) return {};
+    if (!address || (!is_dues && payee.amount != "all" && key.empty())) return {};
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
     if (!club) return {};
     const Treasury& treasury = (*club)->treasury();
-    if (!is_dues && treasury.is_treasurer() && !treasury.book().entries.empty() &&
+    if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
+        return unexpected{input_error("a former treasurer has paid with this idempotency key",
+                                      "for a new payment, use a new key")};
+    if (payee.amount == "all" && treasury.is_treasurer() && !treasury.book().entries.empty() &&
         address->owner != treasury.book().treasurer())
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
     const auto charge = treasury.book().charges.find(address->topic);
     if (!is_dues || charge == treasury.book().charges.end()) return {};
-    if (charge->second.is_withdrawn)
+    if (charge->second.withdrawn_at)
         if (auto agreed = ask_despite("the treasurer has withdrawn these dues", "Pay them anyway?");
             !agreed)
             return agreed;
@@ -80,8 +80,8 @@ Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee
     }
     Result<void> checked;
     if (currency && looks_like_name(payee.address))
-        checked = find_member(**wallet, location, payee, idempotency_key);
-    if (currency && checked) checked = check_with_books(**wallet, location, payee);
+        checked = find_member(**wallet, location, payee);
+    if (currency && checked) checked = check_with_books(**wallet, location, payee, idempotency_key);
     if (!checked) return unexpected{checked.error()};
     return wallet;
 }

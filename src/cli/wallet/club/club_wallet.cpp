@@ -206,7 +206,12 @@ Result<void> ClubWallet::enter(Result<RegisterChange> change, Asking asking) {
         if (treasury().book().head != head)
             return unexpected{environment_error("another device has changed the register meanwhile",
                                                 "repeat this command")};
-        if (!paid) return unexpected{paid.error()};
+        if (!paid) {
+            Error failure = paid.error();
+            failure.advice += fmt::format("{}the register lacks this change, so repeat the command",
+                                          failure.advice.empty() ? "" : "; ");
+            return unexpected{failure};
+        }
         if (!state || !has_failed(state->status)) return pending_entry();
         return unexpected{
             environment_error("another device has paid at the same time, so nothing was entered",

@@ -46,8 +46,12 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubWallet& club) {
 
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
                                                  ClubWallet* club, bool is_second_look) {
-    const auto all = requests_of(wallet, club);
+    auto all = requests_of(wallet, club);
     if (!all) return all;
+    // Of two requests with one note, a member keeps the last.
+    std::ranges::stable_partition(*all, [](const ListedRequest& each) {
+        return each.report.state == RequestState::withdrawn;
+    });
     if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
         return unexpected{complete.error()};
     const auto facts = wallet.run_facts();
@@ -59,6 +63,10 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
     if (!plan) return unexpected{plan.error()};
     say_aside(plan->remarks);
+    if (!is_second_look && club != nullptr && club->can_enter() &&
+        std::ranges::count(plan->kept, std::optional<std::size_t>{}) > 0)
+        if (auto agreed = ask_to_go_on("Charge these dues?"); !agreed)
+            return unexpected{agreed.error()};
     std::vector<ListedRequest> requests;
     bool has_found_money = false;
     for (std::size_t row = 0; row < list.dues.size(); ++row) {
@@ -123,6 +131,22 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
     if (entered && !*entered) print_warning(to_text(entered->error()));
     if (!entered || !*entered) warn_of_draft();
     return requests;
+}
+
+Result<std::size_t> withdraw_run(const std::string& run, const WalletLocation& location) {
+    const auto opened = open_club(location, WalletUse::pay, ClubWallet::Use::list);
+    if (!opened) return unexpected{opened.error()};
+    ClubWallet& club = *opened->club;
+    if (auto ready = club.prepare_entry(); !ready) return unexpected{ready.error()};
+    std::vector<RequestReport> open;
+    for (const RequestReport& each : club.treasury().requests())
+        if (run_spelling(each.run) == run_spelling(run) && each.state < RequestState::paid)
+            open.emplace_back(each).state = RequestState::withdrawn;
+    if (auto done = club.enter(club.treasury().charge(open)); !done)
+        return unexpected{done.error()};
+    for (const RequestReport& each : open)
+        std::ignore = opened->wallet->withdraw(club.listed(each).link.address);
+    return open.size();
 }
 
 Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wallet,

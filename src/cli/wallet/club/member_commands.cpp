@@ -21,7 +21,7 @@ struct MemberFlags {
     std::string address;
     std::string former_name;
     std::string cash;
-    bool is_new = false;
+    std::string other;
     bool has_lost = false;
     bool has_left = false;
     bool is_agreed = false;
@@ -109,15 +109,21 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     const auto given = foreign_address(flags.address, *opened.wallet);
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
+    const KnownMember* const holder = club.treasury().members().at(given->owner);
+    const bool is_misused = !flags.other.empty();
+    if (is_misused &&
+        (holder == nullptr || holder != club.treasury().members().called(flags.other)) &&
+        (holder == nullptr || folded(holder->shown()) != name.key()))
+        return unexpected{input_error(
+            "this address is not proposed for " + quoted_name(flags.other), "leave --not out")};
     bool is_entered = false;
     if (club.can_enter()) {
         auto done = club.prepare_entry();
-        if (done) done = club.enter(club.treasury().name_address(name, given->owner, flags.is_new));
+        if (done) done = club.enter(club.treasury().name_address(name, given->owner, is_misused));
         if (!done && done.error().kind != ErrorKind::environment) return done;
         if (!done) print_warning(to_text(done.error()));
         is_entered = done.has_value();
-    } else if (const KnownMember* const holder = club.treasury().members().at(given->owner);
-               holder != nullptr && holder->shown() != name.text()) {
+    } else if (holder != nullptr && holder->shown() != name.text()) {
         print_warning("this address had the name " + holder->shown() + ", which it now loses");
     }
     const auto labels = club.treasury().label_address(name, given->owner);
@@ -225,14 +231,17 @@ Result<void> enter_drafts(const MemberFlags& flags) {
     auto change = club.treasury().drafts();
     if (!change) return unexpected{change.error()};
     // A register needs an entry to begin, even if that says nothing.
-    if (*cash > Amount{} || !club.treasury().may_enter()) {
-        const auto opening =
-            club.treasury().note_cash(cents_of(*cash), nullptr, "opening sum",
-                                      *cash > Amount{} ? "opening sum" : "no opening sum");
-        if (opening.value().records.empty())
-            print_warning(
-                "the register has an opening sum; correct it with 'bezant wallet cash-box'");
-        change->add(opening.value());
+    const Cents missing =
+        *cash > Amount{} ? cents_of(*cash) - ClubReport::of(club.treasury().books(), {}).cash_box
+                         : 0;
+    if (missing != 0 || !club.treasury().may_enter()) {
+        const auto opening = club.treasury().note_cash(
+            missing, nullptr, "opening sum", missing != 0 ? "opening sum" : "no opening sum");
+        if (!opening)
+            return unexpected{
+                input_error("the register has an opening sum",
+                            "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
+        change->add(*opening);
     }
     const std::size_t count = change->records.size();
     if (count > 0 && !flags.is_agreed && !system::is_terminal(system::standard_input)) {
@@ -269,8 +278,9 @@ Command add_wallet_name(CLI::App& wallet) {
         ->required();
     CLI::Option* const address =
         app->add_option("address", flags->address, "Her address; or, in quotes, a link with it");
-    app->add_flag("--new", flags->is_new,
-                  "She is a new member, although her wallet has used another one's voucher")
+    app->add_option("--not", flags->other,
+                    "The address is not that of this member, although it has used her voucher")
+        ->option_text("NAME")
         ->needs(address);
     CLI::Option* const was =
         app->add_option("--was", flags->former_name, "Rename the member who has this name")
@@ -303,7 +313,7 @@ Command add_wallet_register(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand(
         "register", "Enter the names, addresses and dues that only this device knows");
     const auto flags = std::make_shared<MemberFlags>();
-    app->add_option("--cash", flags->cash, "What the cash box holds when the register begins")
+    app->add_option("--cash", flags->cash, "What the cash box holds now, for its opening sum")
         ->option_text("AMOUNT")
         ->check(allow_typed_amount());
     app->add_flag("--yes", flags->is_agreed, "Do not ask");

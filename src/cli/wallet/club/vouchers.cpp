@@ -109,7 +109,7 @@ Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, boo
             return row.refusal(member.error().what,
                                member.error().advice + " or, for another person, add --again");
         if (member.value_or(nullptr) != nullptr) order.name = (*member)->shown();
-        order.member = treasury.member_id(MemberName::of(row.link.name).value());
+        order.member = treasury.member_id(row.link.name);
         if (!ids.insert(order.member).second)
             return row.refusal(order.name + " is in the list twice", "remove one row");
     }

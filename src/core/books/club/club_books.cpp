@@ -53,7 +53,7 @@ public:
                 if (!is_club(payment.payer) && is_club(output.owner))
                     book_incoming(payment, output, reference);
                 if (book_.is_office(output.owner) && is_kind(reference.topic, TopicKind::request) &&
-                    is_club(payment.payer))
+                    (book_.is_bar(payment.payer) || book_.is_official(payment)))
                     note_takings(payment, reference, cents_of(output.amount));
             });
         }
@@ -168,6 +168,8 @@ private:
             heading = Heading::cash_outs;
         if (is_to_office && book_.charges.contains(reference.topic)) heading = Heading::dues;
         if (heading) enter(payment.time, *heading, cents_of(output.amount));
+        if (is_to_office && is_refund_of_top_up(reference.topic))
+            enter(payment.time, Heading::top_ups, -cents_of(output.amount));
         for (const auto& [time, amount] : refunds_of(payment, output.owner, reference)) {
             enter(time, Heading::expenses, -cents_of(amount));
             if (heading) enter(time, *heading, -cents_of(amount));
@@ -186,9 +188,11 @@ private:
     }
 
     void read_register() {
-        for (const auto& [topic, charge] : book_.charges)
-            if (!charge.is_withdrawn)
-                enter(charge.time, Heading::charged, cents_of(charge.line.amount));
+        for (const auto& [topic, charge] : book_.charges) {
+            enter(charge.time, Heading::charged, cents_of(charge.line.amount));
+            if (charge.withdrawn_at)
+                enter(*charge.withdrawn_at, Heading::charged, -cents_of(charge.line.amount));
+        }
         for (const auto& [id, cash] : book_.cash) {
             const Cents amount =
                 cash.record.is_out ? -cents_of(cash.record.amount) : cents_of(cash.record.amount);

@@ -7,6 +7,8 @@
 #include <map>
 
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
+#include "core/books/club/entry.hpp"
 #include "core/books/club/member_name.hpp"
 #include "core/books/statement.hpp"
 #include "core/text/table.hpp"
@@ -29,8 +31,9 @@ Result<void> check_kept(const Due& due, const KnownRequest& request, const RunTe
                        naming + "; 'bezant wallet requests' has the old links");
     }
     if (request.amount == due.amount) return {};
-    return refusal(due.member + " has a request with this note and another amount",
-                   "ask for the difference, with another note; " + naming);
+    return refusal(
+        due.member + " has a request with this note and another amount",
+        "ask for the difference with another note, or withdraw the wrong request; " + naming);
 }
 
 /// A wallet may skip half of its gap before its next request, so the advice doubles the limit.
@@ -67,9 +70,10 @@ std::string key_of_dues(const MemberId& member, const std::string& note, const s
 
 std::string title_of_dues(const RequestReport& request) {
     const std::string ending = terms_of({{}, request.member, {}}, {}, {request.run}).note;
-    return request.note.ends_with(ending)
-               ? request.note.substr(0, request.note.size() - ending.size())
-               : "Dues";
+    const bool is_as_made = request.note.ends_with(ending) &&
+                            request.note.size() <= record_text_bytes_max &&
+                            is_one_line(request.note);
+    return is_as_made ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
 }
 
 Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,

@@ -13,11 +13,11 @@ namespace {
 
 constexpr std::size_t entry_row_bytes = 31;
 constexpr std::size_t entry_rows_max = 500;
-constexpr std::size_t record_text_bytes_max = 200;
+
 /// Kinds from this one on must be understood.
 constexpr std::uint8_t first_essential_kind = 128;
-/// In hundredths. No sum of a register's amounts then overflows.
-constexpr std::uint64_t record_amount_max = std::uint64_t{1} << 40U;
+/// In hundredths; it is the largest Amount.
+constexpr std::uint64_t record_amount_max = UINT64_MAX / hundredth.value;
 
 /// A ledger refuses equal ids, so the bytes of a row are mixed with a hash of its place. Anybody
 /// can undo that. `row` is as the chain has it: the kind, and then 31 bytes.

@@ -76,6 +76,8 @@ using RegisterRecord =
     std::variant<NameRecord, PayeeRecord, LeaveRecord, ChargeRecord, WithdrawalRecord, BarRecord,
                  SignRecord, CashRecord, HandoverRecord>;
 
+inline constexpr std::size_t record_text_bytes_max = 200;
+
 /// A record has at most so many lines, so that it fits into an entry.
 inline constexpr std::size_t charge_lines_max = 400;
 

@@ -24,11 +24,6 @@ bool is_mark(std::string_view label) {
     return label == used_voucher_label || label == unclear_label || label == replaced_label;
 }
 
-std::string quoted_name(std::string_view name) {
-    const std::string escaped = json_text(json::value(name));
-    return '\'' + escaped.substr(1, escaped.size() - 2) + '\'';
-}
-
 }  // namespace
 
 std::map<OutPoint, std::string> voucher_names_in(const WalletStatement& statement) {
@@ -179,7 +174,8 @@ std::map<OutPoint, std::string> MemberList::names_of_vouchers(const ClubBooks& b
 
 /// A wallet that has used a voucher gets its name, unless the treasurer has given that name or that
 /// wallet another meaning. If it has the name of another voucher, nobody knows whose it is, and it
-/// loses that name. The voucher is marked last, and never gives its name again.
+/// loses that name. The voucher is marked last, and never gives its name again. It gives none to a
+/// member who has had a confirmed address.
 void MemberList::learn_from_vouchers(const ClubBooks& books,
                                      const std::map<OutPoint, std::string>& names) {
     std::set<std::string> of_vouchers;
@@ -192,8 +188,9 @@ void MemberList::learn_from_vouchers(const ClubBooks& books,
         const std::string key = folded(name->second);
         const std::string known = folded(label(*voucher.user));
         const bool is_free = !uses_register_ || books.book.is_free(*voucher.user);
-        if (const auto member = index_of(name->second, true);
-            member && settled_.contains(*member)) {
+        const auto member = index_of(name->second, true);
+        if (member && people_[*member].id &&
+            !books.book.members.at(*people_[*member].id).addresses.empty()) {
             // A backup may have the name there that the voucher proposed before she got her
             // address.
             if (is_free && index_of(known, true) == member) relabel(*voucher.user, "");

@@ -10,7 +10,6 @@
 #include <memory>
 
 #include "core/base/text_encoding.hpp"
-#include "core/text/json.hpp"
 
 namespace bezant {
 
@@ -62,6 +61,17 @@ std::string folded(std::string_view text) {
 
 std::string decomposed(std::string_view text) { return mapped(text, UTF8PROC_DECOMPOSE); }
 
+std::string outline_of(std::string_view name) {
+    std::string left;
+    for (const char each :
+         mapped(folded(name), UTF8PROC_COMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_LUMP)) {
+        const bool is_umlaut =
+            each == 'e' && !left.empty() && std::string_view{"aou"}.contains(left.back());
+        if (!is_umlaut && !std::string_view{" .,'`\"-_"}.contains(each)) left += each;
+    }
+    return left;
+}
+
 std::string run_spelling(std::string_view run) {
     std::string text = folded(run);
     const auto is_digit = [&](std::size_t at) { return text[at] >= '0' && text[at] <= '9'; };
@@ -83,13 +93,23 @@ bool looks_like_name(std::string_view text) {
     return !is_like_address && !looks_like_link(text);
 }
 
+std::string quoted_name(std::string_view text) {
+    std::string shown = "'";
+    for (std::size_t at = 0, size = 0; at < std::min(text.size(), 2 * MemberName::bytes_max);
+         at += size) {
+        size = std::max<std::size_t>(utf8_character_size(text, at), 1);
+        shown += is_one_line(text.substr(at, size)) ? text.substr(at, size) : "?";
+    }
+    return shown + '\'';
+}
+
 Result<MemberName> MemberName::of(std::string_view text) {
     MemberName name{tidied(mapped(text, UTF8PROC_COMPOSE))};
     if (!name.key_.empty() && name.text_.size() <= bytes_max && is_one_line(name.text_) &&
         looks_like_name(name.text_))
         return name;
     return unexpected{input_error(
-        fmt::format("{} is no name", json_text(json::value(text.substr(0, 2 * bytes_max)))),
+        quoted_name(text) + " is no name",
         fmt::format(
             "write one line of 1 to {} bytes that is no link or address, and does not begin with #",
             bytes_max))};

@@ -17,6 +17,10 @@ namespace bezant {
 /// Returns a text with each accent as a character of its own (NFD), as macOS may save it.
 [[nodiscard]] std::string decomposed(std::string_view text);
 
+/// Returns a folded text without accents, punctuation and spaces, and with ae, oe and ue as a, o
+/// and u. Two names with the same result may be one person's.
+[[nodiscard]] std::string outline_of(std::string_view name);
+
 /// Returns the spelling of a run's name from which new ids follow. It is folded, and a space
 /// between digits counts. Other names in ASCII have the ids that they had in 0.3.0.
 [[nodiscard]] std::string run_spelling(std::string_view run);
@@ -27,6 +31,9 @@ namespace bezant {
 /// Whether it is meant as a name. A mistyped address is none.
 [[nodiscard]] bool looks_like_name(std::string_view text);
 
+/// Returns the start of any text in quotes, with ? for each character that a terminal must not get.
+[[nodiscard]] std::string quoted_name(std::string_view text);
+
 /// The name of a member.
 class MemberName {
 public:
@@ -34,7 +41,7 @@ public:
 
     /// Composes accents (NFC), and drops marks of direction and surplus spaces. It refuses a text
     /// that is empty, too long or not one line, that begins with #, or that looks like a link or an
-    /// address. The error quotes the text with its control characters escaped.
+    /// address.
     [[nodiscard]] static Result<MemberName> of(std::string_view text);
 
     [[nodiscard]] const std::string& text() const { return text_; }

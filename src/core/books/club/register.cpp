@@ -59,7 +59,8 @@ struct RecordApplier {
         const auto sign = book.signs.find(record.request);
         const auto charge = book.charges.find(record.request.topic);
         if (sign != book.signs.end()) sign->second.is_withdrawn = true;
-        if (charge != book.charges.end()) charge->second.is_withdrawn = true;
+        if (charge != book.charges.end() && !charge->second.withdrawn_at)
+            charge->second.withdrawn_at = entry.time;
         return sign != book.signs.end() || charge != book.charges.end();
     }
 

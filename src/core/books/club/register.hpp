@@ -22,7 +22,7 @@ struct Register {
         std::string note;
         std::string run;
         std::uint32_t time = 0;  ///< of its block
-        bool is_withdrawn = false;
+        std::optional<std::uint32_t> withdrawn_at{};
     };
     struct Sign {
         SignRecord record;

@@ -92,8 +92,8 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
     const Cents paid = takings.paid + takings.in_cash;
     const Cents asked = cents_of(charge.line.amount);
     RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
-    if (charge.is_withdrawn) state = RequestState::withdrawn;
-    if (paid >= asked && !charge.is_withdrawn)
+    if (charge.withdrawn_at) state = RequestState::withdrawn;
+    if (paid >= asked && !charge.withdrawn_at)
         state = paid - asked < takings.smallest ? RequestState::paid
                                                 : RequestState::paid_more_than_once;
     return {.owner = books_.club.own,
@@ -110,6 +110,9 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
 void Treasury::list_requests() {
     std::map<PaymentTopic, Register::Charge> unlisted;
     if (is_treasurer()) unlisted = book().charges;
+    std::set<std::string> charged;
+    for (const auto& [topic, charge] : unlisted)
+        charged.insert(key_of_dues(charge.line.member, charge.note, charge.run));
     for (RequestReport request : device_.requests) {
         const KnownMember* const person = debtor_of(request);
         if (const auto charge = unlisted.extract(request.topic)) {
@@ -122,6 +125,11 @@ void Treasury::list_requests() {
             if (request.waiting > Amount{}) entered.payments = request.payments;
             request = std::move(entered);
         } else if (person != nullptr && request.note.ends_with(": " + request.member)) {
+            // Another device has charged these dues by another link. What this one gets is a
+            // credit.
+            if (person->id &&
+                charged.contains(key_of_dues(*person->id, title_of_dues(request), request.run)))
+                request.state = RequestState::withdrawn;
             request.note.resize(request.note.size() - request.member.size());
             request.note += request.member = person->shown();
         } else if (const auto sign = book().signs.find(request.address());
@@ -217,11 +225,11 @@ WalletStatement Treasury::with_history(const WalletStatement& statement) const {
     return rows;
 }
 
-MemberId Treasury::member_id(const MemberName& name) const {
-    const KnownMember* const person = members_.called(name.text());
+MemberId Treasury::member_id(const std::string& name) const {
+    const KnownMember* const person = members_.called(name);
     if (person != nullptr && person->id) return *person->id;
     for (std::uint32_t number = 0;; ++number)
-        if (const MemberId id = keys_.member_id(name.key(), number); !book().members.contains(id))
+        if (const MemberId id = keys_.member_id(folded(name), number); !book().members.contains(id))
             return id;
 }
 
@@ -311,6 +319,8 @@ Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Am
     if (rest == Amount{}) return plan;
     const auto owner = refund_owner(payer);
     if (!owner) return unexpected{owner.error()};
+    if (*owner != payer && members_.at(payer) == nullptr)
+        plan.payee = "the payer's present wallet, " + text_of({*owner});
     plan.payout = {.address = text_of({*owner, next->payee.topic}),
                    .amount = rest,
                    .note = refund_note(sale.note),

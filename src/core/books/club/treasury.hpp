@@ -76,10 +76,11 @@ public:
     /// Admits those of these people whom the register lacks.
     [[nodiscard]] RegisterChange admit(std::span<const VoucherOrder> people) const;
     /// Gives an address a name. That is a member's new address if the name is known. Otherwise it
-    /// renames the member who has the address, unless `is_new`, or admits a new one.
+    /// renames the member who has the address, or admits a new one. `is_misused` says that the
+    /// wallet is not that of the member for whom it is proposed.
     [[nodiscard]] Result<RegisterChange> name_address(const MemberName& name,
                                                       const PublicKeyHash& owner,
-                                                      bool is_new = false) const;
+                                                      bool is_misused = false) const;
     /// Returns the labels that do the same on this device alone, in their order.
     [[nodiscard]] Result<std::vector<std::pair<PublicKeyHash, std::string>>> label_address(
         const MemberName& name, const PublicKeyHash& owner) const;
@@ -90,7 +91,8 @@ public:
     [[nodiscard]] RegisterChange leave(const KnownMember& person) const;
     /// Enters the proposed addresses of these people.
     [[nodiscard]] Result<RegisterChange> confirm(std::span<const KnownMember* const> people) const;
-    /// Charges those of these requests for dues that the register lacks.
+    /// Enters what the register lacks of these requests for dues: their charges, and their
+    /// withdrawals.
     [[nodiscard]] RegisterChange charge(std::span<const RequestReport> requests) const;
     /// Withdraws a charge or a sign. It has no records if the register has neither.
     [[nodiscard]] Result<RegisterChange> withdraw(const Address& request) const;
@@ -98,7 +100,8 @@ public:
     [[nodiscard]] Result<RegisterChange> name_bar(const BarRecord& bar,
                                                   const std::optional<SignRecord>& sign) const;
     /// Notes cash without a payment. Cash from a `member` pays her oldest debts, and cash to her
-    /// takes back what she has paid. The same idempotency key counts once.
+    /// takes back what she has paid. The same idempotency key counts once, and is refused for other
+    /// cash.
     [[nodiscard]] Result<RegisterChange> note_cash(Cents amount, const KnownMember* member,
                                                    const std::string& note,
                                                    std::string_view key) const;
@@ -128,7 +131,7 @@ public:
     /// treasurer's. Vouchers have their members' present names.
     [[nodiscard]] WalletStatement with_history(const WalletStatement& statement) const;
     /// Returns the id of a member's vouchers, whether the register has her or not.
-    [[nodiscard]] MemberId member_id(const MemberName& name) const;
+    [[nodiscard]] MemberId member_id(const std::string& name) const;
     /// Does what `plan_table` does, but takes all addresses of a member for one, and all treasurers
     /// for one payer. It refuses an unpaid row for an address that its member has replaced.
     [[nodiscard]] Result<TablePlan> plan_rows(std::vector<ListedPayout> table,
@@ -155,6 +158,8 @@ private:
                                              const KnownMember* person) const;
     MemberId enrol(const std::string& name, RegisterChange& change) const;
     void add_name(const MemberId& id, const std::string& name, RegisterChange& change) const;
+    void add_new_name(const KnownMember& person, const std::string& name,
+                      RegisterChange& change) const;
     void add_charges(std::span<const RequestReport> requests, RegisterChange& change) const;
 
     std::span<const ChainPayment> payments_;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/books/club/treasury.hpp"
+#include "core/text/shell_word.hpp"
 
 namespace bezant {
 
@@ -24,10 +25,8 @@ void Treasury::add_name(const MemberId& id, const std::string& name, RegisterCha
 /// has her. A label of a released wallet may be no valid MemberName, so this takes any text.
 MemberId Treasury::enrol(const std::string& name, RegisterChange& change) const {
     const KnownMember* const person = members_.called(name);
-    if (person != nullptr && person->id) return *person->id;
-    MemberId id = keys_.member_id(folded(name), 0);
-    for (std::uint32_t number = 1; book().members.contains(id); ++number)
-        id = keys_.member_id(folded(name), number);
+    const MemberId id = member_id(name);
+    if (book().members.contains(id)) return id;
     const auto is_hers = [&](const RegisterRecord& each) {
         return std::holds_alternative<NameRecord>(each) && std::get<NameRecord>(each).member == id;
     };
@@ -35,6 +34,15 @@ MemberId Treasury::enrol(const std::string& name, RegisterChange& change) const 
     add_name(id, person != nullptr ? person->name : name, change);
     describe(change, fmt::format("{} becomes a member", name));
     return id;
+}
+
+// A name alone would admit a member again who has left.
+void Treasury::add_new_name(const KnownMember& person, const std::string& name,
+                            RegisterChange& change) const {
+    const MemberId id = enrol(person.name, change);
+    add_name(id, name, change);
+    if (person.has_left) change.records.emplace_back(LeaveRecord{id});
+    describe(change, fmt::format("{} is now called {}", person.name, name));
 }
 
 RegisterChange Treasury::admit(std::span<const VoucherOrder> people) const {
@@ -57,14 +65,15 @@ Result<void> Treasury::check_address(const PublicKeyHash& owner, const KnownMemb
 }
 
 Result<RegisterChange> Treasury::name_address(const MemberName& name, const PublicKeyHash& owner,
-                                              bool is_new) const {
+                                              bool is_misused) const {
     const KnownMember* person = members_.called(name.text());
     const KnownMember* const holder = members_.at(owner);
     const bool is_known = person != nullptr;
-    if (!is_known) person = is_new ? nullptr : holder;
-    if (is_known && is_new)
-        return unexpected{input_error(fmt::format("there is a member called {}", person->shown()),
-                                      "give the new one another name")};
+    if (!is_known && !is_misused) person = holder;
+    if (holder != nullptr && holder != person && !is_misused && book().is_free(owner))
+        return unexpected{input_error(
+            fmt::format("this address is proposed for {}", holder->shown()),
+            fmt::format("check it; if it is not hers, add --not {}", shell_word(holder->shown())))};
     if (auto free = check_address(owner, person); !free) return unexpected{free.error()};
     RegisterChange change;
     const MemberId id = person != nullptr && person->id
@@ -78,11 +87,17 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
     }
     if (const auto known = book().members.find(id);
         known == book().members.end() || known->second.address != owner) {
-        change.records.emplace_back(PayeeRecord{id, owner});
         const bool has_other = person != nullptr && person->address && person->address != owner;
-        describe(change,
-                 fmt::format("{} is paid at {}{}", name.text(), text_of({owner}),
-                             has_other ? ", and no longer at " + text_of({*person->address}) : ""));
+        // A proposed wallet may have bought and been paid as hers, and may now be a thief's.
+        if (has_other && !person->is_confirmed && book().is_free(*person->address))
+            change.records.emplace_back(PayeeRecord{id, *person->address});
+        change.records.emplace_back(PayeeRecord{id, owner});
+        describe(change, fmt::format("{} is paid at {}", name.text(), text_of({owner})));
+        if (book().member_at.contains(owner))
+            describe(change, "CAUTION: that wallet was reported as lost, or was replaced");
+        if (has_other)
+            describe(change, fmt::format("{} is her former wallet, and can serve nobody else",
+                                         text_of({*person->address})));
     }
     return change;
 }
@@ -116,8 +131,7 @@ Result<RegisterChange> Treasury::rename(const KnownMember& person, const MemberN
                                       "choose another name")};
     RegisterChange change;
     if (person.id && person.name == name.text()) return change;
-    add_name(enrol(person.name, change), name.text(), change);
-    describe(change, fmt::format("{} is now called {}", person.name, name.text()));
+    add_new_name(person, name.text(), change);
     return change;
 }
 
@@ -173,7 +187,7 @@ void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChan
             runs[{title_of_dues(request), request.run}].push_back(
                 {id, request.request.amount, request.topic});
         }
-        if (is_withdrawn && !(is_charged && known->second.is_withdrawn)) {
+        if (is_withdrawn && !(is_charged && known->second.withdrawn_at)) {
             withdrawals.emplace_back(WithdrawalRecord{request.address()});
             describe(change, json_text(json::value(request.note)) + " is withdrawn");
         }
@@ -201,7 +215,7 @@ Result<RegisterChange> Treasury::withdraw(const Address& request) const {
     const auto charge = book().charges.find(request.topic);
     const auto sign = book().signs.find(request);
     const bool is_charge = charge != book().charges.end() && book().is_office(request.owner) &&
-                           !charge->second.is_withdrawn;
+                           !charge->second.withdrawn_at;
     if (is_charge && report_on(charge->second).state >= RequestState::paid)
         return unexpected{input_error("this request is paid, so it cannot be withdrawn",
                                       "refund its payment first")};
@@ -236,8 +250,17 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
         return MemberId::from(id_of_key(key, part).view().first<MemberId::size_bytes>());
     };
     RegisterChange change;
-    if (book().cash.contains(id_of(0))) return change;
     std::uint32_t parts = 0;
+    Cents noted = 0;
+    for (; book().cash.contains(id_of(parts)); ++parts) {
+        const CashRecord& part = book().cash.at(id_of(parts)).record;
+        if (member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = part.dues}))
+            noted += part.is_out ? -cents_of(part.amount) : cents_of(part.amount);
+    }
+    if (parts > 0 && noted == amount) return change;
+    if (parts > 0)
+        return unexpected{input_error("this idempotency key was used for other cash",
+                                      "use a new key for each entry")};
     const auto add_part = [&](Cents part, const PaymentTopic& dues) {
         const MemberId id = id_of(parts++);
         change.records.emplace_back(
@@ -245,15 +268,17 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
     };
     Cents left = std::abs(amount);
     if (member == nullptr) add_part(std::exchange(left, 0), {});
-    // Cash pays the oldest debts, and takes the newest payments back.
+    // Cash pays the oldest debts. Only what was paid in cash goes back so, the newest first.
     std::vector<std::pair<RequestReport, Amount>> open;
     for (const MemberAccount::Debt& debt :
          amount > 0 ? accounts()[member].debts : std::vector<MemberAccount::Debt>{})
         open.emplace_back(debt.request, debt.amount);
-    for (const RequestReport& request : requests_)
-        if (amount < 0 && member != nullptr && debtor_of(request) == member &&
-            request.received > Amount{})
-            open.emplace_back(request, request.received);
+    for (const RequestReport& request : requests_) {
+        const auto got = books_.requests.find(request.topic);
+        if (amount < 0 && got != books_.requests.end() && got->second.in_cash > 0 &&
+            debtor_of(request) == member)
+            open.emplace_back(request, amount_of(got->second.in_cash));
+    }
     for (const auto& [request, most] : open) {
         if (left == 0) break;
         add_charges({&request, 1}, change);
@@ -262,7 +287,7 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
     }
     if (left > 0)
         return unexpected{input_error(
-            fmt::format("{} {} only {}", member->shown(), amount > 0 ? "owes" : "has paid",
+            fmt::format("{} {} only {}", member->shown(), amount > 0 ? "owes" : "has paid in cash",
                         to_text(amount_of(std::abs(amount) - left))),
             "check the amount; 'bezant wallet members' lists the debts")};
     describe(change,
@@ -280,7 +305,7 @@ Result<RegisterChange> Treasury::drafts() const {
                            !keys.insert(folded(person.name)).second))
             return unexpected{
                 input_error(fmt::format("two members are called {}, or that is no name",
-                                        json_text(json::value(person.name))),
+                                        quoted_name(person.name)),
                             "give each a name of her own with 'bezant wallet name NAME ADDRESS'")};
         if (!person.is_ambiguous) people.push_back(&person);
     }
@@ -291,8 +316,7 @@ Result<RegisterChange> Treasury::drafts() const {
         if (person->alias.empty() || !MemberName::of(person->alias) ||
             members_.find(person->alias).value_or(nullptr) != person)
             continue;
-        add_name(person->id.value(), person->alias, *change);
-        describe(*change, fmt::format("{} is now called {}", person->name, person->alias));
+        add_new_name(*person, person->alias, *change);
     }
     add_charges(requests_, *change);
     for (const RequestReport& each : requests_) {

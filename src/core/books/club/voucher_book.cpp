@@ -117,7 +117,8 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
     std::map<std::string, std::string> unlisted;  // names by their likeness
     for (const IssuedVoucher& each : issued_)
         if (std::ranges::count(orders, each.name, &VoucherOrder::name) == 0)
-            unlisted[likeness_of(folded(each.name))] = each.name;
+            for (const std::string& like : {likeness_of(each.name), outline_of(each.name)})
+                unlisted[like] = each.name;
     std::vector<VoucherOrder> open;
     for (const VoucherOrder& order : orders) {
         const auto refusal = [&](std::string what, std::string advice) {
@@ -133,8 +134,9 @@ Result<std::vector<VoucherOrder>> VoucherBook::unfunded(std::span<const VoucherO
                                        money_text(old->amount, currency_)),
                            "take that back, or give the second one another name");
         }
-        if (const auto like = unlisted.find(likeness_of(folded(order.name)));
-            like != unlisted.end() && !may_repeat)
+        auto like = unlisted.find(likeness_of(order.name));
+        if (like == unlisted.end()) like = unlisted.find(outline_of(order.name));
+        if (like != unlisted.end() && !may_repeat)
             return refusal(like->second + " has got a voucher, with this name in another spelling",
                            "remove the row or, for another person, add --again");
         open.push_back(order);

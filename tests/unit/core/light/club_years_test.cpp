@@ -120,9 +120,8 @@ private:
             ClubSitting at{chain_, device};
             std::vector<Intent> intents;
             for (std::size_t i = 0; i < people_.size(); ++i) {
-                orders.push_back(
-                    {std::to_string(i), name_of(i), bezants(20),
-                     at.treasury->member_id(MemberName::of(typed(name_of(i))).value())});
+                orders.push_back({std::to_string(i), name_of(i), bezants(20),
+                                  at.treasury->member_id(typed(name_of(i)))});
                 if (!model_.names.contains(i)) intents.push_back({Kind::name, i, name_of(i)});
             }
             if (!enter(at, at.treasury->admit(orders), intents) || random_.chance(1, 8)) return;

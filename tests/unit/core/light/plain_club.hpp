@@ -208,17 +208,14 @@ public:
     WalletStatement statement;
     BooksCache cache;
     std::optional<Treasury> treasury;
-    std::size_t undone_entries = 0;
 
 private:
     void read_books() {
         const ClubIdentity club = chain_.identity(keys);
         cache = BooksCache::from_bytes(device.books_file, club);
         const ChainSource source = std::bind_front(&PlainClub::fetch, &chain_);
-        undone_entries =
-            cache.chain
-                .follow(club, source, chain_.name_at(chain_.height()), std::set<PublicKeyHash>{})
-                .value();
+        cache.chain.follow(club, source, chain_.name_at(chain_.height()), std::set<PublicKeyHash>{})
+            .value();
         cache.keys = RegisterKeys::of(keys.seed, club, Register::of(club, cache.chain.payments));
         device.books_file = cache.bytes(club);
         DeviceRecords known{.voucher_names = voucher_names_in(statement),
