@@ -54,7 +54,8 @@ class Club:
 
     def live(self) -> None:
         members, bar = [Payer() for _ in range(self.size)], Payer().owner
-        call_each(self.node, "setlabel", [[address_of(each.owner), f"Member {number}"] for number, each in enumerate(members)])
+        for number, each in enumerate(members):
+            call(self.node, "setlabel", address_of(each.owner), f"Member {number}")
         self.run("wallet", "bar", address_of(bar), "--wallet", "ada.bzw", *PASSWORD)
         self.run("wallet", "register", "--yes", "--wallet", "ada.bzw", *PASSWORD)
         for at in range(0, self.size, BATCH):
