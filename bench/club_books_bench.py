@@ -84,16 +84,17 @@ class Club:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=os.path.abspath)
+    parser.add_argument("program", type=Path)
     parser.add_argument("--members", type=int, default=200)
     flags = parser.parse_args()
+    program = str(flags.program.resolve())
     with tempfile.TemporaryDirectory() as small, tempfile.TemporaryDirectory() as large:
-        clubs = [Club(flags.program, Path(small), flags.members), Club(flags.program, Path(large), 10 * flags.members)]
+        clubs = [Club(program, Path(small), flags.members), Club(program, Path(large), 10 * flags.members)]
         for wallet, kind in ("ada.bzw", "the node's wallet"), ("light.bzw", "a light wallet"):
             first = [club.seconds_of_list(wallet) for club in clubs]
             runs = [[club.seconds_of_list(wallet) for club in clubs] for _ in range(RUNS)]
-            print(f"{kind}, {flags.members} members, {flags.members * PAYMENTS_OF_MEMBER} payments: {first[0]:.2f} s at first, then "
-                  f"{statistics.median(each[0] for each in runs):.2f} s (target: 1 s); ten times the size takes "
+            print(f"{kind}, {flags.members} members, {flags.members * PAYMENTS_OF_MEMBER} payments: {first[0]:.2f} s at first, "
+                  f"then {statistics.median(each[0] for each in runs):.2f} s (target: 1 s); ten times the size takes "
                   f"{first[1] / first[0]:.1f} and {statistics.median(each[1] / each[0] for each in runs):.1f} times as long "
                   "(target: 12)", flush=True)
         for club in clubs:

@@ -84,12 +84,14 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee) {
         if (each.item.status != PaymentStatus::waiting ||
             each.item.payment.kind != PaymentKind::ours)
             continue;
-        for (const ListedPayment::Party& paid : each.counterparts)
-            if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount))
+        for (const ListedPayment::Party& paid : each.counterparts) {
+            if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount)) {
                 return ask_despite(fmt::format("an equal payment of {} UTC is pending, and counts "
                                                "as soon as the signers sign it",
                                                statement_time(each.item.time)),
                                    "Pay a second time?");
+            }
+        }
     }
     return {};
 }

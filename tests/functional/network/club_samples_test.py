@@ -115,7 +115,8 @@ class ClubOf5295e556(SignedClub):
         self.height += 2
         self.wait_for("node", blocks=self.height)
         nora = "--wallet nora.bzw"
-        self.assertEqual({each["name"]: [debt["amount"] for debt in each["owes"]] for each in self.wallet(f"members {nora}")}, debts)
+        members = self.wallet(f"members {nora}")
+        self.assertEqual({each["name"]: [debt["amount"] for debt in each["owes"]] for each in members}, debts)
         self.assertEqual(self.wallet(f"send --table expenses.csv --run May {nora}")["txids"], [])
         self.assertEqual([each["link"].rpartition("&")[2] for each in self.wallet(f"vouchers members.csv {nora}")],
                          [self.links["vouchers"]["open"].rpartition("&")[2]])

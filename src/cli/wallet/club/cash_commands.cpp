@@ -124,12 +124,13 @@ Result<void> top_up(const CashFlags& flags) {
                !has_failed(row.status) &&
                (row.time >= recent || row.status == PaymentStatus::waiting);
     });
-    if (twin != history.end() && flags.key.empty())
+    if (twin != history.end() && flags.key.empty()) {
         if (auto agreed = ask_despite(
                 fmt::format("{} has got an equal top-up on {} UTC", plan->payee, twin->time),
                 "Pay another one?");
             !agreed)
             return agreed;
+    }
     auto paid =
         pay_once(*plan, opened, flags.location.is_json, "for the cash goes", "has already gone");
     if (!paid && paid.error().kind == ErrorKind::environment)

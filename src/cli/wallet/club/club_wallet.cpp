@@ -50,11 +50,12 @@ Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
     if (auto done = use == Use::decide ? club->settle() : club->read(); !done)
         return unexpected{done.error()};
     if (use == Use::glance || use == Use::report) return club;
-    if (club->treasury().has_handed_over())
+    if (club->treasury().has_handed_over()) {
         return unexpected{input_error(
             "this wallet has handed the club over, so its names and runs are out of date",
             "use the new treasurer's wallet with --wallet FILE; 'bezant wallet hand-over' passes "
             "on money that has come in since")};
+    }
     if (club->treasury().members().has_unread_names() && club->can_unlock())
         if (const auto seed = club->unlock(); !seed) return unexpected{seed.error()};
     const Treasury& treasury = club->treasury();
@@ -93,11 +94,12 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
     auto undone = chain.follow(club_, source, *last, std::nullopt);
-    if (undone.value_or(0) > 0)
+    if (undone.value_or(0) > 0) {
         print_warning(
             fmt::format("a forced handover has undone {} of the register's entries; check 'bezant "
                         "wallet members', and repeat what is missing",
                         *undone));
+    }
     if (undone && (use_ == Use::report || use_ == Use::list ||
                    Register::of(club_, chain.payments).treasurer() == club_.own)) {
         std::set<PublicKeyHash> labelled;
@@ -165,12 +167,13 @@ Result<SecretBytes<64>> ClubWallet::unlock() {
 }
 
 Result<void> ClubWallet::prepare_entry() {
-    if (!treasury().is_treasurer())
+    if (!treasury().is_treasurer()) {
         return unexpected{input_error(
             fmt::format("only the treasurer can do this, whose wallet has the address {}",
                         address_of(treasury().book().treasurer(), club_.prefix)),
             "name that wallet with --wallet FILE; 'bezant wallet hand-over' makes another one the "
             "treasurer's")};
+    }
     if (!treasury().has_keys() || can_unlock())
         if (const auto seed = unlock(); !seed) return unexpected{seed.error()};
     return settle();
@@ -228,11 +231,12 @@ Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> p
     }
     if (proposed.empty()) return {};
     if (!is_at_terminal() || !can_enter()) {
-        for (const std::string& name : proposed)
+        for (const std::string& name : proposed) {
             print_warning(
                 fmt::format("the address of {} is not confirmed; whoever has used her voucher gets "
                             "the money, until you run 'bezant wallet register'",
                             name));
+        }
         return {};
     }
     if (auto ready = prepare_entry(); !ready) return ready;

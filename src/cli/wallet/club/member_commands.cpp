@@ -42,11 +42,12 @@ void add_member(const KnownMember& member, const MemberAccount& account, ClubWal
     if (member.has_left) text += "    has left the club\n";
     if (member.is_ambiguous)
         text += "    cannot be paid by name, because another address has this name, too\n";
-    if (member.address)
+    if (member.address) {
         text += fmt::format("    has {}{}\n", club.money(balance),
                             member.is_confirmed || !club.treasury().may_enter()
                                 ? ""
                                 : "; the address is not confirmed yet");
+    }
     json::array owes;
     for (const auto& [request, amount] : account.debts) {
         owes.push_back({{"run", request.run},

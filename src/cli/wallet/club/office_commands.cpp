@@ -114,11 +114,12 @@ Result<void> print_code(const OfficeFlags& flags) {
     if (treasury.is_treasurer())
         return unexpected{input_error("this is the treasurer's wallet already",
                                       "run this command with the wallet of the successor")};
-    if (!treasury.book().is_free(club.own) && !treasury.has_handed_over())
+    if (!treasury.book().is_free(club.own) && !treasury.has_handed_over()) {
         return unexpected{
             input_error("this is the wallet of a member or of the bar, and the club's money needs "
                         "one of its own",
                         "make a new one with 'bezant wallet create'")};
+    }
     const std::string code = successor_code(*seed, club);
     const std::string address = address_of(club.own, club.prefix);
     print_result(flags.location.is_json, {{"code", code}, {"address", address}},
@@ -137,12 +138,14 @@ Result<void> enter_handover(const OfficeFlags& flags, const PublicKey& successor
     if (!done) return done;
     const Treasury& treasury = club.treasury();
     const WalletStatement history = treasury.with_history(club.statement());
-    for (const StatementRow& row : history)
-        if (row.is_outgoing && row.status == PaymentStatus::waiting)
+    for (const StatementRow& row : history) {
+        if (row.is_outgoing && row.status == PaymentStatus::waiting) {
             return unexpected{row.is_stuck
                                   ? error_of_stuck(row)
                                   : environment_error("a payment of this wallet is pending",
                                                       "repeat this command when it is final")};
+        }
+    }
     VoucherBook vouchers{*seed, treasury.books().club.prefix, opened.wallet->currency()};
     vouchers.inherit(club.keys().vouchers);
     if (auto known = vouchers.read(history); !known) return known;
@@ -188,11 +191,12 @@ Result<void> hand_over(const OfficeFlags& flags) {
     const auto money = wallet.balances();
     if (!money) return unexpected{money.error()};
     std::optional<SignedPayment> paid;
-    if (money->money.spendable > Amount{} || money->spendable_change > Amount{})
+    if (money->money.spendable > Amount{} || money->spendable_change > Amount{}) {
         if (auto sent = wallet.send({}, {address, "all", "Handover"}, {},
                                     [&](const SignedPayment& made) { paid = made; });
             !sent)
             return sent;
+    }
     const Amount moved = paid ? paid->cost.amount : Amount{};
     print_result(
         flags.location.is_json, {{"treasurer", address}, {"amount", in_json(moved)}},

@@ -132,11 +132,12 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
                money_text(sum, issuer.currency));
     if (unfunded.empty()) return {};
     if (auto agreed = ask_to_go_on("Pay for them?"); !agreed) return agreed;
-    if (issuer.club && issuer.club->treasury().may_enter())
+    if (issuer.club && issuer.club->treasury().may_enter()) {
         if (auto entered = issuer.club->enter(issuer.club->treasury().admit(orders),
                                               ClubWallet::Asking::never);
             !entered)
             return entered;
+    }
     const auto paid = issuer.wallet->send_many(
         issuer.book.payouts_for(unfunded, system::random_bytes<PublicKeyHash>()), fee,
         issuer.book.next_idempotency_key(), {});

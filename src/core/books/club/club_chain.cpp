@@ -123,13 +123,14 @@ BooksCache BooksCache::from_bytes(ByteView bytes, const ClubIdentity& club) {
     for (std::size_t left = in.size("owners", PublicKeyHash::size_bytes); left > 0; --left)
         cache.chain.owners.insert(in.fixed<PublicKeyHash>("owner"));
     cache.chain.payments.resize(in.size("payments", input_bytes));
-    for (ChainPayment& each : cache.chain.payments)
+    for (ChainPayment& each : cache.chain.payments) {
         each = {in.fixed<TransactionId>("id"),
                 Height{in.u32("height")},
                 in.u32("position"),
                 in.u32("time"),
                 in.fixed<PublicKeyHash>("payer"),
                 decode_transaction(in)};
+    }
     return in.finish() ? std::move(cache) : BooksCache{};
 }
 

@@ -58,18 +58,20 @@ MemberList::MemberList(const ClubBooks& books, const RegisterKeys& keys,
         const auto known = of_id != by_id_.end() ? of_id->second : index_of(name->second, true);
         const std::size_t at = by_voucher_[voucher.coin] =
             known ? *known : add({.name = name->second});
-        if (people_[at].obstacle.empty())
+        if (people_[at].obstacle.empty()) {
             people_[at].obstacle =
                 voucher.user
                     ? "has a voucher that went to a wallet with two vouchers or another name"
                     : "has not used the voucher yet";
+        }
     }
-    for (const RequestReport& request : device.requests)
+    for (const RequestReport& request : device.requests) {
         if (!request.member.empty() && request.state != RequestState::withdrawn &&
             request.received < request.request.amount &&
             !(uses_register_ && book.charges.contains(request.topic)) &&
             debtor_of(request) == nullptr)
             add({.name = request.member});
+    }
     for (KnownMember& person : people_)
         if (person.address || person.obstacle.empty())
             person.obstacle = person.address ? "" : "has no known address";

@@ -285,11 +285,12 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
         add_part(std::min(left, cents_of(most)), request.topic);
         left -= std::min(left, cents_of(most));
     }
-    if (left > 0)
+    if (left > 0) {
         return unexpected{input_error(
             fmt::format("{} {} only {}", member->shown(), amount > 0 ? "owes" : "has paid in cash",
                         to_text(amount_of(std::abs(amount) - left))),
             "check the amount; 'bezant wallet members' lists the debts")};
+    }
     describe(change,
              fmt::format("{} in cash goes {} the cash box{}", to_text(amount_of(std::abs(amount))),
                          amount > 0 ? "into" : "out of",
@@ -302,11 +303,12 @@ Result<RegisterChange> Treasury::drafts() const {
     std::set<std::string> keys;
     for (const KnownMember& person : members_.all()) {
         if (!person.id && (person.is_ambiguous || !MemberName::of(person.name) ||
-                           !keys.insert(folded(person.name)).second))
+                           !keys.insert(folded(person.name)).second)) {
             return unexpected{
                 input_error(fmt::format("two members are called {}, or that is no name",
                                         quoted_name(person.name)),
                             "give each a name of her own with 'bezant wallet name NAME ADDRESS'")};
+        }
         if (!person.is_ambiguous) people.push_back(&person);
     }
     auto change = confirm(people);
@@ -341,11 +343,12 @@ Result<RegisterChange> Treasury::hand_over(const PublicKey& successor, const Sec
     if (owner == books_.club.own)
         return unexpected{
             input_error("this is the code of this wallet", "ask your successor for hers")};
-    if (!book().is_office(owner) && (!book().is_free(owner) || members_.at(owner) != nullptr))
+    if (!book().is_office(owner) && (!book().is_free(owner) || members_.at(owner) != nullptr)) {
         return unexpected{
             input_error("this is the wallet of a member or of the bar, and the club's money needs "
                         "one of its own",
                         "ask your successor to create a new wallet, and for the code of that")};
+    }
     std::set<OutPoint> unused;
     for (const ClubBooks::Funding& voucher : books_.vouchers)
         if (!voucher.user) unused.insert(voucher.coin);

@@ -93,11 +93,12 @@ void VoucherBook::recognise(std::span<const VoucherOrder> orders) {
     if (!currency_) return;
     std::map<OrderId, std::string> names;
     for (const VoucherOrder& order : orders) {
-        for (std::uint16_t number = 0; number < numbers_max; ++number)
+        for (std::uint16_t number = 0; number < numbers_max; ++number) {
             for (const OrderId& id :
                  {id_of_voucher(order.member, number), released_id_of_voucher(order.name, number),
                   released_id_of_voucher(decomposed(order.name), number)})
                 names[id] = order.name;
+        }
     }
     for (IssuedVoucher& each : issued_)
         if (names.contains(each.id) && (each.name.empty() || member_in(each.id)))

@@ -165,11 +165,11 @@ private:
         std::size_t& wallet = people_[*person].wallet;
         if (random_.chance(1, 2)) wallet = ++wallets_;
         ClubSitting at = treasurer();
-        enter(at,
-              at.treasury
-                  ->name_address(MemberName::of(name_of(*person)).value(), club_keys(wallet).owner)
-                  .value(),
-              {{Kind::address, *person, {}, 0, wallet}});
+        // The address may have a label with a name that was undone, which she then overrules.
+        const auto change = at.treasury->name_address(MemberName::of(name_of(*person)).value(),
+                                                      club_keys(wallet).owner, true);
+        if (!change) return expect(false, to_text(change.error()));
+        enter(at, *change, {{Kind::address, *person, {}, 0, wallet}});
     }
 
     void rename() {
@@ -257,13 +257,14 @@ private:
         const RegisterChange change =
             at.treasury->note_cash(100, member, "in cash", story_).value();
         std::vector<Intent> intents;
-        for (const RegisterRecord& each : change.records)
+        for (const RegisterRecord& each : change.records) {
             intents.push_back({Kind::cash,
                                *person,
                                {},
                                cents_of(std::get<CashRecord>(each).amount),
                                0,
                                std::get<CashRecord>(each).dues});
+        }
         enter(at, change, intents);
     }
 

@@ -171,7 +171,7 @@ public:
     }
 
     [[nodiscard]] RunFacts facts() const {
-        return {.now = from_unix_seconds(chain_.time_at(chain_.height())),
+        return {.now = from_unix_seconds(chain_.time_at(chain_.height() + 1)),
                 .has_signed_blocks = true,
                 .currency = chain_.parameters().currency};
     }

@@ -141,6 +141,40 @@ TEST(Register, ADamagedEntryCountsAndHarmsNoReader) {
     EXPECT_TRUE(has_essential_kind);
 }
 
+/// The founder pays, and her payment is confirmed.
+Transaction pay_in_club(PlainClub& chain, Amount amount, Amount requested = {}) {
+    ClubDevice device;
+    SendOrder order{.outputs = {}, .fee = {}, .requested = requested};
+    order.add_payee({club_keys(1).owner, topic_of(TopicKind::request, "dues")}, amount);
+    const Transaction payment = ClubSitting{chain, device}.sign(order).value();
+    EXPECT_TRUE(chain.confirm(payment));
+    return payment;
+}
+
+TEST(Register, AnUndonePaymentOfTheTreasurerCameBackAfterANewerEntry) {
+    PlainClub chain;
+    const auto enter = [&] {
+        ClubDevice device;
+        ClubSitting at{chain, device};
+        std::vector<RegisterRecord> records{NameRecord{}};
+        EXPECT_TRUE(chain.confirm(at.sign(at.treasury->entry_of(records)).value()));
+    };
+    enter();
+    for (int i = 0; i < 3; ++i) pay_in_club(chain, bezants(1));
+    const std::vector<Transaction> undone = chain.undo(3);
+    enter();
+    for (const Transaction& each : undone) EXPECT_FALSE(chain.confirm(each));
+}
+
+TEST(Instalments, AnUndoneSecondOneCameBackBesideTheWholeSum) {
+    PlainClub chain;
+    pay_in_club(chain, bezants(2), bezants(5));
+    const Transaction second = pay_in_club(chain, bezants(3), bezants(5));
+    chain.undo(2);
+    pay_in_club(chain, bezants(5), bezants(5));
+    EXPECT_FALSE(chain.confirm(second));
+}
+
 TEST(Register, ACodeWithATypoOrOfAnotherClubIsRefused) {
     const ClubIdentity club = PlainClub{}.identity(club_keys(1));
     const std::string code = successor_code(club_keys(1).seed, club);
