@@ -15,7 +15,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.ledger_reader import Reader, tagged_hash  # noqa: E402
 from support.light_wallets import url_of  # noqa: E402
 from support.own_money import ADA, MembersTest  # noqa: E402
-from support.program import CHECK_FAILED, GOOD, INPUT, USAGE, bezant  # noqa: E402
+from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, bezant  # noqa: E402
 from support.wallet_proxy import WalletProxy, proven_payments, reply_of  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
@@ -206,6 +206,15 @@ class Register(MembersTest):
         self.ada("register", "--yes")
         self.assertEqual(self.debts("laptop"), {"Jürgen": 0, "Mia": 3, "Zoe": 5})
         self.assertEqual(self.listed("laptop", "members")[1]["balance"], 3)
+
+    def test_a_name_and_a_withdrawal_need_no_server(self):
+        address = self.join("mia")
+        self.restore("laptop", ADA)
+        link = self.listed("laptop", "request", "--amount", 1)["link"]
+        self.node.stop()
+        self.assertIn("only this device", self.wallet("laptop", "name", "Mia", address).stderr)
+        self.wallet("laptop", "withdraw", link)
+        self.wallet("laptop", "members", code=ENVIRONMENT)
 
     def test_a_terminal_asks_before_a_proposed_address_and_before_the_same_table_in_another_run(self):
         self.admit("Mia")

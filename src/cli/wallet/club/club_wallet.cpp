@@ -47,9 +47,12 @@ Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
     auto identity = wallet.identity();
     if (!identity) return unexpected{identity.error()};
     auto club = std::make_unique<ClubWallet>(wallet, location, use, *std::move(identity));
-    if (auto done = use == Use::decide ? club->settle() : club->read(); !done)
+    club->first_reading_ = use == Use::decide ? club->settle() : club->read();
+    const Result<void>& done = club->first_reading_;
+    if (!done &&
+        (use != Use::list || done.error().kind != ErrorKind::environment || !club->treasury_))
         return unexpected{done.error()};
-    if (use == Use::glance || use == Use::report) return club;
+    if (!done || use == Use::glance || use == Use::report) return club;
     if (club->treasury().has_handed_over()) {
         return unexpected{input_error(
             "this wallet has handed the club over, so its names and runs are out of date",
@@ -112,15 +115,14 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
 }
 
 Result<void> ClubWallet::read() {
-    treasury_.reset();
     auto labels = wallet_.payees();
     const auto requests = labels ? wallet_.requests() : unexpected{labels.error()};
     if (!requests) return unexpected{requests.error()};
     DeviceRecords device{*std::move(labels), voucher_names_in(statement_)};
     for (const ListedRequest& each : *requests) device.requests.push_back(each.report);
-    if (auto followed = follow(device); !followed) return followed;
+    auto followed = follow(device);
     treasury_.emplace(club_, cache_.chain, cache_.keys, device);
-    if (use_ == Use::glance || use_ == Use::report) return {};
+    if (!followed || use_ == Use::glance || use_ == Use::report) return followed;
     // A long statement takes its time, so a list asks for it only if its notes may name a voucher.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);

@@ -31,6 +31,9 @@ public:
 
     /// Valid until the next call of another method, and so is all that it returns.
     [[nodiscard]] const Treasury& treasury() const { return *treasury_; }
+    /// For `Use::list`, `open` succeeds without a server, because a label needs none. This then has
+    /// the error, and the books are as the device last knew them.
+    [[nodiscard]] const Result<void>& first_reading() const { return first_reading_; }
     /// The statement as of the last `settle`.
     [[nodiscard]] const WalletStatement& statement() const { return statement_; }
     [[nodiscard]] const RegisterKeys& keys() const { return cache_.keys; }
@@ -74,6 +77,7 @@ private:
     bool has_password_file_;
     std::string file_;  ///< of the wallet; empty if it is not on this machine
     bool has_secret_ = false;
+    Result<void> first_reading_;
     BooksCache cache_;
     WalletStatement statement_;
     std::optional<SecretBytes<64>> seed_;

@@ -72,6 +72,7 @@ void add_member(const KnownMember& member, const MemberAccount& account, ClubWal
 Result<void> list_members(const WalletLocation& location) {
     const auto opened = open_club(location, WalletUse::write, ClubWallet::Use::list);
     if (!opened) return unexpected{opened.error()};
+    if (!opened->club->first_reading()) return opened->club->first_reading();
     const Treasury& treasury = opened->club->treasury();
     std::multimap<std::string, const KnownMember*> sorted;
     for (const KnownMember& member : treasury.members().all())
