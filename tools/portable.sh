@@ -39,6 +39,7 @@ build_portable() {
     install -D -m 644 "$portable/made" "$portable_build/made-with"
     CXXFLAGS='' LDFLAGS=-Wl,--as-needed PKG_CONFIG_PATH='' PKG_CONFIG_LIBDIR=$portable/lib/pkgconfig \
         cmake -S "$root" -B "$portable_build" -G Ninja -DCMAKE_BUILD_TYPE=Release \
+        -DCMAKE_C_COMPILER="$portable/bin/x86_64-conda-linux-gnu-cc" \
         -DCMAKE_CXX_COMPILER="$portable/bin/x86_64-conda-linux-gnu-c++" -DCMAKE_PREFIX_PATH="$portable" \
         -DCMAKE_FIND_ROOT_PATH="$portable;$sysroot" -DCMAKE_FIND_ROOT_PATH_MODE_{INCLUDE,LIBRARY,PACKAGE}=ONLY \
         -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER -DBEZANT_{PORTABLE,PYTHON,UNITY}=ON -D{BEZANT_MPI,BUILD_TESTING}=OFF \

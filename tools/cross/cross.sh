@@ -24,12 +24,15 @@ configure_cross() {
     require_environment zig "$root/tools/cross/zig.yml" "the compiler for Windows and macOS"
     "for_$1" require_environment "$1" "$root/tools/cross/libraries.yml" "the libraries for $1"
     # shellcheck disable=SC2086  # a target and its flags
+    write_tool "$1-clang" cc -target $2 -g0 -w -fno-sanitize=undefined
+    # shellcheck disable=SC2086
     write_tool "$1-clang++" c++ -target $2 -g0 -w -fno-sanitize=undefined -U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS
     write_tool ar ar && write_tool ranlib ranlib
     # The other headers of that environment are for Linux.
     mkdir -p "$tools/include" && ln -sf "$portable"/include/{boost,CLI,fmt,pybind11,toml++} "$tools/include"
     CXXFLAGS='' LDFLAGS='' cmake -S "$root" -B "$root/build/$1" -G Ninja -DCMAKE_BUILD_TYPE=Release \
-        -DCMAKE_CXX_COMPILER="$tools/$1-clang++" -DCMAKE_AR="$tools/ar" -DCMAKE_RANLIB="$tools/ranlib" \
+        -DCMAKE_C_COMPILER="$tools/$1-clang" -DCMAKE_CXX_COMPILER="$tools/$1-clang++" \
+        -DCMAKE_AR="$tools/ar" -DCMAKE_RANLIB="$tools/ranlib" \
         -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY -DBEZANT_PORTABLE_HEADERS="$tools/include" \
         -DBEZANT_{PORTABLE,UNITY}=ON -D{BEZANT_MPI,BUILD_TESTING}=OFF "${@:3}"
 }
