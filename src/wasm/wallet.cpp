@@ -102,6 +102,7 @@ struct Route {
 constexpr auto routes = std::to_array<Route>({
     {"/link", read_link},
     {"/network", read_network},
+    {"/voucher", ask_after_voucher},
     {"/create", create},
     {"/restore", restore},
     {"/unlock", unlock},

@@ -49,6 +49,7 @@ using Answer = Result<json::value>;
 
 [[nodiscard]] Answer read_link(const Call& call);
 [[nodiscard]] Answer read_network(const Call& call);
+[[nodiscard]] Answer ask_after_voucher(const Call& call);
 [[nodiscard]] Answer create(const Call& call);
 /// Opens the wallet of some words, unlocked. If theirs is open already, only its password changes.
 [[nodiscard]] Answer restore(const Call& call);

@@ -119,6 +119,35 @@ Answer read_network(const Call& call) {
                        {"network", light::fingerprint_of(network->parameters.genesis_hash)}};
 }
 
+// It returns the next question for the server, given its last reply, or else the answer. Nothing
+// verifies that, so the page only warns, and a wallet still tries the voucher.
+Answer ask_after_voucher(const Call& call) {
+    const auto network = network_of(call);
+    if (!network) return unexpected{network.error()};
+    const auto voucher = light::link_from_text(call.text("link")).value().voucher;
+    const BlockHash& genesis = network->parameters.genesis_hash;
+    const auto asking = [&](light::Question question) {
+        return json::value{{"body", to_hex(encoded(light::Request{genesis, std::move(question)}))},
+                           {"isUsed", false}};
+    };
+    const auto saying = [](bool is_used) { return json::value{{"body", ""}, {"isUsed", is_used}}; };
+    if (!voucher) return saying(false);
+    const std::vector owners{voucher_owner(voucher->secret)};
+    const auto spends_it = [&](const Transaction& payment) {
+        return std::ranges::count(payment.inputs, voucher->coin, &Input::previous) > 0;
+    };
+    if (call.text("last").empty())
+        return asking(light::GetStatus{{{Height{0}, genesis}}, owners, {}});
+    const auto last = light::reply_from_bytes(bytes_in(member_of(call.request, "last")));
+    if (const auto* status = last ? std::get_if<light::Status>(&*last) : nullptr) {
+        if (std::ranges::any_of(status->waiting, spends_it)) return saying(true);
+        return asking(light::GetPayments{{Height{1}, 0}, status->tip, owners});
+    }
+    const auto* page = last ? std::get_if<light::Payments>(&*last) : nullptr;
+    return saying(page != nullptr && std::ranges::any_of(page->payments, spends_it,
+                                                         &light::ProvenPayment::transaction));
+}
+
 Answer create(const Call& call) {
     using Entropy = FixedBytes<struct EntropyTag, 16>;
     const keys::WalletSecret secret{.entropy = secret_copy(drawn<Entropy>(call, "entropy").view()),

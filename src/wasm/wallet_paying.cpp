@@ -205,6 +205,10 @@ Answer redeem(const Call& call) {
             return unexpected{input_error(phrase("this wallet has used this voucher already"))};
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
+    // The treasurer may take this wallet for that of the voucher's member, so one that is in use
+    // makes no offer until its owner has agreed.
+    const bool is_in_use = !own.stored().payments.empty() || !own.stored().records.requests.empty();
+    if (is_in_use && !is_true_in(call.request, "isMeant")) return json::array{};
     if (const auto warning = light::epoch_warning(link, own, call.now);
         warning && !is_true_in(call.request, "isWarned"))
         return unexpected{*warning};

@@ -162,6 +162,8 @@ export interface Words {
 }
 
 /** The page's own address as a link. */
+export type VoucherTerms = Pick<Payee, "amount" | "claimedName">;
+
 export interface Opened extends Payee {
   isVoucher: boolean;
   server: string;
@@ -209,8 +211,13 @@ export interface Requests {
   picture: [{ address: string }, string];
   /** Gives CSV. */
   statement: [Nothing, string];
-  /** It fails with the warning of `checkLink`, unless the owner has seen that. */
-  redeem: [{ link: string; isWarned: boolean }, null];
+  /**
+   * It fails with the warning of `checkLink`, unless the owner has seen that. A wallet that is in use takes nothing unless the voucher
+   * `isMeant` for it, and gives the voucher's terms instead.
+   */
+  redeem: [{ link: string; isWarned: boolean; isMeant: boolean }, VoucherTerms | null];
+  /** Whether the server says that the voucher of the opened link is used. It needs no wallet. */
+  isVoucherUsed: [Nothing, boolean];
   /** An empty limit switches it off, and needs no password. */
   setLimit: [{ limit: string; password: string }, null];
   showEntries: [{ entries: number }, null];
@@ -251,7 +258,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "setLimit";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
@@ -262,6 +269,8 @@ export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> 
   seed: string;
   redeem: Pick<Outgoing, "url" | "body">[];
   redeemed: null;
+  /** The next request for the server; empty once `isUsed` is the answer. */
+  voucher: { body: string; isUsed: boolean };
   view: View;
 };
 export type ModuleName = keyof ModuleAnswers;

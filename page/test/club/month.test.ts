@@ -25,6 +25,7 @@ void test("a club with signers lives a month", async (context) => {
     await mia.open(vouchers[0]);
     await mia.sees(/has used this voucher already/);
     await mia.open(vouchers[1]);
+    await mia.press("The voucher is mine");
     await mia.sees(/was used or taken back/, "used");
     await mia.press("Close");
   });

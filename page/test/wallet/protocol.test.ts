@@ -17,7 +17,7 @@ const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
-  refund: [], withdraw: [],
+  refund: [], withdraw: [], voucher: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -46,12 +46,21 @@ function pay(module: Module, address: string, amount: string): Paid {
   return paid;
 }
 
+async function isUsed(module: Module, link: string): Promise<boolean> {
+  const network = await joiningBy(module, link);
+  let step = module.ask("voucher", network);
+  while (step.body) step = module.ask("voucher", { ...network, last: toHex((await post({ ...module.ask("link", { link }), ...step })) as Uint8Array) });
+  return step.isUsed;
+}
+
 async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
   writeFileSync(`${founder.folder}/list.csv`, "name,amount\nMia,5\n");
-  const [voucher] = JSON.parse(await founder.run(["wallet", "vouchers", "list.csv", "--wallet", "ada.bzw", "--json", "--password-file", "password"])) as object[];
+  const [voucher] = JSON.parse(await founder.run(["wallet", "vouchers", "list.csv", "--wallet", "ada.bzw", "--json", "--password-file", "password"])) as { link: string }[];
   await syncUntil(module, ({ state }) => state === "up_to_date");
-  module.ask("redeemed", { replies: [toHex((await post(module.ask("redeem", voucher)[0])) as Uint8Array)] });
+  assert.equal(await isUsed(module, voucher.link), false);
+  module.ask("redeemed", { replies: [toHex((await post(module.ask("redeem", { ...voucher, isMeant: true })[0])) as Uint8Array)] });
   await syncUntil(module, ({ state, balance }) => state === "up_to_date" && balance.own === "5.00");
+  assert.equal(await isUsed(module, voucher.link), true);
   const order = { address: await founder.address(), amount: "2", fee: "0.01", limit: "2", seed: module.ask("seed", { password }) };
   assert.throws(() => module.ask("pay", order), /above your limit/);
   for (const name of ["amount", "payable", "picture", "statement"] as const) module.ask(name, { ...order, text: "1,000" });

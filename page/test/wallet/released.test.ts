@@ -124,8 +124,10 @@ void test("a phone's record, vouchers and requests of 50e74a1", async (context) 
     await zoe.open(vouchers.usedByPhone);
     await zoe.sees(/has used this voucher already/);
     await zoe.open(vouchers.takenBack);
+    await zoe.press("The voucher is mine");
     await zoe.sees(/was used or taken back/);
     await zoe.open(vouchers.openOfFirstEpoch);
+    await zoe.press("The voucher is mine");
     await zoe.seesBalance(less(balance, "-15"));
     assert.deepEqual(zoe.tab.errors, []);
   });
@@ -195,8 +197,12 @@ void test("a phone's record, vouchers and requests of 5295e556", async (context)
     await zoe.open(vouchers.usedByPhone);
     await zoe.sees(/has used this voucher already/);
     await zoe.open(vouchers.usedByMia);
+    await zoe.sees(/This voucher has 20\.00 Pawn for Mia.*already in use/s, "voucher-in-use");
+    await zoe.press("The voucher is mine");
     await zoe.sees(/was used or taken back/);
     const joerg = Object.assign(await ChromiumPhone.inTab(await browser.newContext(phoneSize), "released-voucher"), { unit: "Pawn" });
+    await joerg.open(vouchers.usedByMia);
+    await joerg.sees(/This voucher was used or taken back.*Get my money with my seed phrase/s, "voucher-used");
     await joerg.join(vouchers.open);
     await joerg.seesBalance("15.00");
     assert.deepEqual([...zoe.tab.errors, ...joerg.tab.errors], []);

@@ -3,10 +3,12 @@
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
+import { useUnit } from "../../unit";
 import { leave, replace, screenOf, type Screen } from "../navigation";
 import { Alert, errorText, Form, Link, Page } from "../parts";
-import type { View } from "../protocol";
+import type { View, VoucherTerms } from "../protocol";
 import { ask } from "../wallet";
+import { voucherText } from "./start";
 import { Problems, useLinkWarning } from "./state";
 
 /** Browsers offer the camera only with TLS. */
@@ -61,21 +63,32 @@ export function Scan(): ReactNode {
 
 export function Voucher({ link, view }: { link: string; view: View }): ReactNode {
   const [problem, setProblem] = useState("");
+  const [terms, setTerms] = useState<VoucherTerms | null>(null);
+  const { unit } = useUnit();
   const warning = useLinkWarning(link, view);
-  const redeem = (): Promise<void> => ask("redeem", { link, isWarned: warning !== "" }).then(() => leave("voucher"), (error: unknown) => setProblem(errorText(error)));
+  const redeem = (): Promise<void> =>
+    ask("redeem", { link, isWarned: warning !== "", isMeant: terms !== null }).then(
+      (asked) => (asked ? (setTerms(asked), setProblem("")) : leave("voucher")),
+      (error: unknown) => setProblem(errorText(error)),
+    );
   // eslint-disable-next-line react-hooks/exhaustive-deps -- each voucher has a component of its own
   useEffect(() => void redeem(), []);
   return (
     <Page title={t("Voucher")}>
       <Problems view={view} isPaying />
       {warning && warning !== problem && <Alert>{warning}</Alert>}
-      {problem ? (
+      {problem && (
         <Form action={warning ? t("Take it anyway") : t("Try again")} look="secondary" submit={redeem}>
           <Alert>{problem}</Alert>
         </Form>
-      ) : (
-        <p className="soft">{t("The wallet takes its money …")}</p>
       )}
+      {!problem && terms && (
+        <Form action={t("The voucher is mine")} submit={redeem}>
+          <p className="card">{voucherText(terms, unit)}</p>
+          <p>{t("This wallet is already in use. Take the voucher only if it is yours, because the club may then pay its owner's money to this wallet.")}</p>
+        </Form>
+      )}
+      {!problem && !terms && <p className="soft">{t("The wallet takes its money …")}</p>}
       <p className="soft small">{t("Keep the voucher until its money is in your balance.")}</p>
     </Page>
   );

@@ -7,7 +7,7 @@ import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { go, leave } from "../navigation";
 import { Code, Copyable, Field, Form, Link, Money, Note, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
-import type { Opened, Words } from "../protocol";
+import type { Opened, VoucherTerms, Words } from "../protocol";
 import { ask, askToKeepStorage } from "../wallet";
 import { Elsewhere } from "./elsewhere";
 
@@ -18,7 +18,13 @@ function useFormerUrl(): string {
   return url;
 }
 
-function voucherText({ amount, claimedName }: Opened, unit: string): ReactNode {
+function useIsVoucherUsed(isVoucher: boolean): boolean {
+  const [isUsed, setIsUsed] = useState(false);
+  useEffect(() => void (isVoucher && ask("isVoucherUsed", {}).then(setIsUsed, () => undefined)), [isVoucher]);
+  return isUsed;
+}
+
+export function voucherText({ amount, claimedName }: VoucherTerms, unit: string): ReactNode {
   const nodes = { unit, amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
   return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b> for you.", nodes);
 }
@@ -33,11 +39,21 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
   const { unit } = useUnit();
   const { name, address, isVoucher, server, standIn } = opened;
   const former = useFormerUrl();
+  const isUsed = useIsVoucherUsed(isVoucher);
   return (
     <Page title={name || "Bezant"} corner={<LanguageMenu />}>
       <h2 className="lead">{t("A wallet on this phone")}</h2>
       <p>{t("Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.")}</p>
-      {isVoucher && (
+      {isUsed && (
+        <section className="warning stack" role="alert">
+          <p>{rich("<b>This voucher was used or taken back.</b> If you have used it, your money is safe in the wallet that you made then. A new wallet does not have it.", {})}</p>
+          <button type="button" className="primary" onClick={() => go({ name: "restore" })}>
+            {t("Get my money with my seed phrase")}
+          </button>
+          <p className="soft small">{t("Without your seed phrase, tell the club's treasurer.")}</p>
+        </section>
+      )}
+      {isVoucher && !isUsed && (
         <p className="card">
           {voucherText(opened, unit)} {t("It goes into the wallet that you open here. Keep it until the money is in your balance.")}
         </p>
@@ -73,7 +89,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
           {rich("{server} does not answer, so a wallet made now also uses {other}, which learns its addresses.", { server: <Code text={server} />, other: <Code text={standIn} /> })}
         </p>
       )}
-      <button type="button" className={former ? "" : "primary"} onClick={() => go({ name: "create" })}>
+      <button type="button" className={former || isUsed ? "" : "primary"} onClick={() => go({ name: "create" })}>
         {t("Create a wallet")}
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>

@@ -47,7 +47,7 @@ async function storedNetwork({ network, server }: Link): Promise<string | undefi
   return records.find((record) => (network ? record.network === network : record.page === server))?.network;
 }
 
-function answersOf(module: Module, keeper: Keeper, page: string, joining: () => Promise<object>): Answers {
+function answersOf(module: Module, keeper: Keeper, page: string, joining: () => Promise<object>, url: string): Answers {
   const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
   const reading = <Each extends ModuleName>(name: Each) => (request: object) => keeper.step(() => keeper.ask(name, request));
   const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
@@ -65,10 +65,23 @@ function answersOf(module: Module, keeper: Keeper, page: string, joining: () => 
       return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
     },
     async redeem(request) {
-      const sent = (await acting("redeem", true)(request)).map(async (offer) => post(offer).then((reply) => (typeof reply === "string" ? "" : toHex(reply))));
+      const offers = await acting("redeem", true)(request);
+      if (offers.length === 0) return module.ask("link", request);
+      const sent = offers.map(async (offer) => post(offer).then((reply) => (typeof reply === "string" ? "" : toHex(reply))));
       const read = (replies: string[]): Promise<null> => reading("redeemed")({ replies });
       // One server that takes the payment is enough, so a silent one is waited for only if none does.
       return Promise.any(sent.map(async (reply) => read([await reply]))).catch(async () => read(await Promise.all(sent)));
+    },
+    async isVoucherUsed() {
+      const network = await joining();
+      let step = module.ask("voucher", network);
+      // The server's tip comes first, and then the voucher's payments.
+      for (let left = 2; left > 0 && step.body; left -= 1) {
+        const reply = await post({ url, body: step.body });
+        if (typeof reply === "string") break;
+        step = module.ask("voucher", { ...network, last: toHex(reply) });
+      }
+      return step.isUsed;
     },
     setLimit({ limit, password }) {
       const changes: Partial<WalletRecord> = {};
@@ -115,10 +128,11 @@ export async function openSession(module: Module, text: string, tell: (standing:
   const { network, name, unit, standIn } = stored ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
   const keeper = new Keeper(module, network, { ...link, text }, tell);
   await keeper.step(() => keeper.followRecord());
+  const answering = standIn ? module.ask("link", { link: moved(text, standIn) }) : link;
   const joining = async (): Promise<object> => {
-    const asked = await askForNetwork(text, standIn ? module.ask("link", { link: moved(text, standIn) }) : link);
+    const asked = await askForNetwork(text, answering);
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  return { opened: { ...link, network, name, unit, standIn }, answers: answersOf(module, keeper, link.server, joining) };
+  return { opened: { ...link, network, name, unit, standIn }, answers: answersOf(module, keeper, link.server, joining, answering.url) };
 }
