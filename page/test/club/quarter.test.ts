@@ -134,7 +134,7 @@ class Quarter {
   async closeMonth(month: string, names: string[]): Promise<void> {
     const duesOf = await this.print("wallet request --table", "dues.html", month);
     for (const name of names) {
-      await eventually(async () => assert.match(await this.type("wallet members"), new RegExp(`^${name} .*\\n +owes 5\\.00 Pawn for "Dues, ${month}`, "m")));
+      await eventually(async () => assert.match(await this.type("wallet members"), new RegExp(`^${name} .*\\n +has .*\\n +owes 5\\.00 Pawn for "Dues, ${month}`, "m")));
       if (name === "Bar") await this.ada.run(["wallet", "withdraw", duesOf(name)]);
       else await this.pay(name, duesOf(name), 5);
     }
@@ -177,7 +177,7 @@ void test("a club with its own money lives three months", async (context) => {
   await context.test("June: a new member, a top-up, and the founder's laptop off", async () => {
     members.push("Zoe");
     await club.admit(members, ["Zoe"]);
-    await club.type("wallet send Mia");
+    await club.type("wallet top-up Mia");
     club.book("Mia", 10);
     await club.phone("Mia").seesBalance((club.balances.get("Mia") ?? 0).toFixed(2));
     for (const phone of club.phones.values()) await phone.sees(/Scan to pay|up to date/);
