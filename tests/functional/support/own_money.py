@@ -70,7 +70,7 @@ class OwnMoneyTest(ProgramTest):
         return self.listed(name, "balance")["mine"]["trusted"]
 
     def cost_of_register(self):
-        rows = self.listed("ada/ada", "statement")
+        rows = self.rpc("getstatement")
         return -sum(Decimal(row["amount"]) for row in rows if row["note"] == "entry in the register")
 
     def write(self, *lines):
