@@ -311,6 +311,7 @@ Result<RegisterChange> Treasury::drafts() const {
         }
         if (!person.is_ambiguous) people.push_back(&person);
     }
+    std::ranges::stable_sort(people, {}, &KnownMember::name);
     auto change = confirm(people);
     if (!change) return change;
     for (const KnownMember* person : people) {
