@@ -31,7 +31,8 @@ endfunction()
 # A run has as much memory as it has natively.
 bezant_module(bezant web 1999962112 simulator.cpp digest_reply.cpp)
 bezant_module(phone class 268435456 phone.cpp)
-bezant_module(wallet light 268435456 wallet.cpp wallet_keys.cpp wallet_paying.cpp wallet_view.cpp)
+bezant_module(wallet light 268435456 wallet.cpp wallet_club.cpp wallet_desk.cpp wallet_desk_view.cpp wallet_keys.cpp
+              wallet_paying.cpp wallet_view.cpp)
 target_link_libraries(wallet.wasm PRIVATE bezant_api)
 
 # The lab's judge imports the functions that lab_host.cpp declares.

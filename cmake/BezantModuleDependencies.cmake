@@ -40,7 +40,9 @@ set(sources sodium/utils.c sodium/codecs.c crypto_verify/sodium/verify.c crypto_
             crypto_generichash/blake2b/ref/blake2b-ref.c crypto_generichash/blake2b/ref/blake2b-compress-ref.c
             crypto_aead/xchacha20poly1305/sodium/aead_xchacha20poly1305.c crypto_core/hchacha20/core_hchacha20.c
             crypto_stream/chacha20/stream_chacha20.c crypto_stream/chacha20/ref/chacha20_ref.c
-            crypto_onetimeauth/poly1305/onetimeauth_poly1305.c crypto_onetimeauth/poly1305/donna/poly1305_donna.c)
+            crypto_onetimeauth/poly1305/onetimeauth_poly1305.c crypto_onetimeauth/poly1305/donna/poly1305_donna.c
+            # A treasurer's handover: X25519.
+            crypto_scalarmult/curve25519/scalarmult_curve25519.c crypto_scalarmult/curve25519/ref10/x25519_ref10.c)
 list(TRANSFORM sources PREPEND ${sodium}/)
 add_library(module_sodium STATIC ${sources})
 configure_file(${libraries}/libsodium/builds/msvc/version.h ${libraries}/include/sodium/version.h COPYONLY)

@@ -25,27 +25,37 @@ Answer take_turn(const Call& call) {
     if (const auto link = light::link_from_text(call.text("link")))
         light.source().note_leads(*link);
     json::array requests;
-    for (const light::Outgoing& request : light.source().requests(call.now)) {
+    const auto add = [&](const light::Outgoing& request, std::string_view mark) {
         requests.push_back({{"number", request.number},
-                            {"url", request.server + std::string{light::request_path}},
+                            {"url", request.server + std::string{light::request_path}.append(mark)},
                             {"body", to_hex(request.body)},
                             {"isWaiting", request.is_waiting}});
-    }
+    };
+    for (const light::Outgoing& request : light.source().requests(call.now)) add(request, "");
+    // A request replaces an open one to the same URL, so the reader's have a URL of their own.
+    if (const auto request =
+            call.club
+                ? call.club->request(call.tip(), light.source().synced_servers(call.now), call.now)
+                : std::nullopt)
+        add(*request, "#books");
     if (light.source().is_settled()) light.lock();
     const auto next = light.source().next_request_at();
     return json::value{{"requests", std::move(requests)},
                        {"isChanged", light.source().take_changed()},
+                       {"areBooksChanged", call.club && call.club->take_changed()},
                        {"isSettled", light.source().is_settled()},
                        {"nextAt", next ? json::value(next->microseconds / 1'000) : json::value()}};
 }
 
 Answer note_failure(const Call& call) {
-    call.light().source().failed(number_in(call.request, "number").value_or(0), call.text("why"),
-                                 call.now);
+    const std::uint64_t number = number_in(call.request, "number").value_or(0);
+    if (call.club) call.club->answered(number, {}, call.now);
+    call.light().source().failed(number, call.text("why"), call.now);
     return {};
 }
 
 Answer wake(const Call& call) {
+    if (call.club) call.club->wake();
     call.light().source().wake();
     return {};
 }
@@ -91,8 +101,7 @@ Answer statement(const Call& call) {
     if (own.source().state(call.now) != WalletState::up_to_date)
         return unexpected{environment_error(phrase("the wallet is not up to date"),
                                             phrase("try again when it is"))};
-    return json::value(
-        statement_csv(wallet_statement(own.books(), own.keyring(), own.stored().records)));
+    return json::value(statement_csv(call.statement()));
 }
 
 struct Route {
@@ -105,6 +114,9 @@ constexpr auto routes = std::to_array<Route>({
     {"/voucher", ask_after_voucher},
     {"/create", create},
     {"/restore", restore},
+    {"/card", open_card},
+    {"/blankCard", blank_card},
+    {"/otherCard", read_other_card},
     {"/unlock", unlock},
     {"/words", show_words},
     {"/turn", take_turn},
@@ -120,6 +132,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/receive", receive},
     {"/payee", read_payee},
     {"/checkLink", check_link},
+    {"/clubPayee", club_payee},
     {"/quote", quote},
     {"/pay", pay},
     {"/refund", refund},
@@ -132,6 +145,11 @@ constexpr auto routes = std::to_array<Route>({
     {"/redeem", redeem},
     {"/redeemed", read_redeemed},
     {"/statement", statement},
+    {"/desk", desk_view},
+    {"/deskStep", desk_step},
+    {"/cashOut", cash_out},
+    {"/report", report},
+    {"/challenge", sign_challenge},
 });
 
 }  // namespace
@@ -141,24 +159,31 @@ constexpr auto routes = std::to_array<Route>({
 namespace bezant::web {
 
 // Each target has the parameter `now`, in milliseconds since 1970. The body of "/answered" is a
-// server's reply. That of "/load" and the answer to "/save" are files. All others are JSON.
+// server's reply. That of "/load" and the answers to "/save" and "/saveBooks" are files. All others
+// are JSON.
 Reply module_reply(std::string_view target, std::string_view body) {
     static std::optional<wallet::OpenWallet> open;
+    static std::optional<light::ClubReader> club;
     const std::string_view path = path_of(target);
     const auto now = static_cast<std::int64_t>(number_of(target, "now"));
     const json::value request =
         path == "/answered" || path == "/load" ? json::value() : json_or_null(body);
-    const wallet::Call call{.open = open, .request = request, .now = Time{} + milliseconds(now)};
+    const wallet::Call call{
+        .open = open, .club = club, .request = request, .now = Time{} + milliseconds(now)};
     const auto reply_with = [](const wallet::Answer& answer) {
-        return answer ? Reply{.body = json_text(*answer)} : failure_reply(400, answer.error());
+        if (answer) return Reply{.body = json_text(*answer)};
+        return failure_reply(answer.error().kind == ErrorKind::interrupted ? 425 : 400,
+                             answer.error());
     };
     if (path == "/answered") {
+        if (club) club->answered(number_of(target, "number"), as_bytes(body), call.now);
         call.light().source().answered(number_of(target, "number"), as_bytes(body), call.now);
         return reply_with({});
     }
     if (path == "/load") return reply_with(wallet::load(call, as_bytes(body)));
-    if (path == "/save") {
-        const Bytes parts = wallet::save(call);
+    if (path == "/save" || path == "/saveBooks") {
+        const Bytes parts =
+            path == "/save" ? wallet::save(call) : BooksCache{club->chain()}.bytes(club->club());
         return {.form = Reply::Form::ledger, .body = {parts.begin(), parts.end()}};
     }
     const auto route = std::ranges::find(wallet::routes, path, &wallet::Route::path);

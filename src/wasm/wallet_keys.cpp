@@ -40,17 +40,38 @@ Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
     return *std::move(file);
 }
 
-/// Opens the unlocked wallet of a secret on the network of the request's link.
-Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge age) {
+keys::KeyAccount account_on(const Parameters& network) {
+    return {.coin_type = keys::coin_type_of(network.address_prefix)};
+}
+
+keys::WalletSecret secret_of(const light::Link::Card& card) {
+    return {.entropy = secret_copy(card.view()), .passphrase = {}};
+}
+
+Error lacks_cards() {
+    return input_error(phrase("this network has no cards"), phrase("ask for its invitation"));
+}
+
+/// Opens the unlocked wallet of a secret on the network of the request's link. The file of a card
+/// has no secret.
+Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge age,
+            bool is_card = false) {
     const auto network = network_of(call);
     if (!network) return unexpected{network.error()};
+    if (is_card && !network->parameters.currency) return unexpected{lacks_cards()};
     const auto gap_limit = number_in(call.request, "gapLimit", keys::gap_limit_max).value_or(0);
-    keys::Keyring keyring{{.coin_type = keys::coin_type_of(network->parameters.address_prefix)},
+    keys::Keyring keyring{account_on(network->parameters),
                           gap_limit > keys::gap_limit_of_bip44
                               ? static_cast<std::uint32_t>(gap_limit)
                               : keys::gap_limit_default};
     CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
-    auto file = sealed_file(call, network->parameters.genesis_hash, keyring, secret);
+    const BlockHash& genesis = network->parameters.genesis_hash;
+    auto file = is_card ? keys::WalletFile{genesis,
+                                           account_on(network->parameters),
+                                           {},
+                                           keyring.gap_limit(),
+                                           keyring.keys()}
+                        : sealed_file(call, genesis, keyring, secret);
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
     stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
@@ -58,6 +79,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
         stored.servers.push_back({.url = stand_in});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
     if (age == light::KeyAge::used) call.light().apply(changes_of_restoring());
+    open_club(call, {});
     return {};
 }
 
@@ -79,6 +101,9 @@ Error damaged_record() {
 }
 
 Result<keys::WalletSecret> opened_secret(const Call& call) {
+    if (const auto card = fixed_from_hex<light::Link::Card>(call.text("card")))
+        return secret_of(*card);
+    if (!call.wallet().file.secret) return unexpected{damaged_record()};
     auto secret = keys::open_secret(call.wallet().file, call.text("password"));
     if (secret) return *std::move(secret);
     if (secret.error() == keys::SecretError::wrong_password_or_altered)
@@ -106,6 +131,9 @@ Answer read_link(const Call& call) {
         {"claimedName", link->name},
         {"epoch", link->epoch},
         {"isVoucher", link->voucher.has_value()},
+        {"card", link->card ? to_hex(link->card->view()) : ""},
+        {"cardId",
+         link->card ? to_hex(tagged_hash("bezant/card", link->card->view()).view().first(8)) : ""},
         {"kind", to_text(link->kind)},
         {"url", link->server + std::string{light::request_path}},
         {"body", to_hex(light::network_request(*link))}};
@@ -170,6 +198,32 @@ Answer restore(const Call& call) {
     return call.open ? replace_password(call, secret) : join(call, secret, light::KeyAge::used);
 }
 
+Answer open_card(const Call& call) {
+    const auto card = light::link_from_text(call.text("link")).value().card.value();
+    return join(call, secret_of(card), light::KeyAge::used, true);
+}
+
+PublicKeyHash owner_of(const light::Link::Card& card, const Parameters& network) {
+    const SecretSeed key = keys::first_key_of(secret_of(card).seed(), account_on(network));
+    return public_key_hash(SigningKey::from_seed(key).public_key());
+}
+
+Answer blank_card(const Call& call) {
+    const auto network = network_of(call);
+    auto secret = network ? printed_invitation(call) : unexpected{network.error()};
+    if (!secret) return unexpected{secret.error()};
+    if (!network->parameters.currency) return unexpected{lacks_cards()};
+    light::Link open = *secret;
+    secret->card = drawn<light::Link::Card>(call, "entropy");
+    open.kind = light::Link::Kind::card;
+    open.address = address_of(owner_of(*secret->card, network->parameters),
+                              network->parameters.address_prefix);
+    return json::value{{"secretLink", to_text(*secret)},
+                       {"publicLink", to_text(open)},
+                       {"address", open.address},
+                       {"words", as_text(mnemonic_phrase(secret_of(*secret->card).entropy))}};
+}
+
 Answer load(const Call& call, ByteView parts) {
     call.open.reset();
     if (parts.empty()) return {};
@@ -178,12 +232,13 @@ Answer load(const Call& call, ByteView parts) {
     auto file = keys::wallet_file_from_bytes(next_part());
     const ByteView memory = next_part();
     auto stored = light::stored_state_from_bytes(memory, next_part());
-    if (!file || !stored || !file->secret || file->genesis != stored->parameters.genesis_hash)
+    if (!file || !stored || file->genesis != stored->parameters.genesis_hash)
         return unexpected{damaged_record()};
     const std::vector<PublicKey>& receiving = file->keys.front().keys;
     if (receiving.empty() || public_key_hash(receiving.front()) != stored->first_owner)
         return unexpected{damaged_record()};
     call.open.emplace(*file, *std::move(stored), file->keyring());
+    open_club(call, next_part());
     return {};
 }
 
@@ -213,14 +268,19 @@ Answer show_seed(const Call& call) {
     return json::value(to_hex(secret->seed().view()));
 }
 
-Answer unlock(const Call& call) {
+Result<SecretBytes<64>> seed_of(const Call& call) {
     if (const auto seed = fixed_from_hex<FixedBytes<struct SeedTag, 64>>(call.text("seed"));
         seed && call.text("password").empty())
-        return call.light().unlock(SecretBytes<64>{seed->bytes}) ? Answer{}
-                                                                 : unexpected{damaged_record()};
+        return SecretBytes<64>{seed->bytes};
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};
-    if (!call.light().unlock(secret->seed())) return unexpected{damaged_record()};
+    return secret->seed();
+}
+
+Answer unlock(const Call& call) {
+    const auto seed = seed_of(call);
+    if (!seed) return unexpected{seed.error()};
+    if (!call.light().unlock(*seed)) return unexpected{damaged_record()};
     return {};
 }
 

@@ -2,7 +2,6 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
-#include "core/books/club/till.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
@@ -26,47 +25,46 @@ std::string trimmed(const std::string& text) {
     return text.substr(first, text.find_last_not_of(spaces) + 1 - first);
 }
 
-/// The page has asked about an amount with two readings, and then writes it with a point.
-Result<Amount> typed_amount(const std::string& typed) {
-    const std::vector<Amount> readings = readings_of(typed);
-    const Amount amount =
-        amount_from_text(typed).value_or(readings.size() == 1 ? readings[0] : Amount{});
-    if (amount > Amount{}) return amount;
-    return unexpected{
-        input_error(phrase("the amount is not a number above 0 with at most eight decimals"),
-                    phrase("write it as 2.50 or 2,50"))};
-}
-
-Result<Address> typed_address(const Call& call, const std::string& text) {
-    const auto address = address_on(call.parameters(), text);
-    if (address) return *address;
-    const AddressReason reason = address.error().reason;
-    if (reason == AddressReason::other_network)
-        return unexpected{input_error(phrase("the address belongs to another network"),
-                                      phrase("this wallet cannot pay it"))};
-    if (reason == AddressReason::unknown_version)
-        return unexpected{input_error(phrase("the address has an unknown version"),
-                                      phrase("ask the payee for another one"))};
-    return unexpected{
-        input_error(phrase("the address is invalid"), phrase("check it for typing errors"))};
-}
-
 /// The page draws the key for each order, and keeps it across reloads.
-Result<SendOrder> order_of(const Call& call) {
+std::string key_of(const Call& call) {
+    const std::string key = call.text("key");
+    return key.empty() ? key : std::string{random_key_prefix} + key;
+}
+
+/// An order, and what the register says of it.
+struct CheckedOrder {
+    SendOrder order;
+    ClubPayment club;
+};
+
+Result<CheckedOrder> order_of(const Call& call) {
     const auto address = typed_address(call, call.text("address"));
     if (!address) return unexpected{address.error()};
     const auto amount = typed_amount(call.text("amount"));
     if (!amount) return unexpected{amount.error()};
     const std::string note = trimmed(call.text("note"));
     if (const auto plain = light::check_note(note); !plain) return unexpected{plain.error()};
-    const bool is_once = call.text("kind") == "once" && !is_true_in(call.request, "mayRepeat");
-    const std::string key = call.text("key");
-    return SendOrder{.outputs = {{*amount, address->owner}},
-                     .fee = {},
-                     .idempotency_key = key.empty() ? key : std::string{random_key_prefix} + key,
-                     .label = note,
-                     .requested = is_once ? *amount : Amount{},
-                     .purposes = {{address->topic}}};
+    const bool may_repeat = is_true_in(call.request, "mayRepeat");
+    auto club = ask_register(call, *address, *amount);
+    if (!club) return unexpected{club.error()};
+    // She may pay her own dues once more, as any request, after a question.
+    if (club->kind == ClubPayment::Kind::dues && club->amount == Amount{}) {
+        if (!call.decider().paid_to(*address).newest)
+            return unexpected{
+                input_error(phrase("these dues are paid already"), phrase("do not pay them"))};
+        club = ClubPayment{.amount = *amount};
+    }
+    const bool is_once = call.text("kind") == "once" && !may_repeat;
+    const bool is_dues = club->kind == ClubPayment::Kind::dues;
+    return CheckedOrder{{.outputs = {{club->amount, address->owner}},
+                         .fee = {},
+                         .idempotency_key = key_of(call),
+                         .label = club->kind == ClubPayment::Kind::other ? note : "",
+                         .requested = is_dues   ? club->requested
+                                      : is_once ? club->amount
+                                                : Amount{},
+                         .purposes = {{address->topic}}},
+                        *club};
 }
 
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
@@ -80,22 +78,38 @@ json::value paid_json(const Call& call, const Receipt& receipt, std::string_view
     return {{"paid", entry_of(call, *payment)}, {"by", by}};
 }
 
+/// Returns a `Paid` if the order's key has paid in a club. The register may have changed since, so
+/// this does not ask it.
+std::optional<json::value> paid_by_key(const Call& call) {
+    const PaymentFacts* const paid =
+        call.club && !key_of(call).empty()
+            ? call.light().books().payment_with(id_of_key(key_of(call), 0))
+            : nullptr;
+    if (paid == nullptr) return std::nullopt;
+    return paid_json(call, {paid->id, {}, {}}, "order");
+}
+
 /// Returns a `Paid` for an earlier payment of any tab or device, about which the page then asks.
-std::optional<json::value> paid_before(const Call& call, const SendOrder& order) {
-    const auto earlier = call.decider().paid_before(order, is_true_in(call.request, "mayRepeat"));
+/// Of dues, the register has told what is left.
+std::optional<json::value> paid_before(const Call& call, const CheckedOrder& checked) {
+    const bool may_repeat =
+        is_true_in(call.request, "mayRepeat") || checked.club.kind == ClubPayment::Kind::dues;
+    const auto earlier = call.decider().paid_before(checked.order, may_repeat);
     if (!earlier) return std::nullopt;
     return paid_json(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
 }
 
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
-/// limit.
+/// limit. A card has neither limit nor password.
 bool needs_password(const Call& call, Amount sum) {
+    if (!call.text("card").empty()) return false;
     add(sum, call.decider().spent_after(unix_seconds(call.now) - 86'400));
     return sum > amount_from_text(call.text("limit")).value_or(Amount{});
 }
 
 /// Returns the names under which the wallet has paid, by their likeness, each with its payees. A
-/// payee's first name is the label of her address; a further one is that of its payment.
+/// payee's first name is the label of her address; a further one is that of its payment. The bar
+/// has the name that the register gives it.
 std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
     const light::LightWallet& light = call.light();
     std::multimap<std::string, PublicKeyHash> names;
@@ -110,6 +124,10 @@ std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
         const auto item = name.empty() ? std::nullopt : light.books().item_of(payment);
         if (item && item->payment.counterparts.size() == 1)
             names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
+    }
+    if (call.club && !call.club->treasury().book().bars.empty()) {
+        const BarRecord& bar = call.club->treasury().book().bars.back();
+        names.emplace(likeness_of(bar.name), bar.owner);
     }
     return names;
 }
@@ -170,6 +188,55 @@ void keep_name(const Call& call, const Output& paid, const TransactionId& paymen
 }
 
 }  // namespace
+
+Result<Amount> typed_amount(const std::string& typed) {
+    const std::vector<Amount> readings = readings_of(typed);
+    const Amount amount =
+        amount_from_text(typed).value_or(readings.size() == 1 ? readings[0] : Amount{});
+    if (amount > Amount{}) return amount;
+    return unexpected{
+        input_error(phrase("the amount is not a number above 0 with at most eight decimals"),
+                    phrase("write it as 2.50 or 2,50"))};
+}
+
+Result<Address> typed_address(const Call& call, const std::string& text) {
+    const auto address = address_on(call.parameters(), text);
+    if (address) return *address;
+    const AddressReason reason = address.error().reason;
+    if (reason == AddressReason::other_network)
+        return unexpected{input_error(phrase("the address belongs to another network"),
+                                      phrase("this wallet cannot pay it"))};
+    if (reason == AddressReason::unknown_version)
+        return unexpected{input_error(phrase("the address has an unknown version"),
+                                      phrase("ask the payee for another one"))};
+    return unexpected{
+        input_error(phrase("the address is invalid"), phrase("check it for typing errors"))};
+}
+
+Result<light::Link> typed_link(const Call& call, const std::string& text) {
+    std::string address = text;
+    std::erase_if(address, [](char each) { return each > '\0' && each <= ' '; });
+    const auto link = text.find_first_of("#/") != std::string::npos
+                          ? light::link_from_text(text)
+                          : Result<light::Link>{light::Link{.server = {}, .address = address}};
+    if (!link || link->network.empty() ||
+        link->network == light::fingerprint_of(call.parameters().genesis_hash))
+        return link;
+    return unexpected{input_error(phrase("the link is for another network than {network}",
+                                         {{"network", title_of(call.parameters())}}),
+                                  phrase("this wallet cannot pay it"))};
+}
+
+Result<Receipt> pay_unlocking(const Call& call, const SendOrder& order) {
+    if (auto unlocked = unlock(call); !unlocked) return unexpected{unlocked.error()};
+    const auto receipt = call.light().pay(order, call.now);
+    call.light().lock();
+    if (receipt) return *receipt;
+    if (receipt.error() != SendError::fee_too_high)
+        return unexpected{error_of(receipt.error(), call, order)};
+    return unexpected{
+        input_error(phrase("the fee has risen, so nothing was paid"), phrase("check the new fee"))};
+}
 
 Answer read_amount(const Call& call) {
     json::array readings;
@@ -257,17 +324,8 @@ Answer receive(const Call& call) {
 }
 
 Answer read_payee(const Call& call) {
-    const std::string text = trimmed(call.text("text"));
-    const bool is_link = text.find_first_of("#/") != std::string::npos;
-    const auto link = is_link ? light::link_from_text(text)
-                              : Result<light::Link>{light::Link{.server = {}, .address = text}};
+    const auto link = typed_link(call, call.text("text"));
     if (!link) return unexpected{link.error()};
-    if (!link->network.empty() &&
-        link->network != light::fingerprint_of(call.parameters().genesis_hash)) {
-        return unexpected{input_error(phrase("the link is for another network than {network}",
-                                             {{"network", title_of(call.parameters())}}),
-                                      phrase("this wallet cannot pay it"))};
-    }
     call.light().source().note_leads(*link);
     if (link->address.empty())
         return unexpected{input_error(phrase("this names nobody to pay"),
@@ -287,75 +345,93 @@ Answer check_link(const Call& call) {
     return warning ? json::value(failure_json(*warning)) : json::value();
 }
 
+Answer club_payee(const Call& call) {
+    const auto checked = order_of(call);
+    if (!checked) return unexpected{checked.error()};
+    const ClubPayment& payment = checked->club;
+    if (payment.kind == ClubPayment::Kind::other) return {};
+    constexpr std::array kinds{"", "sign", "dues", "cashOut"};
+    return json::value{{"kind", kinds.at(std::to_underlying(payment.kind))},
+                       {"bar", payment.bar},
+                       {"note", payment.note},
+                       {"run", payment.run},
+                       {"price", text_unless_zero(payment.price)}};
+}
+
 Answer quote(const Call& call) {
-    auto order = order_of(call);
-    if (!order) return unexpected{order.error()};
-    if (auto paid = paid_before(call, *order)) return *std::move(paid);
+    if (auto paid = paid_by_key(call)) return *std::move(paid);
+    auto checked = order_of(call);
+    if (!checked) return unexpected{checked.error()};
+    if (auto paid = paid_before(call, *checked)) return *std::move(paid);
+    SendOrder& order = checked->order;
     const light::LightWallet& light = call.light();
-    order->fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
-    const auto plan = call.decider().quote(*order);
-    if (!plan) return unexpected{error_of(plan.error(), call, *order)};
-    const auto same = call.decider().paid_to(order->payee_at(0), plan->paid).newest;
+    order.fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
+    const auto plan = call.decider().quote(order);
+    if (!plan) return unexpected{error_of(plan.error(), call, order)};
+    const auto same =
+        call.decider()
+            .paid_to(order.payee_at(0),
+                     checked->club.price > Amount{} ? std::nullopt : std::optional{plan->paid})
+            .newest;
     Amount total = plan->paid;
     add(total, plan->fee);
     return json::value{{"amount", to_text(plan->paid)},
                        {"fee", to_text(plan->fee)},
                        {"total", to_text(total)},
                        {"needsPassword", needs_password(call, total)},
-                       {"payee", acquaintance_of(call, order->outputs.front().owner)},
-                       {"feeRate", order->fee.units_per_byte},
-                       {"isOwn", is_ours(order->outputs.front(), light.keyring())},
+                       {"payee", acquaintance_of(call, order.outputs.front().owner)},
+                       {"feeRate", order.fee.units_per_byte},
+                       {"isOwn", is_ours(order.outputs.front(), light.keyring())},
                        {"earlier", same ? entry_of(call, *light.books().graph().find(same->payment))
                                         : json::value()}};
 }
 
+// `total` is what the owner has seen. The register may have made the order dearer since.
 Answer pay(const Call& call) {
-    auto order = order_of(call);
-    if (!order) return unexpected{order.error()};
-    if (auto paid = paid_before(call, *order)) return *std::move(paid);
-    order->fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
-                  .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
-    Amount total = order->outputs.front().amount;
-    add(total, order->fee.fee_max);
+    if (auto paid = paid_by_key(call)) return *std::move(paid);
+    auto checked = order_of(call);
+    if (!checked) return unexpected{checked.error()};
+    if (auto paid = paid_before(call, *checked)) return *std::move(paid);
+    SendOrder& order = checked->order;
+    order.fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
+                 .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
+    Amount total = order.outputs.front().amount;
+    add(total, order.fee.fee_max);
+    if (call.club && total > amount_from_text(call.text("total")).value_or(total))
+        return unexpected{input_error(phrase("the amount has changed, so nothing was paid"),
+                                      phrase("check the amount"))};
     if (call.text("password").empty() && needs_password(call, total))
         return unexpected{input_error(phrase("this is above your limit, so nothing was paid"),
                                       phrase("type your password"))};
-    if (auto unlocked = unlock(call); !unlocked) return unlocked;
-    const auto receipt = call.light().pay(*order, call.now);
-    call.light().lock();
-    if (receipt) keep_name(call, order->outputs.front(), receipt->payment);
-    if (receipt) return paid_json(call, *receipt, "call");
-    if (receipt.error() != SendError::fee_too_high)
-        return unexpected{error_of(receipt.error(), call, *order)};
-    return unexpected{
-        input_error(phrase("the fee has risen, so nothing was paid"), phrase("check the new fee"))};
+    const auto receipt = pay_unlocking(call, order);
+    if (!receipt) return unexpected{receipt.error()};
+    if (checked->club.kind == ClubPayment::Kind::other)
+        keep_name(call, order.outputs.front(), receipt->payment);
+    return paid_json(call, *receipt, "call");
 }
 
+// The bar pays a member at her present address, so it must have read the register.
 Answer refund(const Call& call) {
-    light::LightWallet& own = call.light();
     const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
-    const PaymentFacts* const sale = own.books().graph().find(id.value_or(TransactionId{}));
-    const auto at =
-        static_cast<std::size_t>(number_in(call.request, "output", UINT16_MAX).value_or(0));
-    const auto back = sale == nullptr ? std::nullopt : refund_for(*sale, at, own.books());
-    if (!back || own.books().on_chain(sale) == nullptr || !own.books().income_at(sale, at))
+    if (auto read = call.club ? await_club(call, false) : Result<void>{}; !read)
+        return unexpected{read.error()};
+    const WalletStatement rows = call.statement();
+    const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
+        return row.payment == id && row.output == number_in(call.request, "output") &&
+               !row.payer.empty() && row.status == PaymentStatus::confirmed;
+    });
+    if (!call.club || sale == rows.end())
         return unexpected{input_error(phrase("this payment cannot be refunded now"))};
-    SendOrder order;
-    const Amount rest =
-        checked_subtract(sale->transaction.outputs[at].amount, back->earlier).value_or(Amount{});
-    order.add_payee(back->payee, rest);
-    order.purposes.front().id = back->id;
-    order.label =
-        own.stored().records.label_in(*sale, address_paid_by(sale->transaction, at).key());
-    const bool is_paid = rest == Amount{};
-    if (!is_paid && call.text("password").empty() &&
-        needs_password(call, order.outputs.front().amount))
+    auto plan = call.club->treasury().refund(*sale, std::nullopt, rows);
+    if (!plan) return unexpected{plan.error()};
+    const Amount rest = plan->payout.amount;
+    if (rest > Amount{} && call.text("password").empty() && needs_password(call, rest))
         return json::value{{"needsPassword", true}};
-    if (!is_paid) {
-        if (auto unlocked = unlock(call); !unlocked) return unlocked;
-        const auto receipt = own.pay(order, call.now);
-        own.lock();
-        if (!receipt) return unexpected{error_of(receipt.error(), call, order)};
+    if (rest > Amount{}) {
+        plan->payout.note.clear();
+        SendOrder order = order_for({&plan->payout, 1}, call.parameters().address_prefix);
+        order.label = sale->note;
+        if (const auto paid = pay_unlocking(call, order); !paid) return unexpected{paid.error()};
     }
     return json::value{{"needsPassword", false}};
 }

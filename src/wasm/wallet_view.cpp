@@ -14,8 +14,6 @@ namespace bezant::web::wallet {
 
 namespace {
 
-std::string text_unless_zero(Amount amount) { return amount == Amount{} ? "" : to_text(amount); }
-
 /// Returns the first payee of an outgoing payment, or else the wallet's first address that it pays.
 std::string paid_address(const light::LightWallet& light, const PaymentFacts& payment,
                          bool is_outgoing) {
@@ -83,6 +81,39 @@ std::string note_of(const light::LightWallet& light, const PaymentFacts& payment
     return note;
 }
 
+/// Returns 1 unless the amount is a multiple of the price.
+std::uint64_t quantity_of(Amount amount, Amount price) {
+    return price > Amount{} && amount.value % price.value == 0 ? amount.value / price.value : 1;
+}
+
+/// Names a payment by the register, so that a restored wallet has the same history.
+void name_by_register(const Call& call, const PaymentFacts& named, json::object& entry) {
+    const Register& book = call.club->treasury().book();
+    const Address paid = address_paid_by(named.transaction, 0);
+    const bool is_own = paid.owner == call.club->club().own;
+    const std::vector<Input>& inputs = named.transaction.inputs;
+    const PublicKeyHash payer =
+        inputs.empty() ? paid.owner : public_key_hash(inputs.front().public_key);
+    if (const auto sign = book.signs.find(paid); sign != book.signs.end()) {
+        entry["name"] = !is_own && book.is_bar(paid.owner) ? book.bars.back().name : "";
+        entry["note"] = sign->second.record.note;
+        entry["quantity"] =
+            quantity_of(named.transaction.outputs[0].amount, sign->second.record.price);
+    } else if (const auto charge = book.charges.find(paid.topic);
+               charge != book.charges.end() && book.is_office(paid.owner)) {
+        entry["purpose"] = "dues";
+        entry["name"] = charge->second.note;
+        entry["note"] = charge->second.run;
+    } else if (book.is_office(paid.owner) && is_kind(paid.topic, TopicKind::cash_out)) {
+        entry["purpose"] = "cashOut";
+    } else if (is_own && is_kind(paid.topic, TopicKind::refund)) {
+        // The purchase was made with an earlier card.
+        entry["isRefund"] = book.is_bar(payer) || book.is_office(payer);
+    } else if (is_own && book.is_office(payer) && !book.is_office(paid.owner)) {
+        entry["purpose"] = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
+    }
+}
+
 json::value total_json(const DayTotal& day) {
     return {{"count", day.count}, {"sum", to_text(day.sum)}};
 }
@@ -93,7 +124,9 @@ json::value till_json(const Call& call, std::size_t count) {
     const auto start = [&](std::string_view name) {
         return static_cast<std::int64_t>(number_in(call.request, name).value_or(0));
     };
+    const Register none{.board = {}, .head = {}};
     const Till till = till_of(light.books(), light.keyring(), light.stored().records,
+                              (call.club ? call.club->treasury().book() : none).signs,
                               {start("yesterdayStart"), start("dayStart")}, count);
     json::array sales;
     for (const Sale& sale : till.newest) {
@@ -105,6 +138,8 @@ json::value till_json(const Call& call, std::size_t count) {
         entry["price"] = text_unless_zero(sale.price);
         entry["isShort"] = sale.amount < sale.price;
         entry["isForeign"] = sale.is_foreign;
+        entry["isOutdated"] = sale.is_outdated;
+        entry["quantity"] = quantity_of(sale.amount, sale.price);
         entry["isRefunded"] = sale.is_refunded();
         entry["canRefund"] = !sale.is_refunded() &&
                              light.books().on_chain(sale.payment) != nullptr &&
@@ -231,26 +266,31 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
     const bool is_refund =
         purchase != nullptr ||
         (is_outgoing && is_kind(address_paid_by(payment.transaction, 0).topic, TopicKind::refund));
-    return {{"id", to_hex_reversed(payment.id.view())},
-            {"isOutgoing", is_outgoing},
-            {"isReward", meaning.kind == PaymentKind::coinbase},
-            {"status", to_text(item->status)},
-            {"isDelivered", light.source().is_delivered(payment.id)},
-            {"canAbandon",
-             item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
-            {"isUndone", item->is_undone},
-            {"isFinal", item->is_final},
-            {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
-            {"fee", text_unless_zero(meaning.fee)},
-            {"address", paid_address(light, payment, is_outgoing)},
-            {"note", note},
-            {"isVoucher", !is_outgoing && note == voucher_label},
-            {"isRefund", is_refund},
-            {"name", payee_name_of(light, named)},
-            {"time", item->time},
-            {"confirmations", item->confirmations},
-            {"weighedConfirmations", item->weighed_confirmations},
-            {"height", item->block ? json::value(item->block->height.value) : json::value()}};
+    json::object entry{
+        {"id", to_hex_reversed(payment.id.view())},
+        {"isOutgoing", is_outgoing},
+        {"isReward", meaning.kind == PaymentKind::coinbase},
+        {"status", to_text(item->status)},
+        {"isDelivered", light.source().is_delivered(payment.id)},
+        {"canAbandon",
+         item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
+        {"isUndone", item->is_undone},
+        {"isFinal", item->is_final},
+        {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
+        {"fee", text_unless_zero(meaning.fee)},
+        {"address", paid_address(light, payment, is_outgoing)},
+        {"note", note},
+        {"isVoucher", !is_outgoing && note == voucher_label},
+        {"isRefund", is_refund},
+        {"name", payee_name_of(light, named)},
+        {"purpose", ""},
+        {"quantity", 1},
+        {"time", item->time},
+        {"confirmations", item->confirmations},
+        {"weighedConfirmations", item->weighed_confirmations},
+        {"height", item->block ? json::value(item->block->height.value) : json::value()}};
+    if (call.club) name_by_register(call, named, entry);
+    return entry;
 }
 
 Answer view(const Call& call) {
@@ -284,6 +324,7 @@ Answer view(const Call& call) {
                        {"proof", proof ? to_hex(file_with(*proof)) : ""},
                        {"requests", std::move(requests)},
                        {"till", till_json(call, entries)},
+                       {"club", club_json(call)},
                        {"hasOlderRequests", has_older_requests},
                        {"needsKeys", call.decider().needs_keys_to_request()}};
 }

@@ -2,15 +2,19 @@
 // The wallet on a phone (docs/phone.md).
 import "../style.css";
 import "./wallet.css";
+import "./club.css";
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { t } from "../language/language";
 import { LanguageMenu } from "../language/menu";
 import { openRoot } from "../root";
 import { OwnUnit } from "../unit";
-import { home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
+import { DeskStart, OpenDesk, screenAtDesk } from "./desk/desk";
+import { choice, home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
-import type { Opened, Standing, Words } from "./protocol";
+import { isDeskSlot, type Opened, type Standing, type Words } from "./protocol";
 import { renew } from "./renewal";
+import { AnotherCard } from "./screens/card";
+import { PrintCards } from "./screens/print_cards";
 import { consider, consideredLink, Handover } from "./screens/handover";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
@@ -42,14 +46,18 @@ function Stopped({ text, hasLink = false }: { text: string; hasLink?: boolean })
   );
 }
 
-function OpenScreen({ screen, standing, server }: { screen: Screen; standing: Standing & { kind: "open" }; server: string }): ReactNode {
-  const { view } = standing;
+function OpenScreen({ screen, standing, opened }: { screen: Screen; standing: Standing & { kind: "open" }; opened: Opened }): ReactNode {
+  const [{ view, isCard }, { server }] = [standing, opened];
   if (view.handover) return <Handover terms={view.handover} view={view} />;
+  if (screen.name === "settings") return <Settings view={view} opened={opened} isCard={isCard} />;
+  if (screen.name === "words") return <ShowWords isCard={isCard} />;
+  if (screen.name === "invite") return <Invite server={server} name={view.name} />;
+  if (isDeskSlot(opened.slot)) return <OpenDesk screen={screen} view={view} opened={opened} isUnlocked={standing.isDeskOpen} />;
   switch (screen.name) {
     case "pay":
       return <Pay key={screen.payee?.address} payee={screen.payee} view={view} />;
     case "confirm":
-      return <Confirm key={JSON.stringify(screen.order)} order={screen.order} view={view} limit={standing.limit} />;
+      return <Confirm key={screen.order.key} order={screen.order} view={view} limit={standing.limit} />;
     case "receive":
       return <Receive view={view} ownName={standing.ownName} />;
     case "requests":
@@ -58,36 +66,37 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
       return <Request address={screen.address} server={server} view={view} />;
     case "till":
       return <TillPage view={view} />;
-    case "settings":
-      return <Settings view={view} />;
     case "limit":
       return <Limit limit={standing.limit} />;
     case "scan":
       return <Scan />;
     case "voucher":
       return <Voucher key={screen.link} link={screen.link} view={view} />;
-    case "invite":
-      return <Invite server={server} name={view.name} />;
-    case "words":
-      return <ShowWords />;
+    case "card":
+      return <AnotherCard key={screen.link} link={screen.link} view={view} isCard={isCard} />;
     default:
-      return <Home view={view} storageFailure={standing.storageFailure} />;
+      return <Home view={view} isCard={isCard} storageFailure={standing.storageFailure} />;
   }
 }
 
 /** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
-function useUpLink({ address, amount, note, kind, claimedName, epoch, isVoucher, network }: Opened, isReady: boolean): void {
+function useUpLink(opened: Opened, isReady: boolean): void {
   const isUsed = useRef(false);
   // A later effect would undo a tap on the screen that is shown until then.
   useLayoutEffect(() => {
     if (!isReady || isUsed.current) return;
     isUsed.current = true;
+    const { address, amount, note, kind, claimedName, epoch, isVoucher, network, cardId, slot, others } = opened;
     const invitation = link.includes("epoch=") ? link : consideredLink();
     if (invitation) void consider(invitation);
-    const plain = `#network=${network}`;
-    if (isVoucher) replace({ name: "voucher", link }, plain);
-    else if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind, claimedName, epoch }) : home, plain);
-  }, [address, amount, note, kind, claimedName, epoch, isVoucher, network, isReady]);
+    // A reload must find the same wallet, also if the owner has chosen another one in another tab.
+    const plain = `#network=${network}${slot === "own" && others.length === 0 ? "" : `&wallet=${slot}`}`;
+    if (location.hash === plain) return;
+    if (isDeskSlot(slot)) replace(screenAtDesk(opened, link), plain);
+    else if (isVoucher) replace({ name: "voucher", link }, plain);
+    else if (cardId && cardId !== slot) replace({ name: "card", link }, plain);
+    else replace(address ? screenOf({ address, amount, note, kind, claimedName, epoch }) : home, plain);
+  }, [opened, isReady]);
 }
 
 function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): ReactNode {
@@ -102,10 +111,15 @@ function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): R
   if (standing.kind === "stopped") return null;
   if (standing.kind === "damaged") return <Remove why={failureText(standing.failure)} />;
   if (screen.name === "restore") return <Restore hasWallet={standing.kind === "open"} />;
-  if (standing.kind === "none") return screen.name === "create" ? <Create made={setNewWords} /> : <Welcome opened={opened} link={link} />;
-  if (screen.name === "remove") return <Remove />;
+  if (screen.name === "cards") return <PrintCards club={standing.kind === "open" ? standing.view.name : opened.name} />;
+  if (standing.kind === "none") {
+    if (screen.name === "create") return <Create made={setNewWords} isDesk={isDeskSlot(opened.slot)} />;
+    if (opened.cardId) return <AnotherCard link={link} view={null} isCard={false} />;
+    return isDeskSlot(opened.slot) ? <DeskStart opened={opened} isSuccessor={opened.others.some(({ slot }) => isDeskSlot(slot))} /> : <Welcome opened={opened} link={link} />;
+  }
+  if (screen.name === "remove") return <Remove isCard={standing.isCard} />;
   if (!isReady) return <WriteWords words={newWords} opened={setNewWords} />;
-  return <OpenScreen screen={screen} standing={standing} server={opened.server} />;
+  return <OpenScreen screen={screen} standing={standing} opened={opened} />;
 }
 
 function Start(): ReactNode {
@@ -113,7 +127,7 @@ function Start(): ReactNode {
   const [opened, setOpened] = useState<Opened | string | null>(null);
   useEffect(() => {
     if (history.state === null) replace(home);
-    const opening = ask("open", { link }).then(
+    const opening = ask("open", { link, choice }).then(
       (answer) => (setOpened(answer), wakeWithPage()),
       (error: unknown) => setOpened(errorText(error)),
     );

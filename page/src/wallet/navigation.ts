@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Its only secret
-// is a voucher, until that is used.
+// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Its only secrets
+// are a voucher and a card, until the owner has decided on them.
 import { useSyncExternalStore } from "react";
 import { recall, remember } from "../storage";
-import type { Order, Payee } from "./protocol";
+import type { DeskScreen } from "./desk/screens";
+import type { Choice, Order, Payee } from "./protocol";
 
 export type Screen =
-  | { name: "home" | "create" | "restore" | "receive" | "requests" | "till" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" }
-  | { name: "voucher"; link: string }
+  | { name: "home" | "create" | "restore" | "receive" | "requests" | "till" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" | "cards" }
+  | DeskScreen
+  | { name: "voucher" | "card"; link: string }
   | { name: "request"; address: string }
   | { name: "pay"; payee?: Payee }
   | { name: "confirm"; order: Order };
 
 const restartKey = "bezant-wallet-restart";
+
+const choiceKey = "bezant-wallet-choice";
 
 /** Starts the page anew, with its link and screen. A reload would ask the server, which may be off. */
 export function restart(): void {
@@ -31,12 +35,24 @@ if (restarted) {
   history.replaceState(state, "", hash);
 }
 
+/** The wallet that the owner has chosen just before this page began. */
+export const choice = JSON.parse(recall("sessionStorage", choiceKey) ?? "null") as Choice | null;
+remember("sessionStorage", choiceKey, null);
+
+/** Starts the page anew with another link on this server, from its # on, and with the wallet that the owner has chosen for it. */
+export function openLink(fragment: string, chosen: Choice | null = null): void {
+  remember("sessionStorage", choiceKey, JSON.stringify(chosen));
+  history.replaceState(null, "", fragment);
+  restart();
+}
+
 export const home: Screen = { name: "home" };
 const listeners = new Set<() => void>();
 let shown = (history.state as Screen | null) ?? home;
+let shownHash = location.hash;
 
 function show(screen: Screen): void {
-  shown = screen;
+  [shown, shownHash] = [screen, location.hash];
   for (const listener of listeners) listener();
 }
 
@@ -56,16 +72,20 @@ export function leave(name: Screen["name"]): void {
   if (shown.name === name) replace(home);
 }
 
-export const orderOf = (payee: Payee, mayRepeat = payee.kind === "standing"): Order => ({
-  ...payee,
-  key: crypto.getRandomValues(new Uint32Array(4)).join("-"),
-  mayRepeat,
-});
+/** Shows the outcome of an order, unless the treasurer has gone elsewhere meanwhile. */
+export function replaceIfShown({ key }: { key: string }, screen: Screen): void {
+  if (shown.name === "order" && shown.order.key === key && !shown.done) replace(screen);
+}
+
+export const newKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+export const orderOf = (payee: Payee, mayRepeat = payee.kind === "standing"): Order => ({ ...payee, key: newKey(), mayRepeat });
 
 export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: orderOf(payee) } : { name: "pay", payee });
 
 // A link that differs only after the # does not load the page again. Its entry of the history has no state.
-addEventListener("popstate", ({ state }) => (state ? show(state as Screen) : restart()));
+// An entry with another link than the one that is shown may be of another wallet.
+addEventListener("popstate", ({ state }) => (state && location.hash === shownHash ? show(state as Screen) : restart()));
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);

@@ -25,7 +25,7 @@ export const errorText = (error: unknown): string => (error instanceof ProgramEr
 export const refusal = (what: string, advice: string): ProgramError => new ProgramError({ what, advice });
 
 /** A screen. Its heading takes the focus, so that a screen reader tells of the change. */
-export function Page({ title, corner = <ToHome />, children }: { title: string; corner?: ReactNode; children: ReactNode }): ReactNode {
+export function Page({ title, corner = <ToHome />, isWide = false, children }: { title: string; corner?: ReactNode; isWide?: boolean; children: ReactNode }): ReactNode {
   const heading = useRef<HTMLHeadingElement>(null);
   const isStalled = useIsStalled();
   useEffect(() => {
@@ -33,7 +33,7 @@ export function Page({ title, corner = <ToHome />, children }: { title: string; 
     scrollTo(0, 0);
   }, [title]);
   return (
-    <main className="wallet">
+    <main className={isWide ? "wallet wide" : "wallet"}>
       <header>
         <h1 ref={heading} tabIndex={-1}>
           {title}
@@ -167,6 +167,10 @@ export function Copyable({ label, action, text }: { label: string; action: strin
       </p>
     </div>
   );
+}
+
+export function saveFile(name: string, text: string, type: string): void {
+  Object.assign(document.createElement("a"), { href: URL.createObjectURL(new Blob([text], { type })), download: name }).click();
 }
 
 /** Says who must be trusted for this page. */

@@ -2,6 +2,7 @@
 // What the page, its worker and the module (src/wasm/wallet.hpp) send each other. Amounts are text in the network's unit, such as "2.50".
 import type { Phrase } from "../language/phrase";
 import type { Failure } from "../protocol";
+import type { DeskRequests } from "./desk/protocol";
 
 /** A payment in the history. */
 export interface Entry {
@@ -30,6 +31,10 @@ export interface Entry {
   note: string;
   /** Under which the payee was paid. */
   name: string;
+  /** What the club's register says it is. For dues, name and note are those of the charge and its run. */
+  purpose: "" | "dues" | "topUp" | "cashOut" | "fromClub";
+  /** How often it has paid a sign's price. */
+  quantity: number;
   /** Seconds since 1970. */
   time: number;
   confirmations: number;
@@ -43,8 +48,10 @@ export interface Sale extends Entry {
   /** Empty if the payer chooses. */
   price: string;
   isShort: boolean;
-  /** This phone has standing codes, and the sale's is none of them, so the price proves nothing. */
+  /** This phone or the register has standing codes, and the sale's is none of them, so the price proves nothing. */
   isForeign: boolean;
+  /** The register had withdrawn its sign. */
+  isOutdated: boolean;
   isRefunded: boolean;
   canRefund: boolean;
 }
@@ -63,6 +70,20 @@ export interface Till {
   yesterday: DayTotal;
   /** By how much the newest sale's block differs from this phone's clock; 0 if that is little. */
   clockErrorMinutes: number;
+}
+
+/** What a club's register says of this wallet. */
+export interface Club {
+  /** `replaced` is a former wallet of a member or of the bar. */
+  role: "" | "member" | "bar" | "replaced";
+  /** Until then, the rest may be old. */
+  isRead: boolean;
+  address: string;
+  /** The bar's name, and the treasurer's address. */
+  bar: string;
+  treasurer: string;
+  /** What its member still has to pay; null while the books are behind. */
+  dues: { address: string; amount: string; note: string; run: string }[] | null;
 }
 
 export interface View {
@@ -97,6 +118,8 @@ export interface View {
   requests: PaymentRequest[];
   hasOlderRequests: boolean;
   till: Till;
+  /** Null on a network of BZT. */
+  club: Club | null;
   /** The next request needs the password. */
   needsKeys: boolean;
 }
@@ -106,7 +129,7 @@ export interface Payee {
   address: string;
   amount: string;
   note: string;
-  kind: "" | "once" | "standing";
+  kind: "" | "once" | "standing" | "card";
   /** The payee's name as the link states it. Nothing verifies it. */
   claimedName: string;
   /** The signers that the link names. Nothing verifies it, so it is never shown. */
@@ -127,7 +150,46 @@ export interface PaymentRequest extends Payee {
 }
 
 /** An order is paid once for its key. Without `mayRepeat`, any equal payment counts as its payment. */
-export type Order = Payee & { key: string; mayRepeat: boolean };
+export type Order = Payee & { key: string; mayRepeat: boolean; quantity?: number };
+
+/** As quantity_max. */
+export const quantityMax = 20;
+
+/** A payee for whom the register vouches. A sign with a price costs that times the order's quantity, whatever its link says. */
+export interface ClubPayee {
+  kind: "sign" | "dues" | "cashOut";
+  /** Empty for the club itself. */
+  bar: string;
+  note: string;
+  run: string;
+  price: string;
+}
+
+export interface BlankCard {
+  secretLink: string;
+  publicLink: string;
+  address: string;
+  words: string;
+}
+
+/** What a card is to the open wallet. A `replacement` is the present wallet of the same member. */
+export interface OtherCard {
+  kind: "same" | "bar" | "replacement" | "other";
+  address: string;
+}
+
+/** A wallet of this browser. Its `slot` is "own", the id of a card, or "desk-" and a number. */
+export interface StoredWallet {
+  slot: string;
+  madeAt: number;
+}
+export const isDeskSlot = (slot: string): boolean => slot.startsWith("desk-");
+
+/** The owner has asked for a wallet. No link can say that. If it `isChosen`, links use it from now on. */
+export interface Choice {
+  slot: string;
+  isChosen: boolean;
+}
 
 /** What the wallet knows of a payee. */
 export interface Acquaintance {
@@ -161,11 +223,18 @@ export interface Words {
   hasPassphrase: boolean;
 }
 
-/** The page's own address as a link. */
 export type VoucherTerms = Pick<Payee, "amount" | "claimedName">;
 
+/** The page's own address as a link. */
 export interface Opened extends Payee {
   isVoucher: boolean;
+  /** Names the card whose secret the link has, without revealing that; or empty. */
+  cardId: string;
+  /** The wallet of this page, and the browser's others of the network. */
+  slot: string;
+  others: StoredWallet[];
+  /** Links to pay use this wallet, or it is a desk. */
+  isChosen: boolean;
   server: string;
   furtherServers: string[];
   /** The further server that has told the network because the link's own is off; or empty. */
@@ -179,8 +248,12 @@ export interface Opened extends Payee {
 type Nothing = Record<string, never>;
 
 /** What the page may ask its worker: the request and the answer of each. */
-export interface Requests {
-  open: [{ link: string }, Opened];
+export interface Requests extends DeskRequests {
+  open: [{ link: string; choice: Choice | null }, Opened];
+  /** Needs no wallet, and stores nothing. */
+  blankCards: [{ count: number }, BlankCard[]];
+  cardId: [{ link: string }, string];
+  otherCard: [{ link: string }, OtherCard];
   create: [{ password: string }, Words];
   restore: [{ words: string; passphrase: string; gapLimit: number; password: string }, null];
   words: [{ password: string }, Words];
@@ -198,8 +271,10 @@ export interface Requests {
   payee: [{ text: string }, Payee];
   /** Gives a warning if the link is from signers that the wallet does not follow. */
   checkLink: [{ link: string }, Failure | null];
+  /** It fails for a sign or dues that are withdrawn. */
+  clubPayee: [Order, ClubPayee | null];
   quote: [Order, Quote | Paid];
-  pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
+  pay: [Order & { fee: string; total: string; feeRate: number; password: string }, Paid];
   /** It pays nothing if it needs the password. A repeat pays nothing either. */
   refund: [{ id: string; output: number; password: string }, { needsPassword: boolean }];
   withdraw: [{ address: string }, null];
@@ -241,6 +316,7 @@ export interface Outgoing {
 export interface Turn {
   requests: Outgoing[];
   isChanged: boolean;
+  areBooksChanged: boolean;
   /** Each server has told all that it knows, or has failed. */
   isSettled: boolean;
   /** Milliseconds since 1970. */
@@ -250,6 +326,9 @@ export interface Turn {
 /** A link, and the request with which a wallet asks its server for the network. */
 export interface Link extends Payee {
   isVoucher: boolean;
+  /** A card's secret, and its id; or empty. */
+  card: string;
+  cardId: string;
   server: string;
   furtherServers: string[];
   network: string;
@@ -258,7 +337,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "cardId" | "openDesk" | "lockDesk" | "deskOrder" | "status";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
@@ -266,6 +345,9 @@ export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> 
   network: Pick<Opened, "network" | "name" | "unit">;
   turn: Turn;
   failed: null;
+  card: null;
+  blankCard: BlankCard;
+  challenge: string;
   seed: string;
   redeem: Pick<Outgoing, "url" | "body">[];
   redeemed: null;
@@ -286,7 +368,7 @@ export type Standing =
   | { kind: "none" }
   | { kind: "damaged"; failure: Failure }
   | { kind: "stopped"; failure: Failure }
-  | { kind: "open"; view: View; areWordsWritten: boolean; ownName: string; limit: string; storageFailure: Failure | null };
+  | { kind: "open"; view: View; areWordsWritten: boolean; isCard: boolean; isDeskOpen: boolean; ownName: string; limit: string; storageFailure: Failure | null };
 
 export interface ToWorker {
   number: number;

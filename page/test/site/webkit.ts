@@ -161,7 +161,7 @@ export class WebKit {
 
   private async connect(hasProxy: boolean): Promise<void> {
     const args = ["--automation", ...(hasProxy ? [`--proxy=http://127.0.0.1:${await listen(this.proxy)}`] : [])];
-    const alwaysMatch = { timeouts: { script: 240_000 }, "webkitgtk:browserOptions": { args } };
+    const alwaysMatch = { acceptInsecureCerts: true, timeouts: { script: 240_000 }, "webkitgtk:browserOptions": { args } };
     const { sessionId } = await this.send<{ sessionId: string }>("session", { capabilities: { alwaysMatch } });
     this.address += `/session/${sessionId}`;
   }

@@ -18,7 +18,11 @@ export class Founder {
   /** The URL of the node's server of wallets, and the link that the node has printed. */
   server = "";
   invitation = "";
+  /** The link that it has printed for the treasurer. */
+  desk = "";
   log = "";
+  /** All output of all its nodes. */
+  printed = "";
   /** The port for wallets; without one, each start takes a free one. */
   port?: number;
   /** The port for peers; without one, the node accepts none. */
@@ -26,7 +30,7 @@ export class Founder {
   /** Sends the node's process a signal. */
   signal: (name: NodeJS.Signals) => unknown = () => undefined;
   end = (): Promise<unknown> => Promise.resolve();
-  protected readonly place: { cwd: string; env: NodeJS.ProcessEnv } = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
+  readonly place: { cwd: string; env: NodeJS.ProcessEnv } = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
 
   constructor() {
     writeFileSync(join(this.folder, "password"), "the founder's password\n");
@@ -86,21 +90,24 @@ export class Founder {
   }
 
   /** Runs `bezant club` with these words, on ports of this machine that stay the same. */
-  async runClub(words: string[]): Promise<void> {
-    const [address, peers] = [`127.0.0.1:${(this.port ??= await freePort())}`, `127.0.0.1:${(this.peerPort ??= await freePort())}`];
-    await this.launch([...words, ...password, "--", "--serve-wallets", address, "--listen", peers, "--rpc-listen", "127.0.0.1:0"], address);
+  async runClub(words: string[], host = "127.0.0.1", ...flags: string[]): Promise<void> {
+    const [address, peers] = [`${host}:${(this.port ??= await freePort())}`, `127.0.0.1:${(this.peerPort ??= await freePort())}`];
+    await this.launch([...words, ...password, "--", "--serve-wallets", address, "--listen", peers, "--rpc-listen", "127.0.0.1:0", ...flags], address);
   }
 
   private async launch(words: string[], address: string): Promise<void> {
     const node = spawn("setpriv", ["--pdeathsig", "TERM", resolve(programPath()), ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
     this.log = "";
+    for (const output of [node.stderr, node.stdout]) output.on("data", (text: Buffer) => (this.printed += text.toString()));
     node.stderr.on("data", (text: Buffer) => (this.log += text.toString()));
     const ended = once(node, "close");
     this.end = () => (node.kill(), ended);
     this.signal = (name) => node.kill(name);
     this.server = `http://${address}`;
     this.invitation = await new Promise((found, failed) => {
-      createInterface({ input: node.stdout }).on("line", (line) => /https?:\S+#network=\S+/.exec(line)?.forEach((link) => found(link)));
+      createInterface({ input: node.stdout }).on("line", (line) =>
+        /https?:\S+#network=\S+/.exec(line)?.forEach((link) => (link.includes("wallet=desk") ? (this.desk = link) : found(link))),
+      );
       void ended.then(() => failed(new Error(`the node has ended\n${this.log}`)));
     });
   }

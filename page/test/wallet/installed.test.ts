@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet behind deploy/caddy/club.Caddyfile: the home screen, its own scanner, and a server that is off.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
 import { eventually } from "../browser/visit";
 import { freePort } from "../free_port";
+import { startCaddy } from "./caddy";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
 
@@ -17,9 +17,7 @@ void test("with TLS the page can be installed, scans a printed voucher, and open
   context.after(() => founder.end());
   await founder.createSigned();
   await founder.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key", "--wallets-url", `https://${host}`);
-  const site = readFileSync("../deploy/caddy/club.Caddyfile", "utf8").replace(/^pay\.example\.org/m, host).replaceAll("127.0.0.1:7434", new URL(founder.server).host);
-  writeFileSync(file("Caddyfile"), `{\n admin off\n local_certs\n skip_install_trust\n auto_https disable_redirects\n default_bind 127.0.0.1\n}\n${site}`);
-  const proxy = spawn("caddy", ["run"], { cwd: founder.folder, env: { PATH: process.env.PATH, HOME: founder.folder }, stdio: "ignore" });
+  const proxy = startCaddy(founder, host);
   context.after(() => proxy.kill("SIGKILL"));
   const camera = ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${file("camera.mjpeg")}`];
   const args = [...camera, "--ignore-certificate-errors", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];

@@ -14,7 +14,9 @@ import { WebKit } from "../site/webkit";
 type Tab = Pick<Browser, "open" | "evaluate" | "screenshot" | "errors">;
 
 export const password = "a phone's pässword";
-export const phoneSize = { viewport: { width: 375, height: 667 }, deviceScaleFactor: 2 };
+/** It is about noon in its time zone, so no test runs across the beginning of a till's day. */
+const timezoneId = `Etc/GMT${new Intl.NumberFormat("en", { signDisplay: "always" }).format(new Date().getUTCHours() - 12)}`;
+export const phoneSize = { viewport: { width: 375, height: 667 }, deviceScaleFactor: 2, timezoneId };
 const photos = scratchFolder();
 
 /** Runs in the page. */

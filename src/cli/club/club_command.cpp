@@ -203,6 +203,8 @@ void print_service(const ClubFlags& flags, const ClubService& service) {
         print_fact("signer key", key);
     if (const std::string link = ask("getinvitation", "invitation"); !link.empty())
         print_fact("invitation", link);
+    if (const std::string link = ask("getinvitation", "desk"); !link.empty())
+        print_fact("desk", link);
 }
 
 bool runs_in_terminal(const ClubFlags& flags, const ClubService& service) {

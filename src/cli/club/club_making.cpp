@@ -185,8 +185,9 @@ Result<void> join_by_link(const ClubOrigin& origin, const std::optional<NetworkF
                         "write all of it, in single quotes, as 'bezant status' shows it")};
     }
     if (known && link->network != fingerprint_of(*known)) return other_club_in(origin.folder);
-    // A voucher is an invitation, too, but its secret does not belong on this disk.
+    // A voucher or a card is an invitation, too, but its secret does not belong on this disk.
     link->voucher.reset();
+    link->card.reset();
     std::vector<light::Link> readings{*link};
     // A name without scheme and port is more often that of a public machine.
     if (const std::string host{host_of_url(link->server)};

@@ -116,6 +116,8 @@ void print_facts(const NodeAnswers& answers) {
         print_fact("note", each.get_string());
     if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())
         print_fact("invitation", link);
+    if (const std::string link = text_in(answers.invitation, "desk"); !link.empty())
+        print_fact("desk", link);
 }
 
 std::string advice_without_club() {

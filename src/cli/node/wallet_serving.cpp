@@ -191,6 +191,11 @@ void WalletServing::print_invitation() {
                                : "On another network of this machine: ";
         text += links[i] + '\n';
     }
+    if (const std::string desk = server_->desk_link(); !desk.empty()) {
+        text +=
+            fmt::format("The treasurer opens her desk {}, with her seed phrase:\n{}\n",
+                        has_tls(desk) ? "in any browser" : "in a browser on this machine", desk);
+    }
     node::NonblockingOutput{stdout}.write(text);
 }
 

@@ -58,8 +58,7 @@ std::optional<HistoryItem> await_block(WalletBackend& wallet, const TransactionI
 }
 
 Result<void> gather_coins(WalletBackend& wallet) {
-    constexpr std::size_t coins_max = 500;
-    while (wallet.coin_count() > coins_max) {
+    while (wallet.coin_count() > coins_of_payment_max) {
         TransactionId id;
         if (auto merged = wallet.merge({}, {}, [&](const SignedPayment& made) { id = made.id; });
             !merged)

@@ -24,6 +24,9 @@ struct FeeOrder {
 /// Peers cannot raise a fee by more than this factor, unless the payer agrees.
 inline constexpr std::uint64_t peers_factor_max = 50;
 
+/// A payment of all money spends at most so many coins.
+inline constexpr std::size_t coins_of_payment_max = 500;
+
 /// An idempotency key that begins so was drawn at random, so no older payment can have had it.
 inline constexpr std::string_view random_key_prefix = "random-";
 

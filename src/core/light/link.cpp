@@ -137,11 +137,12 @@ bool read_field(Link& link, std::string_view name, std::string_view text) {
         return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
     if (name == "to")
         return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
-    for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing})
+    for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing, Link::Kind::card})
         if (name == "kind" && *value == to_text(kind)) link.kind = kind;
     if (name == "servers") link.further_servers = servers_in(*value);
     if (name == "name") return check_note(link.name = *value).has_value();
     if (name == "voucher") return (link.voucher = voucher_from_text(*value)).has_value();
+    if (name == "card") return (link.card = fixed_from_hex<Link::Card>(*value)).has_value();
     if (name == "note") return check_note(link.note = *value).has_value();
     return true;
 }
@@ -199,7 +200,7 @@ Link link_to(const RequestReport& report, Link invitation, std::string_view addr
 }
 
 std::string_view to_text(Link::Kind kind) {
-    constexpr std::array names{"", "once", "standing"};
+    constexpr std::array names{"", "once", "standing", "card"};
     return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -220,6 +221,7 @@ std::string to_text(const Link& link) {
     add("note", percent_encoded(link.note));
     add("name", percent_encoded(link.name));
     if (link.voucher) add("voucher", to_text(*link.voucher));
+    if (link.card) add("card", to_hex(link.card->view()));
     return link.server.empty() ? fields : link.server + "/" + fields;
 }
 

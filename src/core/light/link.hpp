@@ -31,8 +31,10 @@ struct Link {
         friend bool operator==(const Block&, const Block&) = default;
     };
 
-    /// How often a request is to be paid. Released links do not say.
-    enum class Kind : std::uint8_t { unknown, once, standing };
+    /// How often a request is to be paid, or that the address is a card's. Old links do not say.
+    enum class Kind : std::uint8_t { unknown, once, standing, card };
+    /// The entropy of a card's twelve words.
+    using Card = FixedBytes<struct CardTag, 16>;
 
     std::string server;     ///< without a slash at its end; empty if only the rest is known
     Fingerprint network{};  ///< empty if the link names none
@@ -46,6 +48,7 @@ struct Link {
     std::optional<Voucher> voucher{};  ///< of `amount`
     /// Other servers of the network, the most trusted first. Nothing verifies them.
     std::vector<std::string> further_servers{};
+    std::optional<Card> card{};  ///< whoever has it can spend the card's money
 
     friend bool operator==(const Link&, const Link&) = default;
 };
@@ -80,7 +83,7 @@ inline constexpr std::size_t servers_max = 8;
 [[nodiscard]] Link link_to(const RequestReport& report, Link invitation,
                            std::string_view address_prefix);
 
-/// Returns "once", "standing" or an empty text.
+/// Returns "once", "standing", "card" or an empty text.
 [[nodiscard]] std::string_view to_text(Link::Kind kind);
 [[nodiscard]] std::string to_text(const Link& link);
 /// Reads a link or a plain URL. Without a scheme it is `http`. Unknown fields are skipped, because

@@ -27,6 +27,9 @@ public:
     /// Returns an invitation with a recent checkpoint for each URL of the server, the best first.
     /// There is at least one. One with the URL of the club's page comes before them.
     [[nodiscard]] virtual std::vector<std::string> invitations() const = 0;
+    /// Returns the link that opens the treasurer's desk: with https, or else on loopback. It is
+    /// empty if the server has neither, or the network has no treasurer.
+    [[nodiscard]] virtual std::string desk_link() const { return {}; }
 };
 
 }  // namespace bezant::rpc

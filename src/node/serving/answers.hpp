@@ -22,6 +22,7 @@ public:
     /// Whether the node is fetching many blocks, so that its answers would be old.
     [[nodiscard]] bool is_catching_up() const { return participant_.is_catching_up(); }
 
+    [[nodiscard]] bool is_on_chain(const light::BlockName& block) const;
     /// Returns the checkpoint `light::checkpoint_depth` below the tip, or that of genesis.
     [[nodiscard]] light::Checkpoint recent_checkpoint() const;
     /// Returns an invitation without further servers.
@@ -39,7 +40,6 @@ private:
     [[nodiscard]] light::Reply reply_to(const light::GetServers& question) const;
 
     [[nodiscard]] light::Status::Signing reply_to(const light::GetStatus::Shown& shown);
-    [[nodiscard]] bool is_on_chain(const light::BlockName& block) const;
     [[nodiscard]] light::Checkpoint checkpoint_at(Height height) const;
     [[nodiscard]] std::uint64_t fee_rate();
 

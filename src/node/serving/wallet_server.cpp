@@ -17,7 +17,9 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
     std::unique_ptr<WalletServer> server{new WalletServer};
     server->urls_ = options.urls;
     server->page_ = options.page;
+    server->has_desk_ = node.archive().parameters().currency && !options.files.empty();
     server->service_ = service.get();
+    service->site().invitation = [own = server.get()] { return own->invitations().front(); };
     if (!options.serves_internet) service->serve_only_own_network();
     auto http = system::HttpServer::start(loop, std::move(service),
                                           {.addresses = {options.address},
@@ -59,6 +61,20 @@ std::vector<std::string> WalletServer::invitations() const {
     for (const std::string& url : own)
         add(url, has_other_page ? std::vector{page_} : std::vector<std::string>{});
     return links;
+}
+
+std::string WalletServer::desk_link() const {
+    if (!has_desk_) return {};
+    light::Link link = service_->answers().invitation(urls().front());
+    if (!has_tls(link.server)) {
+        const NetworkAddress own = address();
+        if (!is_loopback(own.host) && own.host != Host{} && own.host != ipv4_host(0, 0, 0, 0))
+            return {};
+        link.server = "http://" + to_text(is_loopback(own.host)
+                                              ? own
+                                              : NetworkAddress{ipv4_host(127, 0, 0, 1), own.port});
+    }
+    return to_text(light::Link{.server = link.server, .network = link.network}) + "&wallet=desk";
 }
 
 bool WalletServer::is_plain_used() const { return was_plain_used_ || service_->is_used_directly(); }

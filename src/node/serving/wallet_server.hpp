@@ -38,6 +38,7 @@ public:
     [[nodiscard]] NetworkAddress address() const { return server_->addresses().front(); }
     [[nodiscard]] Counts counts() const override;
     [[nodiscard]] std::vector<std::string> invitations() const override;
+    [[nodiscard]] std::string desk_link() const override;
     /// Returns the URLs at which wallets reach it, the best first.
     [[nodiscard]] std::vector<std::string> urls() const { return urls_(address()); }
     /// Whether wallets on other machines have used a URL without TLS, in this run or an earlier
@@ -57,6 +58,7 @@ private:
 
     decltype(WalletServerOptions::urls) urls_;
     std::string page_;
+    bool has_desk_ = false;
     bool was_plain_used_ = false;
     std::unique_ptr<system::HttpServer> server_;
     WalletService* service_ = nullptr;  ///< belongs to the server

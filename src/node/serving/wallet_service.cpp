@@ -66,6 +66,7 @@ WalletService::WalletService(const boost::asio::any_io_executor& executor, node:
     : executor_(executor),
       news_(executor, node),
       answers_(node, news_.pool_index()),
+      status_(node, answers_),
       site_(files),
       share_(executor, other_line + 1),
       own_trial_query_(trial_query(node.participant().public_key())) {}
@@ -80,7 +81,7 @@ std::optional<system::HttpResponse> WalletService::refuse(const system::RequestH
         query != own_trial_query_)
         return system::HttpResponse{.status = 421, .body = "this is another node\n"};
     const std::string_view allowed =
-        path == light::request_path || path == joining_path ? "POST" : "GET";
+        path == light::request_path || path == joining_path || path == status_path ? "POST" : "GET";
     if (head.method == allowed) return std::nullopt;
     return system::HttpResponse{
         .status = 405,
@@ -91,7 +92,8 @@ std::optional<system::HttpResponse> WalletService::refuse(const system::RequestH
 node::Task<system::HttpResponse> WalletService::answer(const system::RequestHead& head,
                                                        std::string_view body) {
     Visit visit{*this, head};
-    if (path_in(head) != light::request_path) co_return co_await answer_file(head, visit.pause());
+    if (path_in(head) != light::request_path)
+        co_return co_await answer_file(head, body, visit.pause());
     if (head.target == light::request_path && !is_loopback(head.client)) is_used_directly_ = true;
     system::HttpResponse response{.content_type = "application/octet-stream",
                                   .more_headers = {{"Access-Control-Allow-Origin", "*"}}};
@@ -107,10 +109,11 @@ node::Task<bool> WalletService::take_turn(std::size_t line, const ThreadShare::J
 }
 
 node::Task<system::HttpResponse> WalletService::answer_file(const system::RequestHead& head,
-                                                            Pause& pause) {
+                                                            std::string_view body, Pause& pause) {
     system::HttpResponse response{.status = 503, .body = "this node is busy: try again later\n"};
     const ThreadShare::Job job = [&] {
-        response = site_.answer(head);
+        response =
+            path_in(head) == status_path ? status_.answer(as_bytes(body)) : site_.answer(head);
         return transfer_time(response.body.size());
     };
     co_await take_turn(other_line, job, pause);

@@ -6,6 +6,7 @@
 
 #include "node/rpc/served_wallets.hpp"
 #include "node/serving/answers.hpp"
+#include "node/serving/desk_status.hpp"
 #include "node/serving/news_watch.hpp"
 #include "node/serving/thread_share.hpp"
 #include "node/serving/wallet_site.hpp"
@@ -44,13 +45,14 @@ private:
     [[nodiscard]] node::Task<bool> take_turn(std::size_t line, const ThreadShare::Job& job,
                                              Pause& pause);
     [[nodiscard]] node::Task<system::HttpResponse> answer_file(const system::RequestHead& head,
-                                                               Pause& pause);
+                                                               std::string_view body, Pause& pause);
     [[nodiscard]] node::Task<std::string> answer_request(std::string_view body, Pause& pause);
     [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at);
 
     boost::asio::any_io_executor executor_;
     NewsWatch news_;
     Answers answers_;
+    DeskStatus status_;
     WalletSite site_;
     ThreadShare share_;
     std::map<const system::RequestHead*, Pause*> visits_;

@@ -69,6 +69,8 @@ system::HttpResponse WalletSite::answer(const system::RequestHead& head) const {
     if (path == joining_path) return {.body = joining_reply};
     if (path == "/former")
         return {.body = former_url, .more_headers = {{"Cache-Control", "no-store"}}};
+    if (path == "/invitation" && invitation)
+        return {.body = invitation(), .more_headers = {{"Cache-Control", "no-store"}}};
     if (files_.empty() && path == "/") {
         return {.status = 503,
                 .content_type = system::content_type_of_file(wallet_page_name),

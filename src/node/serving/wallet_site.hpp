@@ -33,6 +33,7 @@ public:
 
     std::string former_url;     ///< the answer to "/former": where wallets reached this node before
     std::string joining_reply;  ///< the answer to `joining_path`
+    std::function<std::string()> invitation;  ///< answers "/invitation", for printed codes
 
 private:
     struct File {

@@ -33,8 +33,21 @@ export function stateText({ status, isDelivered, isUndone, isFinal, confirmation
   return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: abandoned");
 }
 
-function titleOf({ name, note, isReward, isVoucher, isRefund, isOutgoing, address }: Entry): ReactNode {
-  const subject = [name, note].filter(Boolean).join(": ");
+/** "Dues, May". The desk calls all dues so in English. */
+export const duesText = (title: string, run: string): string => [title === "Dues" ? t("Dues") : title, run].filter(Boolean).join(", ");
+
+/** "2 × Beer". */
+export const goodsText = ({ quantity, note }: Entry): string => (quantity > 1 && note ? `${quantity} × ${note}` : note);
+
+export function subjectOf(entry: Entry): string {
+  const { purpose, name, note } = entry;
+  if (purpose === "dues") return duesText(name, note);
+  return { "": [name, goodsText(entry)].filter(Boolean).join(": "), topUp: t("Top-up"), cashOut: t("Cash out"), fromClub: note || t("From the club") }[purpose];
+}
+
+function titleOf(entry: Entry): ReactNode {
+  const { isReward, isVoucher, isRefund, isOutgoing, address } = entry;
+  const subject = subjectOf(entry);
   if (isRefund) return subject ? rich("Refund for {purchase}", { purchase: <Note text={subject} /> }) : t("Refund");
   if (isVoucher) return t("Voucher");
   if (subject) return <Note text={subject} />;

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import type { Failure } from "../../protocol";
 import { useUnit } from "../../unit";
-import { go } from "../navigation";
-import { Alert, Code, failureText, Form, Link, Money, Page } from "../parts";
-import { entriesStep, type View } from "../protocol";
+import { go, screenOf } from "../navigation";
+import { Alert, Code, failureText, Form, Link, Money, Note, Page } from "../parts";
+import { entriesStep, type Club, type View } from "../protocol";
 import { ask } from "../wallet";
-import { EntryCard } from "./entry";
+import { PocketMoney } from "./card";
+import { duesText, EntryCard } from "./entry";
 import { hasScanner } from "./scan";
 import { Problems, State, Unlock } from "./state";
+import { Till } from "./till";
 
 function Balance({ view: { balance } }: { view: View }): ReactNode {
   const { unit } = useUnit();
@@ -50,9 +52,10 @@ function NewServers({ view: { newServers } }: { view: View }): ReactNode {
   );
 }
 
-function History({ view }: { view: View }): ReactNode {
+function History({ view, isCard }: { view: View; isCard: boolean }): ReactNode {
   const { history, entries, hasOlder, unlistedCrumbs, state } = view;
-  if (history.length === 0) return state === "up_to_date" && <p className="card soft">{t("No payments yet. Tap Receive, and show the code to the payer.")}</p>;
+  const advice = isCard ? t("No payments yet. The treasurer tops up your card for cash.") : t("No payments yet. Tap Receive, and show the code to the payer.");
+  if (history.length === 0) return state === "up_to_date" && <p className="card soft">{advice}</p>;
   return (
     <>
       <ul className="stack" aria-label={t("Payments")}>
@@ -70,12 +73,59 @@ function History({ view }: { view: View }): ReactNode {
   );
 }
 
-export function Home({ view, storageFailure }: { view: View; storageFailure: Failure | null }): ReactNode {
+/** The books are behind for a moment after each block. The last list stays meanwhile; paying asks the books again. */
+function Dues({ view }: { view: View }): ReactNode {
+  const { unit } = useUnit();
+  const [dues, setDues] = useState(view.club?.dues ?? []);
+  if (view.club?.dues && view.club.dues !== dues) setDues(view.club.dues);
+  if (dues.length === 0) return null;
+  return (
+    <ul className="stack" aria-label={t("What you owe")}>
+      {dues.map(({ address, amount, note, run }) => (
+        <li key={address} className="card due">
+          <p>{rich("You owe <b>{amount} {unit}</b>: {dues}", { amount: <Money amount={amount} />, unit, dues: <Note text={duesText(note, run)} /> })}</p>
+          <button type="button" className="primary" onClick={() => go(screenOf({ address, amount, note: "", kind: "once", claimedName: "", epoch: "" }))}>
+            {t("Pay these dues")}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function BarHome({ view, club: { bar, treasurer } }: { view: View; club: Club }): ReactNode {
+  const { unit } = useUnit();
+  const takings = { address: treasurer, amount: view.balance.own, note: "", kind: "", claimedName: "", epoch: "" } as const;
+  return (
+    <Page title={bar || t("Till")} corner={<State view={view} />}>
+      <Problems view={view} />
+      <Till view={view} />
+      <p>{rich("The bar has <b>{amount} {unit}</b>. Keep enough for refunds.", { amount: <Money amount={view.balance.own} />, unit })}</p>
+      <div className="pair">
+        <button type="button" onClick={() => go({ name: "pay", payee: takings })}>
+          {t("Hand in the takings")}
+        </button>
+        <button type="button" onClick={() => go({ name: "receive" })}>
+          {t("Receive")}
+        </button>
+      </div>
+      <footer>
+        <p className="soft small">{t("Serve a drink when this phone shows its green tick.")}</p>
+        <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
+      </footer>
+    </Page>
+  );
+}
+
+export function Home({ view, isCard, storageFailure }: { view: View; isCard: boolean; storageFailure: Failure | null }): ReactNode {
+  if (isCard && view.club?.role === "bar") return <BarHome view={view} club={view.club} />;
   return (
     <Page title={view.name} corner={<State view={view} />}>
       <Balance view={view} />
       {storageFailure && <Alert>{failureText(storageFailure)}</Alert>}
       <Problems view={view} />
+      {view.club?.role === "replaced" && <Alert>{t("The club no longer pays into this wallet. If you have a new card, scan its secret code. If not, ask the treasurer.")}</Alert>}
+      <Dues view={view} />
       <Unlock view={view} />
       <div className="pair">
         {hasScanner && (
@@ -97,10 +147,10 @@ export function Home({ view, storageFailure }: { view: View; storageFailure: Fai
       )}
       <NewServers view={view} />
       <footer>
-        <p className="soft small">{t("Your keys are on this phone only.")}</p>
+        {isCard ? <PocketMoney /> : <p className="soft small">{t("Your keys are on this phone only.")}</p>}
         <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
       </footer>
-      <History view={view} />
+      <History view={view} isCard={isCard} />
     </Page>
   );
 }

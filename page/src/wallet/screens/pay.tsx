@@ -9,9 +9,10 @@ import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
 import type { Entry, Order, Paid, Payee, Quote, View } from "../protocol";
 import { ask } from "../wallet";
-import { EntryCard, When } from "./entry";
+import { ClubBill, useClubPayee } from "./club_bill";
+import { EntryCard, subjectOf, When } from "./entry";
 import { Picture, Receipt, Who } from "./payee";
-import { isVoucher } from "./scan";
+import { screenOfSecret } from "./scan";
 import { Problems, useLinkWarning } from "./state";
 import { Forgotten } from "./words";
 
@@ -25,7 +26,8 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
       () => undefined,
     );
   const next = async (typed: Typed): Promise<void> => {
-    if (isVoucher(typed("to"))) return replace({ name: "voucher", link: typed("to") });
+    const secret = screenOfSecret(typed("to"));
+    if (secret) return replace(secret);
     const read = await ask("payee", { text: typed("to") });
     const { kind, claimedName, epoch } = !read.kind && !read.epoch && read.address === payee?.address ? payee : read;
     const wanted = { address: read.address, amount: (await amountIn(typed)) || read.amount, note: typed("note") || read.note, kind, claimedName, epoch };
@@ -107,7 +109,7 @@ function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view:
   );
 }
 
-function Done({ order, outcome: { paid, by }, view, warning }: { order: Order; outcome: Paid; view: View; warning: string }): ReactNode {
+function Done({ order, outcome: { paid, by }, view, warning, isOfClub }: { order: Order; outcome: Paid; view: View; warning: string; isOfClub: boolean }): ReactNode {
   const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
   const [title, titleIfEarlier] = entry.status === "waiting" && !entry.isDelivered ? [t("Signed"), t("Already signed")] : [t("Paid"), t("Already paid")];
   const hasFailed = entry.status === "lost" || entry.status === "abandoned";
@@ -120,15 +122,20 @@ function Done({ order, outcome: { paid, by }, view, warning }: { order: Order; o
       {by === "call" && !hasFailed && (
         <Receipt entry={entry}>
           <p className="who">
-            <Picture address={order.address} />
-            <Note text={entry.name} />
+            {!isOfClub && <Picture address={order.address} />}
+            <Note text={isOfClub ? subjectOf(entry) : entry.name} />
           </p>
         </Receipt>
       )}
-      <EntryCard entry={entry} view={view} isOpen={by !== "call" || !entry.isDelivered} />
+      <EntryCard entry={entry} view={view} isOpen={by !== "call" || (!entry.isDelivered && !isOfClub)} />
       <button type="button" className="primary" onClick={() => replace(home)}>
         {t("Done")}
       </button>
+      {order.kind === "standing" && entry.status === "confirmed" && (
+        <button type="button" onClick={() => replace({ name: "confirm", order: orderOf(order) })}>
+          {t("The same again")}
+        </button>
+      )}
     </Page>
   );
 }
@@ -137,33 +144,52 @@ function Done({ order, outcome: { paid, by }, view, warning }: { order: Order; o
  * Gives the quote of an order, or why there is none; null at first. A fee that is shown stays until `renew`, but the news that
  * another tab has paid replaces it.
  */
-function useQuote(order: Order, view: View): { quote: Quote | Paid | string | null; renew: () => void } {
-  const [quote, setQuote] = useState<Quote | Paid | string | null>(null);
-  const news = [view.state, view.balance.own, view.history[0]?.id, view.history[0]?.status].join();
+function useQuote(order: Order, view: View): { quote: Quote | Paid | string | null; quoted: Order; renew: () => void } {
+  const [shown, show] = useState<{ quote: Quote | Paid | string | null; quoted: Order }>({ quote: null, quoted: order });
+  const news = [view.state, view.balance.own, view.history[0]?.id, view.history[0]?.status, order.quantity].join();
   const request = (isWanted: boolean): void =>
     void ask("quote", order)
       .catch(errorText)
-      .then((next) => setQuote((shown) => (isWanted || shown === null || typeof shown === "string" || (typeof next !== "string" && "paid" in next) ? next : shown)));
+      .then((next) =>
+        show((last) => {
+          const isNews = last.quote === null || typeof last.quote === "string" || last.quoted !== order || (typeof next !== "string" && "paid" in next);
+          return isWanted || isNews ? { quote: next, quoted: order } : last;
+        }),
+      );
   // eslint-disable-next-line react-hooks/exhaustive-deps -- each order has a component of its own
   useEffect(() => request(false), [news]);
-  return { quote, renew: () => request(true) };
+  return { ...shown, renew: () => request(true) };
+}
+
+/** A guest who buys the same drink again needs no warning, unless her last payment is still on its way. */
+function Earlier({ entry, order, isOfClub }: { entry: Entry; order: Order; isOfClub: boolean }): ReactNode {
+  const [openedAt] = useState(() => Date.now() / 1000);
+  const [time, isOld] = [<When key="time" seconds={entry.time} />, openedAt > entry.time + 120];
+  if (isOfClub && entry.status === "waiting") return <p className="warning">{t("Your last payment for this is still on its way. Pay only if you want another.")}</p>;
+  if (isOfClub) return order.kind === "standing" && !isOld && <p className="soft small">{rich("You last bought this {time}.", { time })}</p>;
+  return <p className={order.kind === "standing" && isOld ? "soft small" : "warning"}>{rich("You have paid this amount to this address before, {time}.", { time })}</p>;
 }
 
 export function Confirm({ order, view, limit }: { order: Order; view: View; limit: string }): ReactNode {
   const { unit, isOwnUnit } = useUnit();
   // It is asked for before the quote, so it is there before the button that pays.
   const warning = useLinkWarning(order.epoch && `#epoch=${order.epoch}`, view);
-  const { quote, renew } = useQuote(order, view);
+  const club = useClubPayee(order, view);
+  const { quote, quoted, renew } = useQuote(order, view);
   const [outcome, setOutcome] = useState<Paid | null>(null);
-  const [openedAt] = useState(() => Date.now() / 1000);
   const [isPaying, setPaying] = useState(false);
+  const [wasOfClub, setWasOfClub] = useState(false);
   const known = typeof quote === "string" ? null : quote;
-  if (outcome) return <Done order={order} outcome={outcome} view={view} warning={warning} />;
-  if (known && "paid" in known) return isPaying ? null : <Done order={order} outcome={known} view={view} warning={warning} />;
-  const pay = async ({ fee, feeRate }: Quote, password: string): Promise<void> => {
+  const done = { order, view, warning, isOfClub: wasOfClub };
+  if (outcome) return <Done outcome={outcome} {...done} />;
+  if (known && "paid" in known) return isPaying ? null : <Done outcome={known} {...done} />;
+  if (club === undefined || (typeof club === "string" && quote === null)) return <Page title={t("Pay")}><Problems view={view} isPaying /><p className="soft">{t("One moment …")}</p></Page>;
+  if (typeof club === "string") return <Page title={t("Not paid")}><Alert>{club}</Alert></Page>;
+  const pay = async ({ fee, feeRate, total }: Quote, password: string): Promise<void> => {
     setPaying(true);
+    setWasOfClub(club !== null);
     try {
-      setOutcome(await ask("pay", { ...order, fee, feeRate, password }));
+      setOutcome(await ask("pay", { ...quoted, fee, feeRate, total, password }));
     } catch (error) {
       renew();
       throw error;
@@ -172,16 +198,13 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
     }
   };
   return (
-    <Page title={t("Check this payment")}>
+    <Page title={club ? club.bar || view.name : t("Check this payment")}>
       {warning && <Alert>{warning}</Alert>}
-      <Who payee={order} known={known?.payee} />
-      <Bill order={order} quote={known} />
+      {club && <ClubBill payee={club} order={order} amount={known?.amount ?? order.amount} club={view.name} />}
+      {!club && <Who payee={order} known={known?.payee} isTreasurer={order.address === view.club?.treasurer} />}
+      {!club && <Bill order={order} quote={known} />}
       <Problems view={view} isPaying />
-      {known?.earlier && (
-        <p className={order.kind === "standing" && openedAt > known.earlier.time + 120 ? "soft small" : "warning"}>
-          {rich("You have paid this amount to this address before, {time}.", { time: <When seconds={known.earlier.time} /> })}
-        </p>
-      )}
+      {known?.earlier && <Earlier entry={known.earlier} order={order} isOfClub={club !== null} />}
       {quote === null && !isOwnUnit && <p className="soft">{t("The wallet asks for the fee …")}</p>}
       {typeof quote === "string" && <Alert>{quote}</Alert>}
       {known && (
@@ -190,7 +213,7 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
             {known.needsPassword && limit && <p className="soft small">{t("This exceeds your limit of {limit} {unit} in 24 hours.", { unit, limit: localAmount(limit) })}</p>}
             {known.needsPassword && <Password />}
           </Form>
-          <p className="soft small">{t("A payment cannot be taken back.")}</p>
+          <p className="soft small">{club ? rich("You have {amount} {unit}.", { amount: <Money amount={view.balance.own} />, unit }) : t("A payment cannot be taken back.")}</p>
           {known.needsPassword && <Forgotten />}
         </>
       )}

@@ -15,7 +15,8 @@ export function Picture({ address }: { address: string }): ReactNode {
 }
 
 /** A claimed name is in quotes and in a dashed frame, which no name can imitate. */
-export function Who({ payee: { address, claimedName }, known }: { payee: Payee; known?: Acquaintance }): ReactNode {
+export function Who({ payee: { address, claimedName }, known, isTreasurer }: { payee: Payee; known?: Acquaintance; isTreasurer: boolean }): ReactNode {
+  if (isTreasurer) return <p className="card who known">✓ {t("The club's treasurer")}</p>;
   const claim = claimedName ? rich("{name}, says the link", { name: <Quoted text={claimedName} /> }) : t("No name");
   const history = known?.wasPaid ? t("✓ You have paid this address before.") : t("You have never paid this address.");
   return (
@@ -24,7 +25,7 @@ export function Who({ payee: { address, claimedName }, known }: { payee: Payee; 
       <div>
         <p>{known?.name ? <strong><Note text={known.name} /></strong> : claim}</p>
         <p className="soft small">{known && history}</p>
-        {known?.isNameTaken && <p className="small">{rich("<b>You have paid this name at another address.</b> Compare the picture with the payee's.")}</p>}
+        {known?.isNameTaken && <p className="small">{rich("<b>This wallet knows that name at another address.</b> Compare the picture with the payee's.")}</p>}
       </div>
     </section>
   );

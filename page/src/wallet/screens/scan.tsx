@@ -3,19 +3,22 @@
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { leave, replace, screenOf, type Screen } from "../navigation";
-import { Alert, errorText, Form, Link, Page } from "../parts";
+import { Alert, errorText, Form, Link, Money, Note, Page } from "../parts";
 import type { View, VoucherTerms } from "../protocol";
 import { ask } from "../wallet";
-import { voucherText } from "./start";
 import { Problems, useLinkWarning } from "./state";
 
 /** Browsers offer the camera only with TLS. */
 export const hasScanner = "mediaDevices" in navigator;
-export const isVoucher = (link: string): boolean => /[#&]voucher=/.test(link);
 
-const screenOfLink = async (link: string): Promise<Screen> => (isVoucher(link) ? { name: "voucher", link } : screenOf(await ask("payee", { text: link })));
+/** Gives the screen for the link of a voucher or a card. */
+export function screenOfSecret(link: string): Screen | null {
+  const name = /[#&](voucher|card)=/.exec(link)?.[1];
+  return name === "voucher" || name === "card" ? { name, link } : null;
+}
 
 function codeIn(video: HTMLVideoElement, canvas: HTMLCanvasElement): string {
   [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
@@ -29,36 +32,57 @@ function codeIn(video: HTMLVideoElement, canvas: HTMLCanvasElement): string {
   }
 }
 
-/** Looks until it sees a code that the wallet can use. The camera is on only meanwhile. */
-async function scan(video: HTMLVideoElement, signal: AbortSignal, tell: (problem: string) => void): Promise<void> {
+/** Gives what to do with the text of a code, or rejects if that is of no use. */
+type Use = (text: string) => Promise<() => void>;
+
+/** Looks until it sees a code that can be used. The camera is on only meanwhile. */
+async function scan(video: HTMLVideoElement, signal: AbortSignal, read: Use, tell: (problem: string) => void): Promise<void> {
   const stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: { ideal: 1280 } } });
   try {
     video.srcObject = stream;
     for (const canvas = document.createElement("canvas"); !signal.aborted; await new Promise((done) => setTimeout(done, 100))) {
       const text = codeIn(video, canvas);
-      const screen = text && (await screenOfLink(text).catch((error: unknown) => tell(errorText(error))));
-      if (screen && !signal.aborted) return replace(screen);
+      const goOn = text && (await read(text).catch((error: unknown) => tell(errorText(error))));
+      if (goOn && !signal.aborted) return goOn();
     }
   } finally {
     for (const track of stream.getTracks()) track.stop();
   }
 }
 
-export function Scan(): ReactNode {
+export function Camera({ read }: { read: Use }): ReactNode {
   const video = useRef<HTMLVideoElement>(null);
   const [problem, setProblem] = useState("");
   useEffect(() => {
     const control = new AbortController();
-    if (video.current) scan(video.current, control.signal, setProblem).catch(() => setProblem(t("The camera does not start. Allow it in the browser's settings for this page.")));
+    if (video.current) scan(video.current, control.signal, read, setProblem).catch(() => setProblem(t("The camera does not start. Allow it in the browser's settings for this page.")));
     return () => control.abort();
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- the camera must not start again with each view
   }, []);
   return (
-    <Page title={t("Scan a code")}>
+    <>
       <video ref={video} aria-label={t("Camera")} autoPlay muted playsInline />
       {problem && <Alert>{problem}</Alert>}
+    </>
+  );
+}
+
+export function Scan(): ReactNode {
+  const read: Use = async (text) => {
+    const screen = screenOfSecret(text) ?? screenOf(await ask("payee", { text }));
+    return () => replace(screen);
+  };
+  return (
+    <Page title={t("Scan a code")}>
+      <Camera read={read} />
       <Link press={() => replace({ name: "pay" })}>{t("Paste a link instead")}</Link>
     </Page>
   );
+}
+
+export function voucherText({ amount, claimedName }: VoucherTerms, unit: string): ReactNode {
+  const nodes = { unit, amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
+  return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b> for you.", nodes);
 }
 
 export function Voucher({ link, view }: { link: string; view: View }): ReactNode {

@@ -7,10 +7,11 @@ import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
-import { go, home, replace } from "../navigation";
-import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, Trust, verbatim, type Typed } from "../parts";
-import type { View } from "../protocol";
+import { go, home, openLink, replace } from "../navigation";
+import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, saveFile, Trust, verbatim, type Typed } from "../parts";
+import { isDeskSlot, type Opened, type View } from "../protocol";
 import { ask } from "../wallet";
+import { Choose, OtherWallets, PocketMoney } from "./card";
 import { consider } from "./handover";
 import { Problems } from "./state";
 
@@ -50,10 +51,7 @@ function Servers({ view }: { view: View }): ReactNode {
   );
 }
 
-async function saveStatement(): Promise<void> {
-  const href = URL.createObjectURL(new Blob([await ask("statement", {})], { type: "text/csv" }));
-  Object.assign(document.createElement("a"), { href, download: "statement.csv" }).click();
-}
+const saveStatement = async (): Promise<void> => saveFile("statement.csv", await ask("statement", {}), "text/csv");
 
 export function Limit({ limit }: { limit: string }): ReactNode {
   const { unit } = useUnit();
@@ -80,25 +78,42 @@ export function Limit({ limit }: { limit: string }): ReactNode {
   );
 }
 
-export function Settings({ view }: { view: View }): ReactNode {
+export function Settings({ view, opened, isCard }: { view: View; opened: Opened; isCard: boolean }): ReactNode {
+  const isPlain = !isCard && !isDeskSlot(opened.slot);
   return (
     <Page title={t("Settings")}>
       <LanguageMenu />
-      <button type="button" onClick={() => go({ name: "invite" })}>
-        {t("Invite a friend")}
-      </button>
+      <Choose opened={opened} />
+      {!isDeskSlot(opened.slot) && (
+        <button type="button" onClick={() => go({ name: "invite" })}>
+          {t("Invite a friend")}
+        </button>
+      )}
+      {view.club && (
+        <button type="button" onClick={() => go({ name: "cards" })}>
+          {t("Print blank cards")}
+        </button>
+      )}
       <button type="button" onClick={() => go({ name: "words" })}>
         {t("Show my seed phrase")}
       </button>
-      <button type="button" onClick={() => go({ name: "limit" })}>
-        {t("Pay with one tap")}
-      </button>
+      {isPlain && (
+        <button type="button" onClick={() => go({ name: "limit" })}>
+          {t("Pay with one tap")}
+        </button>
+      )}
       <Form action={t("Save the statement")} look="secondary" submit={saveStatement} />
+      <OtherWallets opened={opened} />
       <Servers view={view} />
       <h2>{t("This browser")}</h2>
-      <Trust />
-      <p className="soft small">{t("The browser may delete the wallet, for example after a week without a visit. Only your seed phrase brings the money back.")}</p>
-      {location.protocol === "https:" && <p className="soft small">{t("To keep it longer, add this page to the home screen. On an iPhone, then restore the wallet there from your seed phrase.")}</p>}
+      {!isDeskSlot(opened.slot) && <Trust />}
+      {isCard && <PocketMoney />}
+      <p className="soft small">
+        {isCard
+          ? t("The browser may delete the wallet, for example after a week without a visit. Then scan your card again.")
+          : t("The browser may delete the wallet, for example after a week without a visit. Only your seed phrase brings the money back.")}
+      </p>
+      {isPlain && location.protocol === "https:" && <p className="soft small">{t("To keep it longer, add this page to the home screen. On an iPhone, then restore the wallet there from your seed phrase.")}</p>}
       <button type="button" className="danger" onClick={() => go({ name: "remove" })}>
         {t("Remove this wallet")}
       </button>
@@ -127,14 +142,18 @@ export function Invite({ server, name }: { server: string; name: string }): Reac
 }
 
 /** With `why`, removing is all that the owner can do. */
-export function Remove({ why }: { why?: string }): ReactNode {
+export function Remove({ why, isCard = false }: { why?: string; isCard?: boolean }): ReactNode {
   return (
     <Page title={t("Remove this wallet")} corner={why ? null : undefined}>
       {why && <Alert>{why}</Alert>}
-      <p>{t("This deletes the keys and the notes from this browser. Without your seed phrase, the money is then lost for ever.")}</p>
-      <Form action={t("Remove it")} look="danger" submit={() => ask("remove", {}).then(() => replace(home))}>
+      <p>
+        {isCard
+          ? t("This deletes the card's secret from this browser. Without the printed card, its money is then lost for ever.")
+          : t("This deletes the keys and the notes from this browser. Without your seed phrase, the money is then lost for ever.")}
+      </p>
+      <Form action={t("Remove it")} look="danger" submit={() => ask("remove", {}).then(() => (location.hash.includes("wallet=") ? openLink(location.hash.replace(/(&wallet=desk)-.*|&wallet=.*/, "$1")) : replace(home)))}>
         <label className="choice">
-          <input type="checkbox" required /> {t("I have my seed phrase, or I give up this money")}
+          <input type="checkbox" required /> {isCard ? t("I have the printed card, or I give up this money") : t("I have my seed phrase, or I give up this money")}
         </label>
       </Form>
       {why && <LanguageMenu />}

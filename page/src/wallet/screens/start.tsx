@@ -5,11 +5,12 @@ import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
-import { go, leave } from "../navigation";
-import { Code, Copyable, Field, Form, Link, Money, Note, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
-import type { Opened, VoucherTerms, Words } from "../protocol";
+import { go, leave, openLink } from "../navigation";
+import { Code, Copyable, Field, Form, Link, Money, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
+import type { Opened, Words } from "../protocol";
 import { ask, askToKeepStorage } from "../wallet";
 import { Elsewhere } from "./elsewhere";
+import { Camera, hasScanner, screenOfSecret, voucherText } from "./scan";
 
 /** Gives the URL at which this server had its page before; empty if it has not moved. */
 function useFormerUrl(): string {
@@ -24,25 +25,34 @@ function useIsVoucherUsed(isVoucher: boolean): boolean {
   return isUsed;
 }
 
-export function voucherText({ amount, claimedName }: VoucherTerms, unit: string): ReactNode {
-  const nodes = { unit, amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
-  return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b> for you.", nodes);
-}
-
 function requestText({ amount, note }: Opened, unit: string): ReactNode {
   const nodes = { unit, amount: <Money amount={amount} />, note: <Quoted text={note} /> };
   if (!amount) return note ? rich("This link asks you to pay somebody for {note}.", nodes) : t("This link asks you to pay somebody.");
   return note ? rich("This link asks you to pay {amount} {unit} for {note}.", nodes) : rich("This link asks you to pay {amount} {unit}.", nodes);
 }
 
+function readCard(text: string): Promise<() => void> {
+  if (screenOfSecret(text)?.name === "card") return Promise.resolve(() => openLink(text.slice(text.indexOf("#"))));
+  return Promise.reject(refusal(t("this is not the secret code of a card"), t("unfold the card")));
+}
+
 export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
-  const { unit } = useUnit();
+  const { unit, isOwnUnit } = useUnit();
   const { name, address, isVoucher, server, standIn } = opened;
   const former = useFormerUrl();
   const isUsed = useIsVoucherUsed(isVoucher);
+  const [isScanning, setScanning] = useState(false);
+  const expectsCard = isOwnUnit && !isVoucher;
   return (
     <Page title={name || "Bezant"} corner={<LanguageMenu />}>
-      <h2 className="lead">{t("A wallet on this phone")}</h2>
+      {expectsCard && (
+        <section className="card stack">
+          <h2 className="lead">{t("Scan your card")}</h2>
+          <p>{t("Unfold it, and scan its secret code with this phone's camera. If you had money on it, that is still there. The treasurer has blank cards.")}</p>
+          {hasScanner && (isScanning ? <Camera read={readCard} /> : <button type="button" className="primary" onClick={() => setScanning(true)}>{t("Scan")}</button>)}
+        </section>
+      )}
+      <h2 className={expectsCard ? "" : "lead"}>{t("A wallet on this phone")}</h2>
       <p>{t("Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.")}</p>
       {isUsed && (
         <section className="warning stack" role="alert">
@@ -89,19 +99,25 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
           {rich("{server} does not answer, so a wallet made now also uses {other}, which learns its addresses.", { server: <Code text={server} />, other: <Code text={standIn} /> })}
         </p>
       )}
-      <button type="button" className={former || isUsed ? "" : "primary"} onClick={() => go({ name: "create" })}>
+      <button type="button" className={former || isUsed || expectsCard ? "" : "primary"} onClick={() => go({ name: "create" })}>
         {t("Create a wallet")}
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>
         {t("Restore from seed phrase")}
       </button>
       {!address && !isVoucher && <Elsewhere opened={opened} link={link} />}
+      {expectsCard && (
+        <footer>
+          <Link press={() => go({ name: "cards" })}>{t("Print blank cards")}</Link>
+          <Link press={() => openLink(`#network=${opened.network}&wallet=desk`)}>{t("Treasurer's desk")}</Link>
+        </footer>
+      )}
       <Trust />
     </Page>
   );
 }
 
-function NewPassword(): ReactNode {
+export function NewPassword(): ReactNode {
   return (
     <>
       <Field label={t("New password")} name="password" type="password" autoComplete="new-password" required />
@@ -110,12 +126,12 @@ function NewPassword(): ReactNode {
   );
 }
 
-function newPassword(typed: Typed): string {
+export function newPassword(typed: Typed): string {
   if (typed("password") !== typed("again")) throw refusal(t("the two passwords differ"), t("type them again"));
   return typed("password");
 }
 
-export function Create({ made }: { made: (words: Words) => void }): ReactNode {
+export function Create({ made, isDesk }: { made: (words: Words) => void; isDesk: boolean }): ReactNode {
   const create = async (typed: Typed): Promise<void> => {
     made(await ask("create", { password: newPassword(typed) }));
     askToKeepStorage();
@@ -123,7 +139,7 @@ export function Create({ made }: { made: (words: Words) => void }): ReactNode {
   };
   return (
     <Page title={t("Choose a password")}>
-      <p>{t("It encrypts your keys on this phone. You type it for each payment, unless you set a limit in Settings.")}</p>
+      <p>{isDesk ? t("It encrypts the club's key in this browser. You type it to unlock the desk.") : t("It encrypts your keys on this phone. You type it for each payment, unless you set a limit in Settings.")}</p>
       <Form action={t("Create the wallet")} submit={create}>
         <NewPassword />
       </Form>

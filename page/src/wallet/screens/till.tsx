@@ -7,15 +7,16 @@ import { useUnit } from "../../unit";
 import { Alert, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
 import { dayStartHour, entriesStep, type Sale, type View } from "../protocol";
 import { ask } from "../wallet";
-import { Mark, stateText, When } from "./entry";
+import { goodsText, Mark, stateText, When } from "./entry";
 import { Receipt } from "./payee";
 import { Problems } from "./state";
 
 const keyOf = ({ id, output }: Sale): string => `${id}:${output}`;
 
-function flawOf({ isRefunded, isForeign, isShort, price }: Sale): string {
+function flawOf({ isRefunded, isForeign, isOutdated, isShort, price }: Sale): string {
   if (isRefunded) return t("refunded");
-  if (isForeign) return t("not a code of this phone: check the amount");
+  if (isForeign) return t("not a code of this till: check the amount");
+  if (isOutdated) return t("an old sign: check the amount");
   return isShort ? t("too little: the price is {price}", { price: localAmount(price) }) : "";
 }
 
@@ -32,7 +33,7 @@ function Refund({ sale: { id, output } }: { sale: Sale }): ReactNode {
 function SaleCard({ sale }: { sale: Sale }): ReactNode {
   return (
     <li className={`card sale ${sale.isRefunded ? "refunded" : ""}`}>
-      <strong>{sale.note ? <Note text={sale.note} /> : t("Sale")}</strong>
+      <strong>{sale.note ? <Note text={goodsText(sale)} /> : t("Sale")}</strong>
       <span className="amount">
         +<Money amount={sale.amount} />
       </span>
@@ -50,7 +51,7 @@ function Newest({ sale, isNews }: { sale: Sale; isNews: boolean }): ReactNode {
   useEffect(() => {
     if (isNews && "vibrate" in navigator && navigator.userActivation?.hasBeenActive) navigator.vibrate(200);
   }, [isNews]);
-  const remarks = [sale.note && <Note key="note" text={sale.note} />, flawOf(sale) && <span key="flaw">{flawOf(sale)}</span>].filter(Boolean);
+  const remarks = [sale.note && <Note key="note" text={goodsText(sale)} />, flawOf(sale) && <span key="flaw">{flawOf(sale)}</span>].filter(Boolean);
   return (
     <Receipt entry={sale} isWrong={flawOf(sale) !== ""}>
       {remarks}

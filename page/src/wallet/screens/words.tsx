@@ -24,10 +24,10 @@ function WordList({ words: { words, hasPassphrase } }: { words: Words }): ReactN
   );
 }
 
-function OpenWords({ opened }: { opened: (words: Words) => void }): ReactNode {
+function OpenWords({ opened, needsPassword = true }: { opened: (words: Words) => void; needsPassword?: boolean }): ReactNode {
   return (
     <Form action={t("Show the words")} submit={(typed) => ask("words", { password: typed("password") }).then(opened)}>
-      <Password />
+      {needsPassword && <Password />}
     </Form>
   );
 }
@@ -78,7 +78,7 @@ export function WriteWords({ words, opened }: { words: Words | null; opened: (wo
   );
 }
 
-export function ShowWords(): ReactNode {
+export function ShowWords({ isCard }: { isCard: boolean }): ReactNode {
   const [words, setWords] = useState<Words | null>(null);
   return (
     <Page title={t("Your words")}>
@@ -87,8 +87,8 @@ export function ShowWords(): ReactNode {
       ) : (
         <>
           <p>{t("Make sure that nobody sees your screen.")}</p>
-          <OpenWords opened={setWords} />
-          <Forgotten />
+          <OpenWords opened={setWords} needsPassword={!isCard} />
+          {!isCard && <Forgotten />}
         </>
       )}
     </Page>

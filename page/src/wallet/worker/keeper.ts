@@ -8,9 +8,9 @@ import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
 import { dayStartHour, entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
-import { randomHex, type Module } from "./module";
+import { isTooEarly, randomHex, type Module } from "./module";
 import { post } from "./post";
-import { readRecord, swapRecord, type WalletRecord } from "./records";
+import { readBooks, readRecord, swapRecord, writeBooks, type WalletRecord } from "./records";
 
 /** The view changes with the time, too. */
 const idleMilliseconds = 20_000;
@@ -27,6 +27,7 @@ export class Keeper {
   /** The link whose handover the owner may accept. It outlasts what other tabs store. */
   considered = { link: "" };
   record: WalletRecord | undefined;
+  isDeskOpen = false;
   private readonly module: Module;
   private readonly place: Pick<WalletRecord, "network" | "page">;
   /** The link that the page has opened. */
@@ -88,12 +89,15 @@ export class Keeper {
     return this.repeat(true, () => Promise.resolve({ value: this.ask(name, request) }));
   }
 
-  /** Tries until there is a value. The servers were heard if one is up to date, or each has told all that it knows or has failed. */
+  /** Tries until there is a value, and ever more slowly while it is too early. The servers were heard if one is up to date, or each has told all that it knows or has failed. */
   private async repeat<Value>(needsServer: boolean, attempt: () => Promise<{ value: Value } | null>): Promise<Value> {
     const mustWait = (): boolean => needsServer && !this.isSettled;
-    for (;;) {
+    for (let pause = 20; ; pause = Math.min(1.3 * pause, 1000)) {
       if (mustWait()) await new Promise<void>((done) => this.waiters.push(done));
-      const outcome = await this.step(() => (mustWait() ? null : attempt()));
+      const outcome = await this.step(() => (mustWait() ? null : attempt())).catch((error: unknown) => {
+        if (!isTooEarly(error)) throw error;
+        return new Promise<null>((done) => setTimeout(() => done(null), pause));
+      });
       if (outcome) return outcome.value;
     }
   }
@@ -102,6 +106,11 @@ export class Keeper {
   expectWallet(): void {
     if (!this.record || this.damage)
       throw new ProgramError(phrasedFailure(phrase("the wallet is no longer in this browser"), phrase("restore it from its seed phrase")));
+  }
+
+  /** What lets the module pay without the password. */
+  secret(): object {
+    return { ...this.record?.oneTap, card: this.record?.card };
   }
 
   /** Asks the module about the open wallet. */
@@ -124,16 +133,16 @@ export class Keeper {
     const stored = await readRecord(this.place.network, this.record?.revision);
     if (stored?.revision === this.record?.revision) return false;
     this.followsOtherTab = this.record !== undefined;
-    this.load(stored);
+    this.load(stored, stored && !this.record ? await readBooks(stored.network) : undefined);
     return true;
   }
 
-  private load(record: WalletRecord | undefined): void {
+  private load(record: WalletRecord | undefined, books?: Uint8Array): void {
     this.cancel(() => true);
     this.record = record;
     this.damage = null;
     try {
-      this.module.load(record);
+      this.module.load(record, books);
       if (record) this.module.ask("consider", this.considered);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
@@ -194,16 +203,17 @@ export class Keeper {
       this.noteSettled(true);
       return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
     }
-    const { areWordsWritten, ownName = "", oneTap } = this.record;
+    const { areWordsWritten, ownName = "", oneTap, card } = this.record;
     const turn = this.module.ask("turn", { link: this.link.text });
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
+    if (turn.areBooksChanged) void writeBooks(this.place.network, this.module.saveBooks());
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
     const { server: page, furtherServers } = this.link;
     const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, dayStart: dayStart(0), yesterdayStart: dayStart(1) });
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
-    this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
+    this.tell({ kind: "open", view, areWordsWritten, isCard: card !== undefined, isDeskOpen: this.isDeskOpen, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
   }
 
   /** A wallet with many addresses asks several questions for each block. Most answers change nothing, and need no drawing. */

@@ -44,6 +44,9 @@ function partsOf(all: ArrayBuffer): Uint8Array[] {
   return parts;
 }
 
+/** The module refuses with this status what it can answer only after more replies of its servers. */
+export const isTooEarly = (error: unknown): boolean => error instanceof ProgramError && error.status === 425;
+
 export class Module {
   private readonly instance: Simulator;
 
@@ -68,9 +71,13 @@ export class Module {
     this.answer("answered", reply, `&number=${number}`);
   }
 
-  /** Closes the open wallet, and opens that of the files, if there are any. */
-  load(files?: WalletFiles): void {
-    this.answer("load", joined(files ? [files.file, files.memory, files.history ?? new Uint8Array()] : []));
+  /** Closes the open wallet, and opens that of the files, if there are any. `books` are its club's, as `saveBooks` gave them. */
+  load(files?: WalletFiles, books?: Uint8Array): void {
+    this.answer("load", joined(files ? [files.file, files.memory, files.history, books].map((part) => part ?? new Uint8Array()) : []));
+  }
+
+  saveBooks(): Uint8Array {
+    return new Uint8Array(this.answer("saveBooks", "{}"));
   }
 
   /** The result has no `history` if it needs none, or that of `storedBase`. */

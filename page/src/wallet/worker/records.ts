@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the browser keeps of a wallet: one record in IndexedDB for each network (docs/wallet-reference.md, "What a phone stores").
+// What the browser keeps of a wallet: one record in IndexedDB (docs/wallet-reference.md, "What a phone stores").
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { WalletFiles } from "./module";
 
-/** Its `history` is long and seldom changes, so it is stored apart, under the key `[network]`. */
+/** Its `history` is long and seldom changes, so it is stored apart, under the key `[network]`. Its club's books are under `[network, "books"]`. */
 export interface WalletRecord extends WalletFiles {
-  /** The fingerprint of the network, which is the record's key. */
+  /** The record's key: the fingerprint of the network, and for a card or a desk "/" and its slot. */
   network: string;
   /** Drawn anew whenever the owner changes something. News from servers do not change it. */
   revision: string;
@@ -18,6 +18,10 @@ export interface WalletRecord extends WalletFiles {
   ownName?: string;
   /** How much it pays in 24 hours without the password, and the secret for that. */
   oneTap?: { limit: string; seed: string };
+  /** The secret of a card, in hexadecimal. Its `file` has none. */
+  card?: string;
+  /** When the owner chose it among several wallets; without that, when it was made. */
+  chosenAt?: number;
 }
 
 /** WebKit can keep the connection of a worker that has ended. A higher version would wait for it until the browser is restarted. */
@@ -56,7 +60,7 @@ function connect(): Promise<IDBDatabase> {
  * connection of its own, so it does not matter that a browser closes those of a sleeping page.
  */
 async function transact(
-  keys: string | IDBKeyRange,
+  keys: string | string[] | IDBKeyRange,
   access: "readonly" | IDBTransactionDurability,
   goOn?: (records: WalletRecord[], store: IDBObjectStore) => void,
 ): Promise<WalletRecord[]> {
@@ -95,6 +99,15 @@ export async function readRecord(network: string, knownRevision: string | undefi
   return records.at(0);
 }
 
+/** The books are only a cache, so a failure is none. */
+export function readBooks(network: string): Promise<Uint8Array | undefined> {
+  return transact([network, "books"], "readonly").then((found) => found.at(0)?.history, () => undefined);
+}
+
+export async function writeBooks(network: string, books: Uint8Array): Promise<void> {
+  await transact(network, "relaxed", (found, store) => found.length > 0 && store.put({ network: [network, "books"], history: books })).catch(() => undefined);
+}
+
 /** What a writer believes to be stored. Both are undefined if that is no record. */
 export type Expected = Partial<Pick<WalletRecord, "revision" | "base">>;
 
@@ -107,6 +120,7 @@ export async function swapRecord(network: string, expected: Expected, next: Wall
   const records = await transact(network, next?.revision === expected.revision ? "relaxed" : "strict", (found, store) => {
     if (found.at(0)?.revision !== expected.revision || found.at(0)?.base !== expected.base) return;
     if (!next?.base) store.delete([network]);
+    if (!next) store.delete([network, "books"]);
     if (!next) return void store.delete(network);
     const { history, base, ...rest } = next;
     if (base && base !== expected.base) store.put({ network: [network], history });

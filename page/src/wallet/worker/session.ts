@@ -2,11 +2,13 @@
 // Finds the wallet that the page's address means, and answers the page's requests about it.
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { AnswerOf, Link, ModuleName, Name, Opened, RequestOf, Standing } from "../protocol";
+import { isDeskSlot, type AnswerOf, type Link, type ModuleName, type Name, type Opened, type RequestOf, type Standing } from "../protocol";
+import { deskAnswers, type Inviting } from "./desk";
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
 import { allRecords, type WalletRecord } from "./records";
+import { keyOf, slotFor, storedNetwork, walletsOf } from "./slots";
 
 export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
 
@@ -41,28 +43,44 @@ async function findNetwork(module: Module, text: string, link: Link): Promise<Pi
   return Promise.any(asked).catch(() => asked[0]);
 }
 
-/** Gives the network of the wallet that is stored for a link. Without a network in the link, it is the newest of this page. */
-async function storedNetwork({ network, server }: Link): Promise<string | undefined> {
-  const records = (await allRecords()).sort((one, other) => other.madeAt - one.madeAt);
-  return records.find((record) => (network ? record.network === network : record.page === server))?.network;
+/** The page's own address may be on loopback, and lacks the club's other servers. So printed codes take the node's invitation. */
+function invitingOf(page: string, network: string): Inviting {
+  return async (forPrint) => {
+    if (!forPrint) return { invitation: `${page}/#network=${network}`, page };
+    const invitation = await fetch("invitation", { signal: AbortSignal.timeout(10_000) }).then((reply) => reply.text()).catch(() => "");
+    if (invitation.includes(`#network=${network}`)) return { invitation, page };
+    throw new ProgramError(phrasedFailure(phrase("{server} does not answer", { server: page }), phrase("check the connection, and try again")));
+  };
 }
 
-function answersOf(module: Module, keeper: Keeper, page: string, joining: () => Promise<object>, url: string): Answers {
+function answersOf(module: Module, keeper: Keeper, { server: page, network, slot }: Opened, joining: () => Promise<object>, url: string): Answers {
   const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
+  const inviting = invitingOf(page, network);
+  const desk = deskAnswers(keeper, page, inviting);
+  // A new desk is not chosen before it is in office, and is unlocked at once.
+  const ofNewWallet = isDeskSlot(slot) ? { chosenAt: 0 } : {};
+  const openDesk = async <Value>(password: string, value: Value): Promise<Value> => (isDeskSlot(slot) && (await desk.openDesk({ password })), value);
   const reading = <Each extends ModuleName>(name: Each) => (request: object) => keeper.step(() => keeper.ask(name, request));
   const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
   return {
+    ...desk,
+    async blankCards({ count }) {
+      const request = { ...(await joining()), ...(await inviting(true)) };
+      return Array.from({ length: count }, () => module.ask("blankCard", { ...request, entropy: randomHex(16) }));
+    },
     async create(request) {
       const network = await joining();
-      return keeper.act(() => {
+      const make = (): AnswerOf<"create"> => {
         if (keeper.record)
           throw new ProgramError(phrasedFailure(phrase("another tab has made a wallet"), phrase("use that one")));
         return module.ask("create", { ...request, ...network, ...lock(), entropy: randomHex(16) });
-      });
+      };
+      return openDesk(request.password, await keeper.act(make, { changes: ofNewWallet }));
     },
     async restore(request) {
       const network = keeper.record ? {} : await joining();
-      return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
+      const changes = { ...ofNewWallet, areWordsWritten: true };
+      return openDesk(request.password, await keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes }));
     },
     async redeem(request) {
       const offers = await acting("redeem", true)(request);
@@ -89,44 +107,56 @@ function answersOf(module: Module, keeper: Keeper, page: string, joining: () => 
       return keeper.act(choose, { changes });
     },
     async quote(order) {
-      const quote = await keeper.askSettled("quote", { ...order, limit: keeper.record?.oneTap?.limit });
+      const quote = await keeper.askSettled("quote", { ...order, ...keeper.secret() });
       // The first unlocking checks all keys, so it is done while the owner reads. If it fails, paying says why.
-      const prepare = (): unknown => keeper.record?.oneTap && keeper.ask("unlock", keeper.record.oneTap);
+      const prepare = (): unknown => keeper.ask("unlock", keeper.secret());
       if (!("paid" in quote) && !quote.needsPassword) setTimeout(() => void keeper.step(prepare).catch(() => undefined));
       return quote;
     },
+    clubPayee: (order) => keeper.askSettled("clubPayee", order),
+    cardId: (request) => keeper.step(() => module.ask("link", request).cardId),
+    otherCard: (request) => keeper.askSettled("otherCard", request),
     checkLink: (request) => keeper.askSettled("checkLink", request),
     payable: () => keeper.askSettled("payable", {}),
     statement: () => keeper.askSettled("statement", {}),
     amount: reading("amount"),
     picture: reading("picture"),
     confirmWords: () => keeper.act(() => (keeper.expectWallet(), null), { changes: { areWordsWritten: true } }),
-    remove: () => keeper.act(() => null, { changes: null }),
+    remove: () => keeper.act(() => null, { changes: null }).then(() => desk.lockDesk({})),
     showEntries: ({ entries }) => keeper.step(() => ((keeper.entries = entries), null)),
     wake: ({ isVisible }) => keeper.step(() => keeper.wake(isVisible).then(() => null)),
-    words: reading("words"),
+    words: (request) => reading("words")({ ...request, card: keeper.record?.card }),
     invite: reading("invite"),
     payee: reading("payee"),
     consider: (request) => keeper.step(() => ((keeper.considered = request), keeper.ask("consider", request))),
     accept: acting("accept"),
-    unlock: acting("unlock"),
+    unlock: (request) => acting("unlock")({ ...request, card: keeper.record?.card }),
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
     acknowledgeServers: acting("acknowledgeServers"),
     receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page, key: randomHex(16) }), { needsServer: true, changes: { ownName: request.ownName } }),
-    pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.record?.oneTap }), { needsServer: true }),
-    refund: (request) => keeper.act(() => keeper.ask("refund", { ...request, ...keeper.record?.oneTap }), { needsServer: true }),
+    pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.secret() }), { needsServer: true }),
+    refund: (request) => keeper.act(() => keeper.ask("refund", { ...request, ...keeper.secret() }), { needsServer: true }),
     withdraw: acting("withdraw"),
     abandon: acting("abandon", true),
   };
 }
 
 /** A stored wallet opens without its server. The name of the network is then empty, and the view has it. */
-export async function openSession(module: Module, text: string, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
+export async function openSession(module: Module, { link: text, choice }: RequestOf<"open">, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
   const link = module.ask("link", { link: text });
-  const stored = await storedNetwork(link);
-  const { network, name, unit, standIn } = stored ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
-  const keeper = new Keeper(module, network, { ...link, text }, tell);
+  const records = await allRecords();
+  const stored = storedNetwork(records, link);
+  const wallets = walletsOf(records, stored);
+  const slot = choice?.slot ?? slotFor(text, link, wallets);
+  if (isDeskSlot(slot) && !isSecureContext) {
+    const advice = phrase("open it with https, or in a browser on the club's machine, which shows the link when the club starts");
+    throw new ProgramError(phrasedFailure(phrase("the desk holds the club's money, so it does not open on a connection without TLS"), advice));
+  }
+  const others = wallets.filter((each) => each.slot !== slot);
+  const found = stored && others.length < wallets.length ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
+  const { network, standIn } = found;
+  const keeper = new Keeper(module, keyOf(network, slot), { ...link, text }, tell);
   await keeper.step(() => keeper.followRecord());
   const answering = standIn ? module.ask("link", { link: moved(text, standIn) }) : link;
   const joining = async (): Promise<object> => {
@@ -134,5 +164,14 @@ export async function openSession(module: Module, text: string, tell: (standing:
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  return { opened: { ...link, network, name, unit, standIn }, answers: answersOf(module, keeper, link.server, joining, answering.url) };
+  // A card opens without a question only in a browser that has no wallet of the club.
+  if (slot === link.cardId && !keeper.record && (choice || others.length === 0)) {
+    const request = await joining();
+    const changes = { card: link.card, areWordsWritten: true, ...(choice?.isChosen === false && { chosenAt: 0 }) };
+    await keeper.act(() => keeper.record ?? module.ask("card", request), { changes });
+  }
+  if (choice?.isChosen) await keeper.act(() => keeper.expectWallet(), { changes: { chosenAt: Date.now() } }).catch(() => undefined);
+  const isChosen = choice?.isChosen === true || isDeskSlot(slot) || (wallets.find((each) => !isDeskSlot(each.slot))?.slot ?? slot) === slot;
+  const opened = { ...link, ...found, slot, others, isChosen };
+  return { opened, answers: answersOf(module, keeper, opened, joining, answering.url) };
 }

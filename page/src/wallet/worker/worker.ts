@@ -22,7 +22,7 @@ function stop(error: unknown): void {
 
 async function answer({ name, request }: ToWorker): Promise<unknown> {
   if (name !== "open") return answers?.[name](request as never);
-  const session = await openSession(await Module.start(location.search), (request as RequestOf<"open">).link, (standing) => send({ standing }));
+  const session = await openSession(await Module.start(location.search), request as RequestOf<"open">, (standing) => send({ standing }));
   answers = session.answers;
   return session.opened;
 }

@@ -276,14 +276,10 @@ public:
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
                                     const std::string& key, const std::string& run) override {
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
-        SendOrder order{
-            .outputs = {}, .fee = fee_order_of(fee), .idempotency_key = key, .run = run};
-        for (const Payout& each : payouts) {
-            order.add_payee(address_named(each.address).value(), each.amount);
-            order.purposes.back().id = each.id;
-            order.purposes.back().is_single_request = each.is_single_request;
-            order.notes.push_back(each.note);
-        }
+        SendOrder order = order_for(payouts, rules().address_prefix);
+        order.fee = fee_order_of(fee);
+        order.idempotency_key = key;
+        order.run = run;
         const auto receipt = pay(order);
         if (!receipt) return unexpected{receipt.error()};
         if (auto sent = deliver(receipt->payment, [] {}); !sent) return unexpected{sent.error()};

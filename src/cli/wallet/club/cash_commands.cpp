@@ -32,9 +32,6 @@ struct CashFlags {
     bool only_prints = false;
 };
 
-/// An equal entry within so many seconds is probably the same one, typed again.
-constexpr std::int64_t retyped_seconds = 3'600;
-
 /// Opens the books, and reads the amount, which is 0 if the flags have none.
 Result<std::pair<OpenClub, Amount>> open_with_amount(const CashFlags& flags, WalletUse use) {
     auto opened = open_club(flags.location, use, ClubWallet::Use::decide);
@@ -117,14 +114,8 @@ Result<void> top_up(const CashFlags& flags) {
     const std::string key = node::key_or_random(flags.key);
     const auto plan = opened.club->treasury().top_up(**member, amount, key, history);
     if (!plan) return unexpected{plan.error()};
-    const std::string recent =
-        statement_time(unix_seconds(system::time_of_day()) - retyped_seconds);
-    const auto twin = std::ranges::find_if(history, [&](const StatementRow& row) {
-        return row.address == plan->payout.address && row.amount == plan->payout.amount &&
-               !has_failed(row.status) &&
-               (row.time >= recent || row.status == PaymentStatus::waiting);
-    });
-    if (twin != history.end() && flags.key.empty()) {
+    const StatementRow* const twin = twin_of(plan->payout, history, system::time_of_day());
+    if (twin != nullptr && flags.key.empty()) {
         if (auto agreed = ask_despite(
                 fmt::format("{} has got an equal top-up on {} UTC", plan->payee, twin->time),
                 "Pay another one?");
@@ -161,11 +152,7 @@ Result<void> cash_out(const CashFlags& flags) {
     ClubWallet& club = *opened.club;
     if (!club.treasury().is_treasurer()) return club.prepare_entry();
     const light::Link link =
-        club.listed({.owner = club.treasury().book().treasurer(),
-                     .request = {amount, false, 0, {}},
-                     .note = "Cash out",
-                     .topic = topic_of(TopicKind::cash_out, node::key_or_random({}))})
-            .link;
+        club.listed(club.treasury().cash_out(amount, node::key_or_random({}))).link;
     print_result(flags.location.is_json,
                  {{"address", link.address}, {"link", to_text(link)}, {"amount", in_json(amount)}},
                  to_text(link) + '\n');
@@ -192,16 +179,10 @@ Result<void> note_cash(const CashFlags& flags) {
         flags.member.empty() ? nullptr : club.treasury().members().known(flags.member);
     if (!member) return unexpected{member.error()};
     const bool is_out = flags.subject == "take";
+    const Cents cash = is_out ? -cents_of(amount) : cents_of(amount);
     const auto change =
-        club.treasury().note_cash(is_out ? -cents_of(amount) : cents_of(amount), *member,
-                                  flags.note, node::key_or_random(flags.key));
-    const auto is_twin = [&](const auto& each) {
-        const auto& [record, time] = each.second;
-        return record.dues.is_zero() == flags.member.empty() && record.is_out == is_out &&
-               record.amount == amount &&
-               time + retyped_seconds >= unix_seconds(system::time_of_day());
-    };
-    if (flags.key.empty() && std::ranges::any_of(club.treasury().book().cash, is_twin))
+        club.treasury().note_cash(cash, *member, flags.note, node::key_or_random(flags.key));
+    if (flags.key.empty() && club.treasury().has_cash_twin(cash, *member, system::time_of_day()))
         print_warning("the register has got an entry of this amount within the last hour");
     if (const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
         is_out && cents_of(amount) > box)

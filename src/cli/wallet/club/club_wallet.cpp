@@ -96,7 +96,7 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
     ClubChain& chain = cache_.chain;
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
-    auto undone = chain.follow(club_, source, *last, std::nullopt);
+    auto undone = chain.follow(club_, source, *last, BooksScope::office);
     if (undone.value_or(0) > 0) {
         print_warning(
             fmt::format("a forced handover has undone {} of the register's entries; check 'bezant "
@@ -107,7 +107,7 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
                    Register::of(club_, chain.payments).treasurer() == club_.own)) {
         std::set<PublicKeyHash> labelled;
         for (const auto& [owner, label] : device.labels) labelled.insert(owner);
-        undone = chain.follow(club_, source, *last, labelled);
+        undone = chain.follow(club_, source, *last, BooksScope::everybody, labelled);
     }
     if (before != std::pair{chain.tip, chain.owners.size()}) save();
     if (!undone) return unexpected{undone.error()};

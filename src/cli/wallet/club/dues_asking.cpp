@@ -138,10 +138,7 @@ Result<std::size_t> withdraw_run(const std::string& run, const WalletLocation& l
     if (!opened) return unexpected{opened.error()};
     ClubWallet& club = *opened->club;
     if (auto ready = club.prepare_entry(); !ready) return unexpected{ready.error()};
-    std::vector<RequestReport> open;
-    for (const RequestReport& each : club.treasury().requests())
-        if (run_spelling(each.run) == run_spelling(run) && each.state < RequestState::paid)
-            open.emplace_back(each).state = RequestState::withdrawn;
+    const std::vector<RequestReport> open = club.treasury().withdrawn_run(run);
     if (auto done = club.enter(club.treasury().charge(open)); !done)
         return unexpected{done.error()};
     for (const RequestReport& each : open)

@@ -33,8 +33,7 @@ void add_member(const KnownMember& member, const MemberAccount& account, ClubWal
     const ClubBooks& books = club.treasury().books();
     const std::string address =
         member.address ? address_of(*member.address, books.club.prefix) : "";
-    const auto held = member.address ? books.balances.find(*member.address) : books.balances.end();
-    const Amount balance = held == books.balances.end() ? Amount{} : amount_of(held->second);
+    const Amount balance = member.address ? books.balance_of(*member.address) : Amount{};
     if (member.has_left && balance == Amount{} && account.debts.empty() &&
         account.credit == Amount{})
         return;

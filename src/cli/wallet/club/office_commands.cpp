@@ -22,46 +22,6 @@ struct OfficeFlags {
     bool is_agreed = false;
 };
 
-/// A line of the report, or a title if it has no key.
-struct ReportLine {
-    std::string_view label;
-    std::string_view key{};
-    Cents amount = 0;
-};
-
-std::vector<ReportLine> lines_of(const ClubReport& report) {
-    using enum Heading;
-    return {{"What the club owes its members"},
-            {"at the start", "owed_before", report.owed_before},
-            {"+ starting money, by vouchers", "starting_money", report[starting_money]},
-            {"+ top-ups", "top_ups", report[top_ups]},
-            {"+ expenses and other payments", "expenses", report[expenses]},
-            {"- the bar's takings", "takings", report[takings]},
-            {"- dues", "dues", report[dues]},
-            {"- cash paid out", "cash_outs", report[cash_outs]},
-            {"- other income", "other_income", report.other_income},
-            {"= at the end", "owed", report.owed},
-            {"  in members' wallets", "in_wallets", report[members]},
-            {"  in lost or replaced wallets", "in_lost_wallets", report[lost_wallets]},
-            {"  in unused vouchers", "in_vouchers", report[vouchers]},
-            {"  in wallets that are not confirmed", "in_other_wallets", report.other_wallets},
-            {"What the cash box should hold"},
-            {"at the start", "cash_box_before", report.cash_box_before},
-            {"+ top-ups", "top_ups", report[top_ups]},
-            {"+ dues in cash", "dues_in_cash", report[dues_in_cash]},
-            {"+ other cash", "other_cash", report[other_cash]},
-            {"- cash paid out", "cash_outs", report[cash_outs]},
-            {"= at the end", "cash_box", report.cash_box},
-            {"Dues"},
-            {"charged", "charged", report[charged]},
-            {"paid, also in cash", "dues_paid", report[dues] + report[dues_in_cash]},
-            {"The club's own money at the end"},
-            {"the treasurer has", "treasurer", report[treasurer]},
-            {"the bar has", "bar", report[bar]},
-            {"former treasurers have", "former_treasurers", report[former_treasurers]},
-            {"entries of the register have cost", "board", report[board]}};
-}
-
 Result<void> print_report(const OfficeFlags& flags) {
     const auto period = flags.period.read();
     if (!period) return unexpected{period.error()};
@@ -75,21 +35,17 @@ Result<void> print_report(const OfficeFlags& flags) {
                     flags.period.since.empty() ? "its founding" : flags.period.since,
                     flags.period.until.empty() ? "today" : flags.period.until, currency.unit);
     json::object figures;
-    for (const auto& [label, key, amount] : lines_of(ClubReport::of(treasury.books(), *period))) {
+    for (const auto& [label, mark, key, amount] :
+         lines_of(ClubReport::of(treasury.books(), *period))) {
         text += key.empty() ? fmt::format("\n{}\n", label)
-                            : fmt::format("  {:<38}{:>12}\n", label, cents_text(amount));
+                            : fmt::format("  {:<38}{:>12}\n", std::string{mark}.append(label),
+                                          cents_text(amount));
         if (!key.empty()) figures[key] = cents_in_json(amount);
     }
-    std::multimap<std::uint32_t, const CashRecord*> by_time;
-    for (const auto& [id, cash] : treasury.book().cash)
-        if (cash.record.dues.is_zero() && cash.record.amount > Amount{} &&
-            cash.time >= period->since && cash.time <= period->until)
-            by_time.emplace(cash.time, &cash.record);
     json::array entries;
-    for (const auto& [time, cash] : by_time) {
-        const Cents amount = cash->is_out ? -cents_of(cash->amount) : cents_of(cash->amount);
-        const std::string note =
-            opened->club->keys().open(cash->id, cash->sealed_note).value_or("");
+    for (const auto& [cash, time] : other_cash_in(treasury.book(), *period)) {
+        const Cents amount = cents_of(cash);
+        const std::string note = opened->club->keys().open(cash.id, cash.sealed_note).value_or("");
         text += fmt::format("{}  {}{:>12}  {}\n", entries.empty() ? "\nOther cash\n" : "",
                             statement_time(time), cents_text(amount), note);
         entries.push_back({{"time", time}, {"amount", cents_in_json(amount)}, {"note", note}});

@@ -22,14 +22,7 @@ public:
                                                       const BlockName& last) const;
 
 private:
-    using Proven = std::map<light::Place, light::ProvenPayment>;
-
     [[nodiscard]] Bytes reply_to(light::Question question) const;
-    [[nodiscard]] Result<void> fetch(light::GetPayments question, Proven& into) const;
-    [[nodiscard]] Result<bool> leads_to(BlockName from, const BlockName& last,
-                                        const Proven& payments) const;
-    [[nodiscard]] unexpected<Error> no_answer() const;
-    [[nodiscard]] unexpected<Error> false_answer() const;
 
     std::string url_;
     BlockHash genesis_;

@@ -194,8 +194,7 @@ private:
                 enter(*charge.withdrawn_at, Heading::charged, -cents_of(charge.line.amount));
         }
         for (const auto& [id, cash] : book_.cash) {
-            const Cents amount =
-                cash.record.is_out ? -cents_of(cash.record.amount) : cents_of(cash.record.amount);
+            const Cents amount = cents_of(cash.record);
             enter(cash.time,
                   cash.record.dues.is_zero() ? Heading::other_cash : Heading::dues_in_cash, amount);
             if (!cash.record.dues.is_zero()) books_.requests[cash.record.dues].in_cash += amount;

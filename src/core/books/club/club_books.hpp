@@ -12,6 +12,10 @@ using Cents = std::int64_t;
 [[nodiscard]] inline Cents cents_of(Amount amount) {
     return static_cast<Cents>(amount.value / hundredth.value);
 }
+/// Returns what goes into the cash box.
+[[nodiscard]] inline Cents cents_of(const CashRecord& cash) {
+    return cash.is_out ? -cents_of(cash.amount) : cents_of(cash.amount);
+}
 /// Returns 0 for less.
 [[nodiscard]] inline Amount amount_of(Cents cents) {
     return Amount{static_cast<std::uint64_t>(std::max<Cents>(cents, 0)) * hundredth.value};
@@ -81,10 +85,15 @@ struct ClubBooks {
     [[nodiscard]] static ClubBooks of(const ClubIdentity& club,
                                       std::span<const ChainPayment> payments);
 
+    /// Returns what an owner has. That is right only if she is followed.
+    [[nodiscard]] Amount balance_of(const PublicKeyHash& owner) const {
+        return balances.contains(owner) ? amount_of(balances.at(owner)) : Amount{};
+    }
+
     ClubIdentity club;
     Register book;
-    std::map<PublicKeyHash, Cents> balances{};  ///< right only for owners that are followed
-    std::vector<Funding> vouchers{};            ///< in the order of the chain
+    std::map<PublicKeyHash, Cents> balances{};
+    std::vector<Funding> vouchers{};  ///< in the order of the chain
     std::map<PaymentTopic, Takings> requests{};
     std::vector<Booking> bookings{};
     /// A treasurer has spent a coin that these payments lack, so a server has left one out.

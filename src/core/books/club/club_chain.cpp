@@ -10,10 +10,13 @@ namespace bezant {
 namespace {
 
 std::set<PublicKeyHash> wanted_owners(const ClubIdentity& club,
-                                      std::span<const ChainPayment> payments,
-                                      const std::optional<std::set<PublicKeyHash>>& everybody) {
+                                      std::span<const ChainPayment> payments, BooksScope scope,
+                                      std::set<PublicKeyHash> wanted) {
+    wanted.insert(board_of(club.genesis));
+    if (scope == BooksScope::board) return wanted;
     const Register book = Register::of(club, payments);
-    std::set<PublicKeyHash> wanted{book.board, club.own};
+    const bool everybody = scope == BooksScope::everybody;
+    wanted.insert(club.own);
     for (const Register::Term& term : book.terms) wanted.insert(term.treasurer);
     for (const ChainPayment& payment : payments) {
         if (payment.payer != club.own && !(everybody && book.is_office(payment.payer))) continue;
@@ -23,7 +26,6 @@ std::set<PublicKeyHash> wanted_owners(const ClubIdentity& club,
                 wanted.insert(paid.owner);
     }
     if (!everybody) return wanted;
-    wanted.insert(everybody->begin(), everybody->end());
     for (const BarRecord& bar : book.bars) wanted.insert(bar.owner);
     for (const auto& [owner, member] : book.member_at) wanted.insert(owner);
     return wanted;
@@ -51,8 +53,8 @@ Hash256 checksum_of_cache(ByteView content, const ClubIdentity& club) {
 }  // namespace
 
 Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSource& source,
-                                      const BlockName& last,
-                                      const std::optional<std::set<PublicKeyHash>>& everybody) {
+                                      const BlockName& last, BooksScope scope,
+                                      const std::set<PublicKeyHash>& further) {
     const BlockName genesis{Height{0}, club.genesis};
     if (tip != last && (has_all_owners || !owners.empty())) {
         auto news = tip.height < last.height
@@ -62,7 +64,7 @@ Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSourc
         // A source that cannot tell all payments must be asked for each owner.
         if (news->is_other_chain || (has_all_owners && !news->has_all_owners)) {
             ClubChain anew;
-            if (auto followed = anew.follow(club, source, last, everybody); !followed)
+            if (auto followed = anew.follow(club, source, last, scope, further); !followed)
                 return followed;
             const std::vector<TransactionId> before = Register::of(club, payments).entries;
             *this = std::move(anew);
@@ -75,7 +77,7 @@ Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSourc
     tip = last;
     while (!has_all_owners) {
         std::vector<PublicKeyHash> missing;
-        std::ranges::set_difference(wanted_owners(club, payments, everybody), owners,
+        std::ranges::set_difference(wanted_owners(club, payments, scope, further), owners,
                                     std::back_inserter(missing));
         if (missing.empty()) break;
         auto history = source(missing, genesis, last);

@@ -22,15 +22,21 @@ struct FetchedPayments {
 using ChainSource = std::function<Result<FetchedPayments>(
     std::span<const PublicKeyHash> owners, const BlockName& after, const BlockName& last)>;
 
+/// Whose payments a reader needs. Each scope includes the ones before it.
+enum class BooksScope : std::uint8_t {
+    board,      ///< only the entries, which give the register
+    office,     ///< also all treasurers, the wallet and its vouchers, which give the dues
+    everybody,  ///< also the bar, the members and all vouchers, which give the balances
+};
+
 /// The part of a club's chain that its books follow from. It is only a cache.
 struct ClubChain {
-    /// Catches up with a tip, or starts again if that is on another branch. It follows the board,
-    /// all treasurers, the wallet and its vouchers. With `everybody` it also follows the bar, the
-    /// members, all treasurers' vouchers and these further owners. Returns how many entries that
-    /// counted before no longer do. After a failure it is consistent, but may be behind.
-    [[nodiscard]] Result<std::size_t> follow(
-        const ClubIdentity& club, const ChainSource& source, const BlockName& last,
-        const std::optional<std::set<PublicKeyHash>>& everybody);
+    /// Catches up with a tip, or starts again if that is on another branch. It follows the owners
+    /// of a scope, and these further ones. Returns how many entries that counted before no longer
+    /// do. After a failure it is consistent, but may be behind.
+    [[nodiscard]] Result<std::size_t> follow(const ClubIdentity& club, const ChainSource& source,
+                                             const BlockName& last, BooksScope scope,
+                                             const std::set<PublicKeyHash>& further = {});
 
     BlockName tip{};  ///< zeros before the first call
     std::set<PublicKeyHash> owners{};

@@ -37,4 +37,16 @@ struct ClubReport {
     Cents cash_box_before = 0;
 };
 
+/// A line of a report as people read it, or a title if it has no key.
+struct ReportLine {
+    std::string_view label;   ///< the id of a phrase
+    std::string_view mark{};  ///< stands before the label: how the line counts, or an indent
+    std::string_view key{};   ///< for programs
+    Cents amount = 0;
+};
+[[nodiscard]] std::vector<ReportLine> lines_of(const ClubReport& report);
+
+/// Returns the cash of a period that is not for dues, oldest first.
+[[nodiscard]] std::vector<Register::Cash> other_cash_in(const Register& book, Period period);
+
 }  // namespace bezant

@@ -108,11 +108,10 @@ Result<MemberName> MemberName::of(std::string_view text) {
     if (!name.key_.empty() && name.text_.size() <= bytes_max && is_one_line(name.text_) &&
         looks_like_name(name.text_))
         return name;
-    return unexpected{input_error(
-        quoted_name(text) + " is no name",
-        fmt::format(
-            "write one line of 1 to {} bytes that is no link or address, and does not begin with #",
-            bytes_max))};
+    return unexpected{input_error(phrase("{text} is no name", {{"text", quoted_name(text)}}),
+                                  phrase("write one line of 1 to {count} bytes that is no link or "
+                                         "address, and does not begin with #",
+                                         {{"count", std::uint64_t{bytes_max}}}))};
 }
 
 }  // namespace bezant

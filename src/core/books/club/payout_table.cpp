@@ -180,8 +180,8 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
 
 /// Returns a row of a recent run that has paid exactly these payees these amounts; nothing if there
 /// is none, or if a part of the table is paid.
-std::optional<StatementRow> twin_of(std::span<const ListedPayout> table, const TablePlan& plan,
-                                    const WalletStatement& statement, const RunFacts& facts) {
+std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, const TablePlan& plan,
+                                        const WalletStatement& statement, const RunFacts& facts) {
     constexpr std::size_t run_id_bytes = 8;
     using Rows = std::multiset<std::pair<std::string, Amount>>;
     if (plan.rows.size() < table.size()) return std::nullopt;
@@ -212,6 +212,17 @@ Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPay
 }
 
 }  // namespace
+
+SendOrder order_for(std::span<const Payout> payouts, std::string_view prefix) {
+    SendOrder order{.outputs = {}, .fee = {}};
+    for (const Payout& each : payouts) {
+        order.add_payee(address_from_text(each.address, prefix).value(), each.amount);
+        order.purposes.back().id = each.id;
+        order.purposes.back().is_single_request = each.is_single_request;
+        order.notes.push_back(each.note);
+    }
+    return order;
+}
 
 // Wallets have stored such keys, so neither this hash nor the identities may change.
 std::string TablePlan::idempotency_key(std::size_t first, std::size_t count) const {
@@ -262,7 +273,7 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                              ? check_unnamed(table, earlier, run.may_repeat, facts, plan)
                              : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
-    plan.twin = twin_of(table, plan, statement, facts);
+    plan.twin = twin_run_of(table, plan, statement, facts);
     if (facts.currency) plan.ids = ids_of_unpaid(table, plan, statement, run.name);
     if (facts.has_undone_blocks && !facts.currency)
         plan.remarks +=

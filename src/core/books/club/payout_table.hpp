@@ -22,6 +22,9 @@ struct Payout {
     std::optional<OrderId> id{};     ///< of its row, on a network with a currency
 };
 
+/// Returns the order that pays these payees at once. `prefix` is that of their addresses.
+[[nodiscard]] SendOrder order_for(std::span<const Payout> payouts, std::string_view prefix);
+
 /// A row of a table.
 struct ListedPayout {
     std::string where;  ///< file and line, for messages

@@ -2,6 +2,7 @@
 #include "core/books/club/register.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace bezant {
 
@@ -11,6 +12,10 @@ namespace {
 struct RecordApplier {
     Register& book;
     const ChainPayment& entry;
+
+    void withdraw(Register::Sign& sign) const {
+        if (!std::exchange(sign.is_withdrawn, true)) sign.withdrawn_in = entry.height;
+    }
 
     bool operator()(const NameRecord& record) const {
         Register::Member& member = book.members[record.member];
@@ -58,7 +63,7 @@ struct RecordApplier {
     bool operator()(const WithdrawalRecord& record) const {
         const auto sign = book.signs.find(record.request);
         const auto charge = book.charges.find(record.request.topic);
-        if (sign != book.signs.end()) sign->second.is_withdrawn = true;
+        if (sign != book.signs.end()) withdraw(sign->second);
         if (charge != book.charges.end() && !charge->second.withdrawn_at)
             charge->second.withdrawn_at = entry.time;
         return sign != book.signs.end() || charge != book.charges.end();
@@ -68,8 +73,7 @@ struct RecordApplier {
         if (!book.is_free(record.owner) && !book.is_bar(record.owner)) return false;
         book.bars.push_back(record);
         for (auto& [address, sign] : book.signs)
-            if (address.owner != record.owner && book.is_bar(address.owner))
-                sign.is_withdrawn = true;
+            if (address.owner != record.owner && book.is_bar(address.owner)) withdraw(sign);
         return true;
     }
 
@@ -115,6 +119,8 @@ Register Register::of(const ClubIdentity& club, std::span<const ChainPayment> pa
         for (const RegisterRecord& record : content.records)
             if (!std::visit(RecordApplier{book, entry}, record)) ++book.skipped;
     }
+    book.has_unlinked_entry = std::ranges::any_of(
+        by_first_id, [&](const auto& each) { return each.first.first == book.treasurer(); });
     return book;
 }
 

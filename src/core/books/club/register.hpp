@@ -27,6 +27,7 @@ struct Register {
     struct Sign {
         SignRecord record;
         bool is_withdrawn = false;
+        Height withdrawn_in{};  ///< the block of its last withdrawal
     };
     struct Cash {
         CashRecord record;
@@ -73,6 +74,8 @@ struct Register {
     std::optional<Height> opened{};  ///< the block of the first entry
     std::size_t skipped = 0;         ///< records
     bool needs_later_version = false;
+    /// An entry of the treasurer does not count. A server may have left out the one before it.
+    bool has_unlinked_entry = false;
 };
 
 }  // namespace bezant

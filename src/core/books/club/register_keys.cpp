@@ -62,6 +62,11 @@ std::string code_of_key(const PublicKey& key, const BlockHash& genesis) {
            to_hex(key_from("bezant/register/code", {genesis.view(), key.view()}).view().first(4));
 }
 
+/// The tag keeps a server from having a payment signed as its challenge.
+Hash256 digest_of_challenge(ByteView challenge, const BlockHash& genesis) {
+    return tagged_hasher("bezant/status").update(genesis.view()).update(challenge).finish();
+}
+
 }  // namespace
 
 RegisterKeys RegisterKeys::of(const SecretBytes<64>& seed, const ClubIdentity& club,
@@ -143,6 +148,26 @@ std::string successor_code(const SecretBytes<64>& seed, const ClubIdentity& club
 std::optional<PublicKey> key_in_code(std::string_view code, const BlockHash& genesis) {
     const auto key = fixed_from_hex<PublicKey>(code.substr(0, 2 * PublicKey::size_bytes));
     return key && from_hex(code) == from_hex(code_of_key(*key, genesis)) ? key : std::nullopt;
+}
+
+Bytes signed_challenge(ByteView challenge, const SecretBytes<64>& seed, const ClubIdentity& club) {
+    const SigningKey key = SigningKey::from_seed(keys::first_key_of(seed, club.account));
+    Bytes reply;
+    Encoder out{reply};
+    out.fields(key.public_key(), key.sign(digest_of_challenge(challenge, club.genesis).view()));
+    out.raw(challenge);
+    return reply;
+}
+
+std::optional<std::pair<PublicKeyHash, ByteView>> signer_of_challenge(ByteView reply,
+                                                                      const BlockHash& genesis) {
+    Decoder in{reply};
+    const auto key = in.fixed<PublicKey>("key");
+    const auto signature = in.fixed<Signature>("signature");
+    const ByteView challenge = in.raw(in.left(), "challenge");
+    if (in.failed() || !verify(key, digest_of_challenge(challenge, genesis).view(), signature))
+        return std::nullopt;
+    return std::pair{public_key_hash(key), challenge};
 }
 
 }  // namespace bezant

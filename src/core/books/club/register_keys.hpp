@@ -48,4 +48,13 @@ inline constexpr std::size_t handed_vouchers_max = 600;
 [[nodiscard]] std::string successor_code(const SecretBytes<64>& seed, const ClubIdentity& club);
 [[nodiscard]] std::optional<PublicKey> key_in_code(std::string_view code, const BlockHash& genesis);
 
+// A node tells its conditions only to the treasurer, who signs its *challenge* for that.
+
+/// Returns the wallet's lasting key, its signature, and the challenge.
+[[nodiscard]] Bytes signed_challenge(ByteView challenge, const SecretBytes<64>& seed,
+                                     const ClubIdentity& club);
+/// Returns who has signed, and what; nothing unless the signature is valid for this network.
+[[nodiscard]] std::optional<std::pair<PublicKeyHash, ByteView>> signer_of_challenge(
+    ByteView reply, const BlockHash& genesis);
+
 }  // namespace bezant

@@ -50,14 +50,22 @@ public:
         return sales;
     }
 
-    /// Adds what the records know of a sale's code.
-    void describe(Sale& sale) const {
-        const PublicKeyHash code = address_paid_by(sale.payment->transaction, sale.output).key();
-        sale.note = records_.label({LabelKind::address, code.bytes});
-        sale.is_foreign = !records_.requests.contains(code) &&
-                          std::ranges::any_of(records_.requests, [](const auto& each) {
-                              return each.second.is_standing;
-                          });
+    /// Adds what the register, or else the records, know of a sale's code.
+    void describe(Sale& sale, const std::map<Address, Register::Sign>& signs) const {
+        const Address code = address_paid_by(sale.payment->transaction, sale.output);
+        if (const auto sign = signs.find(code); sign != signs.end()) {
+            const Sighting* const block = books_.on_chain(sale.payment);
+            sale.note = sign->second.record.note;
+            sale.is_outdated = sign->second.is_withdrawn &&
+                               (block == nullptr || block->height > sign->second.withdrawn_in);
+            return;
+        }
+        const auto is_own = [&](const auto& each) { return each.first.owner == code.owner; };
+        const auto is_standing = [](const auto& each) { return each.second.is_standing; };
+        sale.note = records_.label({LabelKind::address, code.key().bytes});
+        sale.is_foreign = !records_.requests.contains(code.key()) &&
+                          (std::ranges::any_of(signs, is_own) ||
+                           std::ranges::any_of(records_.requests, is_standing));
     }
 
 private:
@@ -89,7 +97,8 @@ std::optional<Duration> clock_error_of(const PaymentFacts& payment, const Sighti
 }  // namespace
 
 Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
-             TillDays days, std::size_t listed_max) {
+             const std::map<Address, Register::Sign>& signs, TillDays days,
+             std::size_t listed_max) {
     const TillReader reader{books, keyring, records};
     const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
     Till till;
@@ -111,7 +120,7 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
             if (till.newest.size() == listed_max ||
                 (block == nullptr && !books.ledger().holds(payment->id)))
                 continue;
-            reader.describe(sale);
+            reader.describe(sale, signs);
             till.newest.push_back(std::move(sale));
         }
         return old_payments < old_payments_max;

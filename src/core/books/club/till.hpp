@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/books/club/register.hpp"
 #include "core/books/order_ids.hpp"
 #include "core/books/wallet_books.hpp"
 #include "core/books/wallet_records.hpp"
@@ -21,14 +22,15 @@ struct Sale {
     std::size_t output = 0;  ///< among the outputs of `payment->transaction`
     Amount amount;
     Amount price;      ///< 0 if the payer chooses
-    std::string note;  ///< of the request, if this device has it
+    std::string note;  ///< of the sign or the request, if that is known
     /// When it was made, in seconds since 1970. That is its block's time, unless the wallet knows
     /// better (PaymentFacts::seen_at).
     std::int64_t time = 0;
     Amount refunded{};  ///< by payments that have not failed
-    /// This device has standing codes, and this is none of them. A payer can make up such a code,
-    /// with any price.
+    /// This device or the register has standing codes of the wallet, and this is none of them. A
+    /// payer can make up such a code, with any price.
     bool is_foreign = false;
+    bool is_outdated = false;  ///< the register had withdrawn its sign in an earlier block
 
     [[nodiscard]] bool is_refunded() const { return refunded == amount; }
 };
@@ -57,7 +59,9 @@ struct Till {
 /// Returns the till with at most `listed_max` sales. Undone and failed payments are no sales. It
 /// reads the history back to yesterday.
 [[nodiscard]] Till till_of(const WalletBooks& books, const keys::Keyring& keyring,
-                           const WalletRecords& records, TillDays days, std::size_t listed_max);
+                           const WalletRecords& records,
+                           const std::map<Address, Register::Sign>& signs, TillDays days,
+                           std::size_t listed_max);
 
 /// Returns the next refund of an output that another wallet has paid; see `refund_of`.
 [[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,

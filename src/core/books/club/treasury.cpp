@@ -20,7 +20,37 @@ std::map<OrderId, const StatementRow*> rows_by_id(const WalletStatement& stateme
     return rows;
 }
 
+/// Adds a request to its member's account, oldest first.
+void add_request(MemberAccount& account, const RequestReport& request) {
+    const Amount asked =
+        request.state == RequestState::withdrawn ? Amount{} : request.request.amount;
+    if (request.received < asked)
+        account.debts.push_back({request, Amount{asked.value - request.received.value}});
+    if (request.received > asked) add(account.credit, Amount{request.received.value - asked.value});
+}
+
+/// Lets what a member has paid too much cover her oldest debts.
+void use_credit(MemberAccount& account) {
+    for (MemberAccount::Debt& debt : account.debts) {
+        const std::uint64_t covered = std::min(debt.amount, account.credit).value;
+        debt.amount.value -= covered;
+        account.credit.value -= covered;
+    }
+    std::erase_if(account.debts,
+                  [](const MemberAccount::Debt& each) { return each.amount == Amount{}; });
+}
+
 }  // namespace
+
+const StatementRow* twin_of(const Payout& payout, const WalletStatement& history, Time now) {
+    const std::string recent = statement_time(unix_seconds(now - retyped_time));
+    const auto twin = std::ranges::find_if(history, [&](const StatementRow& row) {
+        return row.address == payout.address && row.amount == payout.amount &&
+               !has_failed(row.status) &&
+               (row.time >= recent || row.status == PaymentStatus::waiting);
+    });
+    return twin == history.end() ? nullptr : &*twin;
+}
 
 Treasury::Treasury(const ClubIdentity& club, const ClubChain& chain, RegisterKeys keys,
                    DeviceRecords device)
@@ -51,8 +81,9 @@ std::string Treasury::text_of(const Address& address) const {
 
 Result<const StatementRow*> Treasury::check(const WalletStatement& statement) const {
     if (is_treasurer() && book().needs_later_version)
-        return unexpected{input_error(
-            "a later version of this program has written into the register", "update it")};
+        return unexpected{
+            input_error(phrase("a later version of this program has written into the register"),
+                        phrase("update it"))};
     std::set<TransactionId> known{transaction_id(books_.club.first_coins)};
     for (const ChainPayment& payment : payments_) known.insert(payment.id);
     const std::string board = text_of({book().board});
@@ -88,7 +119,8 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
     const auto found = books_.requests.find(charge.line.topic);
     const ClubBooks::Takings takings =
         found == books_.requests.end() ? ClubBooks::Takings{} : found->second;
-    const std::string name = members_.with_id(charge.line.member)->shown();
+    const KnownMember* const person = members_.with_id(charge.line.member);
+    const std::string name = person != nullptr ? person->shown() : "";
     const Cents paid = takings.paid + takings.in_cash;
     const Cents asked = cents_of(charge.line.amount);
     RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
@@ -96,7 +128,7 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
     if (paid >= asked && !charge.withdrawn_at)
         state = paid - asked < takings.smallest ? RequestState::paid
                                                 : RequestState::paid_more_than_once;
-    return {.owner = books_.club.own,
+    return {.owner = book().treasurer(),
             .request = {charge.line.amount, false, charge.time, {}},
             .note = terms_of({{}, name, {}}, charge.note, {charge.run}).note,
             .state = state,
@@ -152,27 +184,37 @@ const KnownMember* Treasury::debtor_of(const RequestReport& request) const {
 
 std::map<const KnownMember*, MemberAccount> Treasury::accounts() const {
     std::map<const KnownMember*, MemberAccount> accounts;
-    for (const RequestReport& request : std::views::reverse(requests_)) {
-        const KnownMember* const person = debtor_of(request);
-        if (person == nullptr) continue;
-        const Amount asked =
-            request.state == RequestState::withdrawn ? Amount{} : request.request.amount;
-        MemberAccount& account = accounts[person];
-        if (request.received < asked)
-            account.debts.push_back({request, Amount{asked.value - request.received.value}});
-        if (request.received > asked)
-            add(account.credit, Amount{request.received.value - asked.value});
-    }
-    for (auto& [person, account] : accounts) {
-        for (MemberAccount::Debt& debt : account.debts) {
-            const std::uint64_t covered = std::min(debt.amount, account.credit).value;
-            debt.amount.value -= covered;
-            account.credit.value -= covered;
-        }
-        std::erase_if(account.debts,
-                      [](const MemberAccount::Debt& each) { return each.amount == Amount{}; });
-    }
+    for (const RequestReport& request : std::views::reverse(requests_))
+        if (const KnownMember* const person = debtor_of(request))
+            add_request(accounts[person], request);
+    for (auto& [person, account] : accounts) use_credit(account);
     return accounts;
+}
+
+// Charges of one second have the order that `accounts` gives them.
+MemberAccount Treasury::account_of(const MemberId& member) const {
+    std::multimap<std::uint32_t, const Register::Charge*> by_time;
+    for (const auto& [topic, charge] : std::views::reverse(book().charges))
+        if (charge.line.member == member) by_time.emplace(charge.time, &charge);
+    MemberAccount account;
+    for (const auto& [time, charge] : by_time) add_request(account, report_on(*charge));
+    use_credit(account);
+    return account;
+}
+
+std::vector<RequestReport> Treasury::withdrawn_run(const std::string& run) const {
+    std::vector<RequestReport> open;
+    for (const RequestReport& each : requests_)
+        if (run_spelling(each.run) == run_spelling(run) && each.state < RequestState::paid)
+            open.emplace_back(each).state = RequestState::withdrawn;
+    return open;
+}
+
+RequestReport Treasury::cash_out(Amount amount, std::string_view key) const {
+    return {.owner = book().treasurer(),
+            .request = {amount, false, 0, {}},
+            .note = "Cash out",
+            .topic = topic_of(TopicKind::cash_out, key)};
 }
 
 // The topic of 0.3.0 is kept if it has got money before the register began. Later, anybody could
@@ -265,18 +307,18 @@ Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
 
 /// Returns to whom the money goes that an owner has paid.
 Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
-    const auto refusal = [](const std::string& why) {
+    const auto refusal = [](Phrase why) {
         return unexpected{
-            input_error("the wallet that has paid this " + why,
-                        "ask who has paid it, and pay her with 'bezant wallet send'")};
+            input_error(std::move(why), phrase("ask who has paid it, and pay her by name"))};
     };
+    const Phrase lost = phrase("the wallet that has paid this is lost");
     const KnownMember* const person = members_.at(payer);
     if (person != nullptr && person->id)
-        return person->address ? Result<PublicKeyHash>{*person->address} : refusal("is lost");
+        return person->address ? Result<PublicKeyHash>{*person->address} : refusal(lost);
     if (const auto member = book().member_at.find(payer);
         member != book().member_at.end() && book().is_bar(books_.club.own)) {
         const auto& present = book().members.at(member->second).address;
-        return present ? Result<PublicKeyHash>{*present} : refusal("is lost");
+        return present ? Result<PublicKeyHash>{*present} : refusal(lost);
     }
     // It may have been stolen before the treasurer had confirmed it, or never have been hers.
     for (const ClubBooks::Funding& voucher : books_.vouchers) {
@@ -285,8 +327,10 @@ Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
                 ? members_.holder_of(voucher.coin)
                 : nullptr;
         if (holder != nullptr && holder->address)
-            return refusal(fmt::format("has used the voucher of {}, who now has another one",
-                                       holder->shown()));
+            return refusal(
+                phrase("the wallet that has paid this has used the voucher of {name}, who now has "
+                       "another one",
+                       {{"name", holder->shown()}}));
     }
     return payer;
 }
@@ -306,8 +350,8 @@ Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Am
         paid_under);
     if (!next)
         return unexpected{
-            input_error("this is a voucher or a refund, or names no order of its payer",
-                        "ask the payer for her address, and pay that")};
+            input_error(phrase("this is a voucher or a refund, or names no order of its payer"),
+                        phrase("ask the payer for her address, and pay that"))};
     if (total > sale.amount)
         return unexpected{input_error(fmt::format("this payment has only {}", to_text(sale.amount)),
                                       "refund at most that")};
@@ -328,24 +372,40 @@ Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Am
     return plan;
 }
 
-Result<SinglePayout> Treasury::top_up(const KnownMember& member, Amount amount,
-                                      std::string_view key, const WalletStatement& history) const {
-    const Address payee{member.address.value(), topic_of(TopicKind::top_up, {})};
-    SinglePayout plan{.payout = {.address = text_of(payee),
-                                 .amount = amount,
-                                 .note = "Top-up",
-                                 .id = id_of_top_up(key)},
-                      .payee = member.shown()};
+Result<SinglePayout> Treasury::pay_once(const KnownMember& member, Payout payout,
+                                        const PaymentTopic& topic,
+                                        const WalletStatement& history) const {
     const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
-    const auto found = paid.find(id_of_top_up(key));
-    if (found == paid.end()) return plan;
+    const auto found = paid.find(payout.id.value());
+    if (found == paid.end() && !member.address)
+        return unexpected{
+            input_error(phrase("{name} has no wallet now", {{"name", member.shown()}}),
+                        phrase("give the member a new card first"))};
+    if (found == paid.end()) {
+        payout.address = text_of({*member.address, topic});
+        return SinglePayout{.payout = std::move(payout), .payee = member.shown()};
+    }
     const StatementRow& row = *found->second;
     if (row.is_stuck) return unexpected{error_of_stuck(row)};
-    if (row.amount != amount ||
-        first_address_of(row.address) != first_address_of(plan.payout.address))
-        return unexpected{input_error(std::string{to_text(SendError::key_of_another)})};
+    if (row.amount != payout.amount || members_.at(read_address(row.address).owner) != &member)
+        return unexpected{input_error(phrase(to_text(SendError::key_of_another)))};
     return SinglePayout{
-        .payout = {}, .payee = member.shown(), .earlier = row, .earlier_sum = amount};
+        .payout = {}, .payee = member.shown(), .earlier = row, .earlier_sum = row.amount};
+}
+
+Result<SinglePayout> Treasury::top_up(const KnownMember& member, Amount amount,
+                                      std::string_view key, const WalletStatement& history) const {
+    return pay_once(member,
+                    {.address = {}, .amount = amount, .note = "Top-up", .id = id_of_top_up(key)},
+                    topic_of(TopicKind::top_up, {}), history);
+}
+
+Result<SinglePayout> Treasury::pay_expense(const KnownMember& member, Amount amount,
+                                           const std::string& note, std::string_view key,
+                                           const WalletStatement& history) const {
+    return pay_once(member,
+                    {.address = {}, .amount = amount, .note = note, .id = id_of_key(key, 0)}, {},
+                    history);
 }
 
 }  // namespace bezant

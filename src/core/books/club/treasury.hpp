@@ -37,6 +37,13 @@ struct SinglePayout {
     Amount earlier_sum{};
 };
 
+/// An equal order within this time is probably the same one, typed again.
+inline constexpr Duration retyped_time = seconds(3'600);
+
+/// Returns such a payment of the history that has not failed; null if there is none.
+[[nodiscard]] const StatementRow* twin_of(const Payout& payout, const WalletStatement& history,
+                                          Time now);
+
 /// Makes all decisions about a club's members and their money, for any wallet on a network with a
 /// currency. It changes nothing. Each decision says what is still missing, so a command that was
 /// interrupted can be repeated.
@@ -105,6 +112,8 @@ public:
     [[nodiscard]] Result<RegisterChange> note_cash(Cents amount, const KnownMember* member,
                                                    const std::string& note,
                                                    std::string_view key) const;
+    /// Whether the register has got such cash within `retyped_time`.
+    [[nodiscard]] bool has_cash_twin(Cents amount, const KnownMember* member, Time now) const;
     /// Enters all that only this device knows: names, addresses, dues and the wallet's own signs.
     [[nodiscard]] Result<RegisterChange> drafts() const;
     /// `vouchers` must have read `with_history`.
@@ -117,7 +126,15 @@ public:
     /// Returns the device's requests and the register's charges, newest first. Each has its
     /// member's present name, and a charge asks for payment to the present treasurer.
     [[nodiscard]] const std::vector<RequestReport>& requests() const { return requests_; }
+    /// Returns who is to pay one of them; null if it is not for dues.
+    [[nodiscard]] const KnownMember* debtor_of(const RequestReport& request) const;
+    /// Returns the unpaid ones of a run, in the state `withdrawn`, for `charge`.
+    [[nodiscard]] std::vector<RequestReport> withdrawn_run(const std::string& run) const;
     [[nodiscard]] std::map<const KnownMember*, MemberAccount> accounts() const;
+    /// Returns a member's account as the register has it. Any wallet can read that, without names.
+    [[nodiscard]] MemberAccount account_of(const MemberId& member) const;
+    /// Returns the request by which a member turns her money into cash.
+    [[nodiscard]] RequestReport cash_out(Amount amount, std::string_view key) const;
     /// Returns the terms of a member's dues. Unless only this device knows her, their topic follows
     /// from her id, and does not reveal her name.
     [[nodiscard]] RequestTerms dues_of(const Due& due, const std::string& note,
@@ -145,6 +162,10 @@ public:
     [[nodiscard]] Result<SinglePayout> top_up(const KnownMember& member, Amount amount,
                                               std::string_view key,
                                               const WalletStatement& history) const;
+    /// Pays a member without getting cash, once for each idempotency key.
+    [[nodiscard]] Result<SinglePayout> pay_expense(const KnownMember& member, Amount amount,
+                                                   const std::string& note, std::string_view key,
+                                                   const WalletStatement& history) const;
 
 private:
     [[nodiscard]] Address read_address(const std::string& text) const;
@@ -152,7 +173,9 @@ private:
     [[nodiscard]] std::string first_address_of(const std::string& address) const;
     [[nodiscard]] RequestReport report_on(const Register::Charge& charge) const;
     void list_requests();
-    [[nodiscard]] const KnownMember* debtor_of(const RequestReport& request) const;
+    [[nodiscard]] Result<SinglePayout> pay_once(const KnownMember& member, Payout payout,
+                                                const PaymentTopic& topic,
+                                                const WalletStatement& history) const;
     [[nodiscard]] Result<PublicKeyHash> refund_owner(const PublicKeyHash& payer) const;
     [[nodiscard]] Result<void> check_address(const PublicKeyHash& owner,
                                              const KnownMember* person) const;

@@ -127,8 +127,9 @@ Result<std::vector<std::pair<PublicKeyHash, std::string>>> Treasury::label_addre
 Result<RegisterChange> Treasury::rename(const KnownMember& person, const MemberName& name) const {
     const KnownMember* const other = members_.called(name.text());
     if (other != nullptr && other != &person)
-        return unexpected{input_error(fmt::format("there is a member called {}", other->shown()),
-                                      "choose another name")};
+        return unexpected{
+            input_error(phrase("there is a member called {name}", {{"name", other->shown()}}),
+                        phrase("choose another name"))};
     RegisterChange change;
     if (person.id && person.name == name.text()) return change;
     add_new_name(person, name.text(), change);
@@ -255,7 +256,7 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
     for (; book().cash.contains(id_of(parts)); ++parts) {
         const CashRecord& part = book().cash.at(id_of(parts)).record;
         if (member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = part.dues}))
-            noted += part.is_out ? -cents_of(part.amount) : cents_of(part.amount);
+            noted += cents_of(part);
     }
     if (parts > 0 && noted == amount) return change;
     if (parts > 0)
@@ -286,16 +287,26 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
         left -= std::min(left, cents_of(most));
     }
     if (left > 0) {
-        return unexpected{input_error(
-            fmt::format("{} {} only {}", member->shown(), amount > 0 ? "owes" : "has paid in cash",
-                        to_text(amount_of(std::abs(amount) - left))),
-            "check the amount; 'bezant wallet members' lists the debts")};
+        const std::vector<Phrase::Named> values{{"name", member->shown()},
+                                                {"amount", amount_of(std::abs(amount) - left)}};
+        return unexpected{input_error(amount > 0
+                                          ? phrase("{name} owes only {amount}", values)
+                                          : phrase("{name} has paid in cash only {amount}", values),
+                                      phrase("check the amount"))};
     }
     describe(change,
              fmt::format("{} in cash goes {} the cash box{}", to_text(amount_of(std::abs(amount))),
                          amount > 0 ? "into" : "out of",
                          member == nullptr ? "" : ", as dues of " + member->shown()));
     return change;
+}
+
+bool Treasury::has_cash_twin(Cents amount, const KnownMember* member, Time now) const {
+    return std::ranges::any_of(book().cash, [&](const auto& each) {
+        const auto& [record, time] = each.second;
+        return time >= unix_seconds(now - retyped_time) && cents_of(record) == amount &&
+               member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = record.dues});
+    });
 }
 
 Result<RegisterChange> Treasury::drafts() const {
@@ -342,13 +353,13 @@ Result<RegisterChange> Treasury::hand_over(const PublicKey& successor, const Sec
                                            const VoucherBook& vouchers) const {
     const PublicKeyHash owner = public_key_hash(successor);
     if (owner == books_.club.own)
-        return unexpected{
-            input_error("this is the code of this wallet", "ask your successor for hers")};
+        return unexpected{input_error(phrase("this is the code of this wallet"),
+                                      phrase("ask your successor for hers"))};
     if (!book().is_office(owner) && (!book().is_free(owner) || members_.at(owner) != nullptr)) {
-        return unexpected{
-            input_error("this is the wallet of a member or of the bar, and the club's money needs "
-                        "one of its own",
-                        "ask your successor to create a new wallet, and for the code of that")};
+        return unexpected{input_error(
+            phrase("this is the wallet of a member or of the bar, and the club's money needs "
+                   "one of its own"),
+            phrase("ask your successor to create a new wallet, and for the code of that"))};
     }
     std::set<OutPoint> unused;
     for (const ClubBooks::Funding& voucher : books_.vouchers)

@@ -38,7 +38,8 @@ Answer get_invitation(const Call& call) {
                     "this node serves no wallets: start it with --index --serve-wallets ADDRESS");
     const std::vector<std::string> links = call.wallets->invitations();
     return json::object{{"invitation", links.front()},
-                        {"others", json::array(links.begin() + 1, links.end())}};
+                        {"others", json::array(links.begin() + 1, links.end())},
+                        {"desk", call.wallets->desk_link()}};
 }
 
 Answer discover(const Call& call) { return open_rpc_document(call.node.about().version); }
@@ -87,7 +88,7 @@ std::vector<Method> control_methods() {
          {},
          "An object: `invitation`, and `others`, a list of the same link with this machine's other "
          "addresses. With `--wallets-page`, `invitation` names that page, and `others` all "
-         "addresses.",
+         "addresses. `desk` opens the treasurer's desk; it is empty if this node has none.",
          {{ErrorCode::miscellaneous, "the node was started without `--serve-wallets`"}},
          "",
          get_invitation},

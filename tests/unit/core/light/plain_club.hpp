@@ -185,12 +185,8 @@ public:
     }
 
     std::optional<Transaction> sign(std::span<const Payout> payouts, const std::string& run = {}) {
-        SendOrder order{.outputs = {}, .fee = {}, .run = run};
-        for (const Payout& each : payouts) {
-            order.add_payee(address_on(chain_.parameters(), each.address).value(), each.amount);
-            order.purposes.back().id = each.id;
-            order.notes.push_back(each.note);
-        }
+        SendOrder order = order_for(payouts, chain_.parameters().address_prefix);
+        order.run = run;
         return sign(order);
     }
 
@@ -214,7 +210,7 @@ private:
         const ClubIdentity club = chain_.identity(keys);
         cache = BooksCache::from_bytes(device.books_file, club);
         const ChainSource source = std::bind_front(&PlainClub::fetch, &chain_);
-        cache.chain.follow(club, source, chain_.name_at(chain_.height()), std::set<PublicKeyHash>{})
+        cache.chain.follow(club, source, chain_.name_at(chain_.height()), BooksScope::everybody)
             .value();
         cache.keys = RegisterKeys::of(keys.seed, club, Register::of(club, cache.chain.payments));
         device.books_file = cache.bytes(club);

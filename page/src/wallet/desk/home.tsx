@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// The desk's first screen: the node's state, the main figures, and the members.
+import { useEffect, useState, type ReactNode } from "react";
+import { localAmount, plural, t } from "../../language/language";
+import { go } from "../navigation";
+import { Alert, errorText, Field, Link, Money, Note, Page } from "../parts";
+import { entriesStep } from "../protocol";
+import { EntryCard, When } from "../screens/entry";
+import { Problems, State } from "../screens/state";
+import { ask } from "../wallet";
+import { byName, Figure, Go, Order, partyText, useAnswer, type DeskProps } from "./parts";
+import type { DeskPayment, Member } from "./protocol";
+
+/** A problem may pass soon, as after a start. */
+const statusMilliseconds = { well: 30_000, unwell: 2000 };
+/** A longer list gets a field to search in. */
+const membersAtAGlance = 8;
+
+function Status(): ReactNode {
+  const [looks, setLooks] = useState(0);
+  // Each failure is a new object, so that it starts the timer again.
+  const conditions = useAnswer(() => ask("status", {}).catch((error: unknown) => ({ why: errorText(error) })), `${looks}`);
+  const isWell = Array.isArray(conditions) && !conditions.some(({ problem }) => problem);
+  useEffect(() => {
+    if (conditions === null) return;
+    const timer = setTimeout(() => setLooks((count) => count + 1), statusMilliseconds[isWell ? "well" : "unwell"]);
+    return () => clearTimeout(timer);
+  }, [conditions, isWell]);
+  if (conditions === null) return <p className="soft small">{t("One moment …")}</p>;
+  if (!Array.isArray(conditions)) return <Alert>{typeof conditions === "string" ? conditions : conditions.why}</Alert>;
+  const notes = conditions.length === 0 ? "" : plural("{count} note", "{count} notes", conditions.length);
+  return (
+    <details className={isWell ? "status" : "status warning"} open={!isWell}>
+      <summary>{isWell ? [t("✓ The club's machine is well"), notes].filter(Boolean).join(" · ") : t("The club's machine needs attention")}</summary>
+      {conditions.length > 0 && <p className="small">{t("Pass this on to whoever runs the machine:")}</p>}
+      <ul className="stack small" lang="en">
+        {conditions.map(({ advice, problem }) => (
+          <li key={advice} className={problem ? "" : "soft"}>
+            {advice}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+export function remarksOn({ hasLeft, address, isConfirmed, owes }: Member): string {
+  const wallet = address ? !isConfirmed && t("wallet not confirmed") : t("no card");
+  return [hasLeft ? t("has left") : wallet, owes && t("owes {amount}", { amount: localAmount(owes) })].filter(Boolean).join(" · ");
+}
+
+function Members({ members }: { members: Member[] }): ReactNode {
+  const [wanted, setWanted] = useState("");
+  const isSettled = ({ hasLeft, balance, owes, credit }: Member): boolean => hasLeft && balance === "0.00" && !owes && !credit;
+  const shown = members.filter((each) => (wanted ? each.name.toLocaleLowerCase().includes(wanted.trim().toLocaleLowerCase()) : !isSettled(each)));
+  return (
+    <>
+      {(members.length > membersAtAGlance || members.some(isSettled)) && (
+        <Field label={t("Find a member, also one who has left")} type="search" value={wanted} onChange={({ target }) => setWanted(target.value)} />
+      )}
+      <ul className="rows" aria-label={t("Members")}>
+        {byName(shown).map((member) => (
+          <li key={member.id}>
+            <Go to={{ name: "member", member: member.id }} look="card request">
+              <strong><Note text={member.name} /></strong>
+              <Money amount={member.balance} />
+              {remarksOn(member) && <span className={`small ${member.owes ? "owing" : "soft"}`}>{remarksOn(member)}</span>}
+            </Go>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function FirstSteps({ desk: { members, bar, signs } }: Pick<DeskProps, "desk">): ReactNode {
+  if (members.length > 0 && signs.length > 0) return null;
+  return (
+    <ol className="card steps">
+      <li>{t("Print blank cards: one for each member, and one for the bar.")}</li>
+      <li className={members.length > 0 ? "done" : ""}>{t("Add each member with a card, and top it up for cash.")}</li>
+      <li className={bar && signs.length > 0 ? "done" : ""}>{t("Give the bar its card, set the prices, and print the signs.")}</li>
+    </ol>
+  );
+}
+
+export function DeskHome({ desk, view }: DeskProps): ReactNode {
+  return (
+    <Page title={view.name} corner={<State view={view} />} isWide>
+      <Status />
+      <Problems view={view} />
+      {view.history.map((entry) => entry.status === "waiting" && entry.isOutgoing && <EntryCard key={entry.id} entry={entry} view={view} />)}
+      {desk.formerHave && <Alert>{t("A former treasurer has {amount} of the club's money. That treasurer's desk can pass it on.", { amount: localAmount(desk.formerHave) })}</Alert>}
+      <dl className="figures">
+        <Figure label={t("The cash box should hold")}><Money amount={desk.cashBox} /></Figure>
+        <Figure label={t("Members have")}><Money amount={desk.owed} /></Figure>
+      </dl>
+      <FirstSteps desk={desk} />
+      <nav className="actions">
+        <Go to={{ name: "form", kind: "add" }} look="primary">{t("Add a member")}</Go>
+        <Go to={{ name: "cards" }}>{t("Print blank cards")}</Go>
+        <Go to={{ name: "bar" }}>{t("Bar and prices")}</Go>
+        <Go to={{ name: "dues" }}>{t("Dues")}</Go>
+        <Go to={{ name: "form", kind: "cash" }}>{t("Other cash")}</Go>
+        <Go to={{ name: "report" }}>{t("Report")}</Go>
+      </nav>
+      {desk.members.length > 0 && <h2>{t("Members")}</h2>}
+      {desk.members.length > 0 && <Members members={desk.members} />}
+      <footer>
+        <Link press={() => go({ name: "payments" })}>{t("Payments")}</Link>
+        <Link press={() => go({ name: "form", kind: "handOver" })}>{t("Hand over")}</Link>
+        <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
+        <Link press={() => void ask("lockDesk", {})}>{t("Lock")}</Link>
+      </footer>
+    </Page>
+  );
+}
+
+function purposeText({ purpose, note }: DeskPayment): string {
+  const names = { topUp: t("Top-up"), expense: t("Expense"), voucher: t("Voucher"), refund: t("Refund"), dues: t("Dues"), cashOut: t("Cash out"), income: t("Received") };
+  return [names[purpose], note].filter(Boolean).join(", ");
+}
+
+/** With `member`, the signs are those of her card. Otherwise they are the club's. */
+export function PaymentList({ desk, view, member }: DeskProps & { member?: string }): ReactNode {
+  const payments = desk.payments.filter((each) => !member || each.member === member);
+  return (
+    <>
+      <ul className="stack" aria-label={t("Payments")}>
+        {payments.map((payment) => (
+          <li key={`${payment.id}:${payment.output}`} className="card sale">
+            <strong><Note text={purposeText(payment)} /></strong>
+            <span className="amount">
+              {payment.isOutgoing === !member ? "−" : "+"}
+              <Money amount={payment.amount} />
+            </span>
+            <span className="soft small">
+              <When seconds={payment.time} /> · <Note text={partyText(payment, desk)} />
+            </span>
+            {payment.canRefund && <Order order={{ kind: "refund", id: payment.id, output: payment.output }} look="plain link">{t("Give it back")}</Order>}
+          </li>
+        ))}
+      </ul>
+      {payments.length >= view.entries && <Link press={() => void ask("showEntries", { entries: view.entries + entriesStep })}>{t("Show older payments")}</Link>}
+    </>
+  );
+}
+
+export function Payments(props: DeskProps): ReactNode {
+  return (
+    <Page title={t("Payments")}>
+      <p className="soft">{t("These are the treasurers' payments. The bar's phone has the sales, and the report has the cash.")}</p>
+      <PaymentList {...props} />
+    </Page>
+  );
+}

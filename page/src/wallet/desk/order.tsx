@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says what an order will do, and does it after a tap.
+import { useState, type ReactNode } from "react";
+import { t } from "../../language/language";
+import type { Phrase } from "../../language/phrase";
+import { say } from "../../language/say";
+import { home, replace, replaceIfShown } from "../navigation";
+import { Alert, Code, errorText, Form, Link, Page } from "../parts";
+import type { View } from "../protocol";
+import { Picture } from "../screens/payee";
+import { grouped } from "../screens/print_cards";
+import { Problems } from "../screens/state";
+import { ask } from "../wallet";
+import { useAnswer } from "./parts";
+import type { Desk, DeskOrder, DeskStep } from "./protocol";
+import type { DeskScreen } from "./screens";
+
+type OrderScreen = DeskScreen & { name: "order" };
+
+const Sentences = ({ all }: { all: Phrase[] }): ReactNode => all.map((each, index) => <p key={index} className={index === 0 ? "first-sentence" : ""}>{say(each)}</p>);
+
+export function Identity({ address }: { address: string }): ReactNode {
+  return (
+    <p className="card who small">
+      <Picture address={address} />
+      <Code text={grouped(address)} />
+    </p>
+  );
+}
+
+/** Offers what the treasurer probably does next. */
+function Done({ order: { kind, members, code }, said, desk }: { order: DeskOrder; said: Phrase[]; desk: Desk | null }): ReactNode {
+  const added = kind === "add" ? desk?.members.find(({ address }) => address === code) : undefined;
+  const back = kind === "price" || kind === "bar" ? ({ name: "bar" } as const) : members?.length === 1 && kind !== "charge" ? ({ name: "member", member: members[0] } as const) : home;
+  return (
+    <Page title={t("Done")}>
+      <section className="card receipt safe stack" role="status">
+        <p className="when">{t("✓ It is final.")}</p>
+        {said.length > 0 ? <Sentences all={said.slice(0, 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
+      </section>
+      {added && (
+        <button type="button" className="primary" onClick={() => replace({ name: "form", kind: "topUp", member: added.id })}>
+          {t("Top up {name}", { name: added.name })}
+        </button>
+      )}
+      <button type="button" className={added ? "" : "primary"} onClick={() => replace(back)}>
+        {t("Go on")}
+      </button>
+    </Page>
+  );
+}
+
+function Question({ order, view }: { order: DeskOrder; view: View }): ReactNode {
+  const [failures, setFailures] = useState<string[]>([]);
+  const [isSent, setSent] = useState(false);
+  const finish = (done: Phrase[], { address }: DeskStep): void => replaceIfShown(order, { name: "order", order: { ...order, code: address }, done });
+  const step = useAnswer(() => ask("deskStep", order).then((next) => (next.isDone && finish([], next), next)), `${failures.length}`);
+  const agree = async (agreed: DeskStep): Promise<void> => {
+    setSent(true);
+    await ask("deskOrder", { ...order, head: agreed.head }).then(
+      () => finish(agreed.says, agreed),
+      (error: unknown) => (setFailures([...failures, errorText(error)]), setSent(false)),
+    );
+  };
+  const isPending = view.history.some(({ status, isOutgoing }) => status === "waiting" && isOutgoing);
+  return (
+    <Page title={t("Is this right?")}>
+      {failures.length > 0 && failures.at(-1) !== step && <Alert>{failures.at(-1)}</Alert>}
+      {typeof step === "string" && <Alert>{step}</Alert>}
+      {step && typeof step !== "string" && (
+        <Form action={t("Yes, do it")} submit={() => agree(step)}>
+          <section className="card stack">
+            <Sentences all={step.says} />
+          </section>
+          {step.address && <Identity address={step.address} />}
+          {step.warnings.map((each, index) => (
+            <Alert key={index}>{say(each)}</Alert>
+          ))}
+        </Form>
+      )}
+      <Problems view={view} isPaying />
+      {isPending && <p role="status">{isSent ? t("This is sent, and waits to be final. Do not enter it again.") : t("An earlier payment is not final yet, so the desk waits.")}</p>}
+      {!isSent && <Link press={() => history.back()}>{t("No, go back")}</Link>}
+    </Page>
+  );
+}
+
+export function OrderPage({ screen: { order, done }, view, desk }: { screen: OrderScreen; view: View; desk: Desk | null }): ReactNode {
+  return done ? <Done order={order} said={done} desk={desk} /> : <Question order={order} view={view} />;
+}

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// The screens of the desk, as the browser's history keeps them.
+import type { Phrase } from "../../language/phrase";
+import type { DeskOrder } from "./protocol";
+
+export type FormKind = "add" | "replace" | "rename" | "topUp" | "cashOut" | "expense" | "cash" | "charge" | "bar" | "price" | "handOver";
+
+export type DeskScreen =
+  | { name: "dues" | "bar" | "signs" | "report" | "payments" }
+  | { name: "member"; member: string }
+  | { name: "scanned"; address: string }
+  | { name: "form"; kind: FormKind; member?: string; code?: string; text?: string }
+  | { name: "cashOut"; member: string; amount: string; key: string }
+  /** An order that is `done` is never offered again. */
+  | { name: "order"; order: DeskOrder; done?: Phrase[] };

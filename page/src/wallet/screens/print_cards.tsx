@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Blank cards to print. Their secrets are only in this component's state.
+import { useEffect, useState, type ReactNode } from "react";
+import { t } from "../../language/language";
+import { QrCode } from "../../qr_code";
+import { Field, Form, Note, Page } from "../parts";
+import type { BlankCard } from "../protocol";
+import { ask } from "../wallet";
+import { PocketMoney } from "./card";
+
+const cardsOnPage = 4;
+
+/** Writes a code in groups of four, for a person to type. */
+export const grouped = (code: string): string => code.replace(/.{4}(?=.)/g, "$& ");
+
+/** The right third folds over the middle one, which hides both secrets. */
+function Card({ card: { publicLink, secretLink, address, words }, club }: { card: BlankCard; club: string }): ReactNode {
+  return (
+    <section className="printed-card">
+      <div>
+        <strong><Note text={club} /></strong>
+        <p className="write">{t("Name:")}</p>
+        <QrCode text={publicLink} name={t("the public code")} />
+        <p><b>{t("Public code")}</b> · {t("for the treasurer")}</p>
+        <code translate="no">{grouped(address)}</code>
+      </div>
+      <div>
+        <strong>{t("Secret words")}</strong>
+        <ol lang="en" translate="no">
+          {words.split(" ").map((word, index) => (
+            <li key={index}>{word}</li>
+          ))}
+        </ol>
+        <p>{t("A card is pocket money. Whoever holds it can spend its money, and so could whoever printed it.")}</p>
+      </div>
+      <div>
+        <strong>{t("Secret code")}</strong>
+        <QrCode text={secretLink} name={t("the secret code")} />
+        <p>{t("Scan it with your phone's camera, and again if the wallet is gone. Show it to nobody.")}</p>
+        <p><b>{t("Fold this part over the words.")}</b></p>
+      </div>
+    </section>
+  );
+}
+
+export function PrintCards({ club }: { club: string }): ReactNode {
+  const [cards, setCards] = useState<BlankCard[]>([]);
+  const [hasPrinted, setPrinted] = useState(false);
+  // A second print of the same cards would give two members one wallet.
+  const printOnce = (): void => (print(), setPrinted(true));
+  useEffect(() => setPrinted(false), [cards]);
+  return (
+    <Page title={t("Print blank cards")}>
+      {cards.length === 0 ? (
+        <Form action={t("Make the cards")} submit={(typed) => ask("blankCards", { count: cardsOnPage * Number(typed("pages")) }).then(setCards)}>
+          <p>{t("Each card is a new, empty wallet. This device keeps none of their secrets.")}</p>
+          <Field label={t("Pages, with four cards each")} name="pages" type="number" min={1} max={25} defaultValue={1} required />
+          <PocketMoney />
+        </Form>
+      ) : (
+        <>
+          <p>{t("Print them once, on paper, and not into a file. Then cut them apart, and fold each before you hand it out.")}</p>
+          <button type="button" className="primary" onClick={hasPrinted ? () => setCards([]) : printOnce}>
+            {hasPrinted ? t("Done: forget these cards") : t("Print")}
+          </button>
+          <div className="sheet cards">
+            {cards.map((card) => (
+              <Card key={card.address} card={card} club={club} />
+            ))}
+          </div>
+        </>
+      )}
+    </Page>
+  );
+}

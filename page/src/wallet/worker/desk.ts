@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The worker's part of the treasurer's desk. Her seed is only here, and only while the desk is unlocked.
+import { ProgramError } from "../../channel/channel";
+import { phrase, phrasedFailure } from "../../language/phrase";
+import type { Condition, DeskRequests } from "../desk/protocol";
+import type { Keeper } from "./keeper";
+import { toHex } from "./module";
+import { post } from "./post";
+
+type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> };
+
+/** How links for other phones begin (printed_invitation in src/wasm/wallet.hpp). */
+export type Inviting = (forPrint: boolean) => Promise<{ invitation: string; page: string }>;
+
+const unlockedMilliseconds = 15 * 60_000;
+/** A handover of 50,000 coins takes so many payments. */
+const stepsMax = 100;
+
+export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): DeskAnswers {
+  let [seed, locksAt, isChosen] = ["", 0, false];
+  const setSeed = (next: string): null => (([seed, keeper.isDeskOpen, locksAt] = [next, next !== "", Date.now() + unlockedMilliseconds]), null);
+  // A phone that sleeps runs no timer, so each use looks at the clock, too.
+  const lockIfIdle = (): void => {
+    if (!seed || Date.now() < locksAt) return;
+    setSeed("");
+    void keeper.step(() => null);
+  };
+  setInterval(lockIfIdle, 10_000);
+  const unlocked = (isAction: boolean): { seed: string } => {
+    lockIfIdle();
+    if (!seed) throw new ProgramError(phrasedFailure(phrase("the desk is locked"), phrase("type your password")));
+    if (isAction) setSeed(seed);
+    return { seed };
+  };
+  const silence = (): never => {
+    throw new ProgramError(phrasedFailure(phrase("{server} does not tell its state", { server: page })));
+  };
+  const askStatus = (body: string): Promise<Uint8Array> => post({ url: `${page}/status`, body }).then((reply) => (typeof reply === "string" ? silence() : reply));
+  return {
+    openDesk: ({ password }) => keeper.step(() => setSeed(keeper.ask("seed", { password }))),
+    lockDesk: () => keeper.step(() => setSeed("")),
+    async desk(request) {
+      const desk = await keeper.askSettled("desk", { ...request, ...(await inviting(request.forPrint)), ...unlocked(false) });
+      // A browser may have the desks of a treasurer and of her successor. Links open the one that is in office.
+      if (desk.role === "treasurer" && !isChosen) await keeper.act(() => (keeper.expectWallet(), (isChosen = true)), { changes: { chosenAt: Date.now() } });
+      return desk;
+    },
+    deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(true) }),
+    async deskOrder(order) {
+      const agreed = { ...order, ...unlocked(true), isAgreed: true };
+      for (let left = stepsMax; left > 0; left -= 1) {
+        const step = await keeper.act(() => keeper.ask("deskStep", agreed), { needsServer: true });
+        if (step.isDone) return null;
+        agreed.head = step.head;
+      }
+      throw new ProgramError(phrasedFailure(phrase("this is not finished yet"), phrase("try again")));
+    },
+    cashOut: async (request) => keeper.askSettled("cashOut", { ...request, ...(await inviting(true)), ...unlocked(false) }),
+    report: async (request) => keeper.askSettled("report", { ...request, ...unlocked(true) }),
+    async status() {
+      const challenge = toHex(await askStatus(""));
+      const reply = await askStatus(await keeper.step(() => keeper.ask("challenge", { challenge, ...unlocked(false) })));
+      return new Response(reply.slice()).json().catch(silence) as Promise<Condition[]>;
+    },
+  };
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// Cards and the desk on plain http, and what they must never do.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { otherHost } from "../class/other_host";
+import { buy, CardClub, firstDrinks, storedBy } from "./card_club";
+import { password } from "./phone";
+
+const secretOf = ({ secretLink }: { secretLink: string }): string => /card=(\w+)/.exec(secretLink)?.[1] ?? assert.fail();
+
+void test("a club has cards", async (context) => {
+  const club = await CardClub.found(context, "http");
+  const { treasurer, founder } = club;
+  const [desk, mia, bar] = [treasurer.at, await club.phone("mia"), await club.phone("bar")];
+  const sent: string[] = [];
+  for (const { page } of [mia, desk]) page.on("request", (request) => sent.push(request.url().split("#")[0], request.postDataBuffer()?.toString("hex") ?? ""));
+  const { cards, signs } = await firstDrinks(club, mia, bar);
+
+  await context.test("neither the printer nor a server gets a card's secret, and the desk stores no name", async () => {
+    await treasurer.ask(["Add a member"], { Name: "Ben", "The card's public code": cards[2].secretLink });
+    await desk.sees(/secret code, which the desk must not get/);
+    await desk.press("Close");
+    const stored = await storedBy(desk);
+    assert.deepEqual(cards.map(secretOf).filter((secret) => (stored + sent.join()).includes(secret)), []);
+    assert.doesNotMatch(stored, /"seed"|Mia/);
+    assert.ok((await storedBy(mia)).includes(secretOf(cards[0])));
+    await desk.open(founder.desk.replace(/#.*/, cards[2].secretLink.replace(/.*#/, "#")));
+    await desk.sees(/The desk needs only its public code/);
+    await desk.press("Close");
+    await desk.sees(/Password\s+Unlock/);
+    assert.ok(!(await storedBy(desk)).includes(secretOf(cards[2])));
+  });
+
+  await context.test("a sticker cannot raise a sign's price, or pass for the bar", async () => {
+    await buy(mia, signs[0].replace("amount=2.50", "amount=15.00").replace("Beer", "Wine"), "2.50");
+    await mia.page.reload();
+    await mia.sees(/Already paid/);
+    await mia.open(`${cards[2].publicLink.replace("kind=card", "kind=standing")}&amount=2.50&note=Beer&name=The%20bar`);
+    await mia.sees(/“The bar”, says the link.*knows that name at another address/s);
+  });
+
+  await context.test("a wallet in use asks before another card, whatever the link says, and is kept", async () => {
+    await mia.open(cards[2].secretLink);
+    await mia.sees(/Another card.*already has a wallet with 13\.50/s);
+    await mia.press("Use this card");
+    await mia.seesBalance("0.00");
+    const slot = /wallet=(\w+)/.exec(mia.page.url())?.[1];
+    await mia.open(cards[0].secretLink);
+    await mia.press("Use this card");
+    await mia.seesBalance("13.50");
+    await mia.open(`${cards[2].secretLink}&wallet=${slot}`);
+    await mia.sees(/Another card/);
+    assert.doesNotMatch(await mia.text(), /Move /);
+    await buy(mia, `${signs[1]}&wallet=${slot}`, "1.50");
+  });
+
+  await context.test("a barkeeper opens the till beside her own card", async () => {
+    await mia.open(cards[1].secretLink);
+    await mia.press("Open the till");
+    await mia.sees(/^The bar.*8\.00 Pawn in 4 payments.*Beer/s);
+    await buy(mia, signs[1], "1.50");
+    await mia.press("Done");
+    await mia.seesBalance("10.50");
+  });
+
+  await context.test("only the treasurer gets the node's conditions, and her desk needs TLS or loopback", async () => {
+    const status = `${new URL(founder.desk).origin}/status`;
+    const challenge = Buffer.from(await (await fetch(status, { method: "POST" })).arrayBuffer());
+    assert.equal((await fetch(status, { method: "POST", body: Buffer.concat([Buffer.alloc(96, 1), challenge]) })).status, 403);
+    const hers = sent.findLast((body, index) => sent[index - 1] === status && body !== "") ?? assert.fail();
+    assert.match(await (await fetch(status, { method: "POST", body: Buffer.from(hers, "hex") })).text(), /lone_signer/);
+    if (otherHost() === null) return;
+    await mia.open(`${founder.invitation}&wallet=desk`);
+    await mia.sees(/does not open on a connection without TLS/);
+  });
+
+  await context.test("an order from the browser's history is not done twice, and overrules no later one", async () => {
+    await treasurer.unlock(founder.desk);
+    await treasurer.ask(["Mia", "Top up"], { "Cash that you get": "20" });
+    await desk.sees(/has got the same amount within the last hour/);
+    const asked: unknown = await desk.page.evaluate(() => history.state as unknown);
+    await treasurer.agree(/Mia gets 20\.00/);
+    await desk.page.evaluate((state) => (history.replaceState(state, ""), location.reload()), asked).catch(() => undefined);
+    await desk.type("Password", password);
+    await desk.press("Unlock");
+    await desk.sees(/This was done already/);
+    await desk.press("Close");
+    await desk.sees(/Mia\s+30\.50/);
+
+    const other = await desk.page.context().newPage();
+    await other.goto(founder.desk);
+    await other.fill("[name=password]", password);
+    await other.keyboard.press("Enter");
+    await treasurer.ask(["Bar and prices", "Change"], { "Price of Beer": "9" });
+    await desk.sees(/Beer costs 9\.00/);
+    for (const name of ["Bar and prices", "Remove", "Yes, do it"]) await other.getByRole("button", { name }).first().click();
+    await other.getByText("It is final").waitFor();
+    await desk.press("Yes, do it");
+    await desk.sees(/The register has changed meanwhile/);
+    await mia.open(signs[0]);
+    await mia.sees(/The club has withdrawn this sign/);
+  });
+  club.assertNoErrors();
+});

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the phone of a member or of the bar learns from its club's register.
+#include "wasm/wallet.hpp"
+#include "web/api/json_members.hpp"
+
+namespace bezant::web::wallet {
+
+void open_club(const Call& call, ByteView books_file) {
+    const Parameters& rules = call.parameters();
+    if (!rules.currency) return call.club.reset();
+    const ClubIdentity club{
+        rules.genesis_hash, rules.genesis.transactions.front(), rules.address_prefix,
+        public_key_hash(lasting_key_of(call.light().keyring())), call.wallet().file.account};
+    if (call.club && call.club->club().genesis == club.genesis && call.club->club().own == club.own)
+        return call.club->wake();
+    call.club.emplace(club, BooksCache::from_bytes(books_file, club).chain);
+}
+
+// The worker takes a turn after each request, in which the reader asks if it can.
+Result<void> await_club(const Call& call, bool whole) {
+    const light::ClubReader& reader = *call.club;
+    if (whole ? reader.is_at(call.tip()) : reader.has_register()) return {};
+    const bool has_server = !call.light().source().synced_servers(call.now).empty();
+    if (reader.is_reading() || (has_server && !reader.failure())) return too_early();
+    return unexpected{reader.failure().value_or(
+        environment_error(phrase("the wallet is not up to date"), phrase("try again when it is")))};
+}
+
+Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount) {
+    const bool may_be_known = is_kind(payee.topic, TopicKind::standing) ||
+                              is_kind(payee.topic, TopicKind::request) ||
+                              is_kind(payee.topic, TopicKind::cash_out);
+    if (!call.club || !may_be_known) return ClubPayment{.amount = amount};
+    const bool is_dues = call.club->treasury().book().charges.contains(payee.topic);
+    if (is_dues) call.club->follow_dues();
+    const auto read = await_club(call, is_dues);
+    if (!read && read.error().kind == ErrorKind::interrupted) return unexpected{read.error()};
+    // Books that are behind would miscount the dues, so the wallet pays them as any request.
+    if (!read && is_dues) return ClubPayment{.amount = amount};
+    const auto quantity = number_in(call.request, "quantity", quantity_max).value_or(1);
+    return club_payment(call.club->treasury(), payee, amount, static_cast<std::uint32_t>(quantity),
+                        call.decider(), [&] { return call.statement(); });
+}
+
+json::value club_json(const Call& call) {
+    if (!call.club) return {};
+    const Treasury& treasury = call.club->treasury();
+    const Register& book = treasury.book();
+    const PublicKeyHash& own = call.club->club().own;
+    const auto member = book.member_at.find(own);
+    std::string_view role;
+    if (member != book.member_at.end())
+        role = book.members.at(member->second).address == own ? "member" : "replaced";
+    if (book.is_bar(own)) role = book.bars.back().owner == own ? "bar" : "replaced";
+    json::value dues;
+    if (call.club->is_at(call.tip())) {
+        json::array& all = dues.emplace_array();
+        for (const auto& [address, each] :
+             own_dues(treasury, call.decider(), [&] { return call.statement(); }))
+            all.push_back({{"address", call.text_of(address)},
+                           {"amount", to_text(each.amount)},
+                           {"note", each.note},
+                           {"run", each.run}});
+    }
+    return {{"role", role},
+            {"address", call.text_of({own})},
+            {"bar", book.bars.empty() ? "" : book.bars.back().name},
+            {"treasurer", call.text_of({book.treasurer()})},
+            {"isRead", call.club->has_register()},
+            {"dues", std::move(dues)}};
+}
+
+Answer read_other_card(const Call& call) {
+    const auto link = typed_link(call, call.text("link"));
+    if (!link) return unexpected{link.error()};
+    if (!link->card || !call.club)
+        return unexpected{input_error(phrase("this network has no cards"))};
+    const PublicKeyHash card = owner_of(*link->card, call.parameters());
+    const PublicKeyHash& own = call.club->club().own;
+    if (const auto read = await_club(call, false);
+        card != own && !read && read.error().kind == ErrorKind::interrupted)
+        return unexpected{read.error()};
+    const Register& book = call.club->treasury().book();
+    const auto member = book.member_at.find(own);
+    std::string_view kind = "other";
+    if (!book.bars.empty() && book.bars.back().owner == card && !book.is_bar(own)) kind = "bar";
+    if (member != book.member_at.end() && book.members.at(member->second).address == card)
+        kind = "replacement";
+    return json::value{{"kind", card == own ? "same" : kind}, {"address", call.text_of({card})}};
+}
+
+Result<light::Link> printed_invitation(const Call& call) {
+    auto link = light::link_from_text(call.text("invitation"));
+    if (!link) return link;
+    if (const std::string page = call.text("page"); !light::is_loopback_url(page))
+        link->server = page;
+    std::erase(link->further_servers, link->server);
+    return light::with_few_servers(*std::move(link));
+}
+
+}  // namespace bezant::web::wallet

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the orders of the treasurer's desk, and makes the payments that core/books/club/desk.hpp
+// decides on.
+#include <algorithm>
+
+#include "core/books/club/desk.hpp"
+#include "core/books/payment_advice.hpp"
+#include "core/ledger/currency.hpp"
+#include "wasm/wallet.hpp"
+#include "web/api/failure_json.hpp"
+#include "web/api/json_members.hpp"
+
+namespace bezant::web::wallet {
+
+namespace {
+
+/// In the order of DeskOrder::Kind.
+constexpr auto desk_order_names = std::to_array<std::string_view>(
+    {"add", "replace", "confirm", "lose", "rename", "leave", "topUp", "expense", "refund", "cash",
+     "charge", "withdraw", "bar", "price", "handOver"});
+
+Result<PublicKeyHash> typed_card(const Call& call) {
+    const auto link = typed_link(call, call.text("code"));
+    if (!link) return unexpected{link.error()};
+    if (link->card || link->voucher)
+        return unexpected{input_error(phrase("this is a secret code, which the desk must not get"),
+                                      phrase("use the public code"))};
+    const auto address = typed_address(call, link->address);
+    if (!address) return unexpected{address.error()};
+    return address->owner;
+}
+
+Result<DeskOrder> desk_order_of(const Call& call) {
+    using enum DeskOrder::Kind;
+    const auto index =
+        std::ranges::find(desk_order_names, call.text("kind")) - desk_order_names.begin();
+    CHECK(index < std::ssize(desk_order_names), "the page gives only known orders");
+    DeskOrder order{
+        .kind = static_cast<DeskOrder::Kind>(index),
+        .text = call.text("text"),
+        .sale = {fixed_from_hex_reversed<TransactionId>(call.text("id")).value_or(TransactionId{}),
+                 static_cast<std::uint32_t>(
+                     number_in(call.request, "output", UINT32_MAX).value_or(0))},
+        .key = std::string{random_key_prefix} + call.text("key"),
+        .head = fixed_from_hex<Hash256>(call.text("head"))};
+    if (auto plain = light::check_note(order.text); !plain) return unexpected{plain.error()};
+    for (const json::value& id : items_of(member_of(call.request, "members")))
+        order.members.push_back(fixed_from_hex<MemberId>(id.as_string()).value());
+    if (!call.text("amount").empty()) {
+        const auto amount = typed_cents(call);
+        if (!amount) return unexpected{amount.error()};
+        order.amount = is_true_in(call.request, "isOut") ? -cents_of(*amount) : cents_of(*amount);
+    }
+    if (order.kind == add || order.kind == replace || order.kind == confirm || order.kind == bar) {
+        const auto card = typed_card(call);
+        if (!card) return unexpected{card.error()};
+        order.card = *card;
+    }
+    if (order.kind != hand_over || call.text("code").empty()) return order;
+    order.successor = key_in_code(call.text("code"), call.parameters().genesis_hash);
+    if (order.successor) return order;
+    return unexpected{input_error(phrase("this is no code of a successor in this club"),
+                                  phrase("ask for it again, and copy all of it"))};
+}
+
+Result<Receipt> merge_coins(const Call& call) {
+    if (auto unlocked = unlock(call); !unlocked) return unexpected{unlocked.error()};
+    const UserWallet wallet = call.decider();
+    const auto receipt =
+        call.light().apply(wallet.sign(wallet.planner().merge(Amount{UINT64_MAX}, {})));
+    call.light().lock();
+    if (receipt) return *receipt;
+    return unexpected{explain_refusal(receipt.error(), {}, call.decider(), FrontEnd::phone)};
+}
+
+/// Makes the step's payment if the treasurer has agreed. Otherwise it only checks that it could.
+Result<std::optional<Receipt>> make_payment(const Call& call, const DeskStep& step) {
+    using enum DeskStep::Kind;
+    const bool is_agreed = is_true_in(call.request, "isAgreed");
+    if (step.kind == done || step.kind == wait || (step.kind == merge && !is_agreed))
+        return std::nullopt;
+    if (!is_agreed) {
+        const auto plan = call.decider().quote(step.payment);
+        if (plan) return std::nullopt;
+        return unexpected{
+            explain_refusal(plan.error(), step.payment, call.decider(), FrontEnd::phone)};
+    }
+    const auto receipt = step.kind == merge ? merge_coins(call) : pay_unlocking(call, step.payment);
+    if (!receipt) return unexpected{receipt.error()};
+    return *receipt;
+}
+
+json::array phrases_json(std::span<const Phrase> phrases) {
+    json::array all;
+    for (const Phrase& each : phrases) all.push_back(phrase_json(each));
+    return all;
+}
+
+}  // namespace
+
+Result<Amount> typed_cents(const Call& call) {
+    auto amount = typed_amount(call.text("amount"));
+    if (!amount || !is_fractional(*amount, call.parameters().currency)) return amount;
+    return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
+}
+
+Result<Treasury> named_treasury(const Call& call, const SecretBytes<64>& seed) {
+    if (!call.club) return unexpected{input_error(phrase("this network has no treasurer"))};
+    if (auto read = await_club(call, true); !read) return unexpected{read.error()};
+    const ClubIdentity& club = call.club->club();
+    return Treasury{
+        club, call.club->chain(), RegisterKeys::of(seed, club, call.club->treasury().book()), {}};
+}
+
+Answer desk_step(const Call& call) {
+    const auto order = desk_order_of(call);
+    const auto seed = order ? seed_of(call) : unexpected{order.error()};
+    const auto treasury = seed ? named_treasury(call, *seed) : unexpected{seed.error()};
+    if (!treasury) return unexpected{treasury.error()};
+    const RunFacts run{.now = call.now,
+                       .has_signed_blocks = call.parameters().is_signed(),
+                       .currency = call.parameters().currency};
+    const auto step = next_desk_step(*order, {*treasury, call.statement(), *seed, run,
+                                              call.light().books().free_coins().size()});
+    if (step && step->kind == DeskStep::Kind::wait) return too_early();
+    const auto paid = step ? make_payment(call, *step) : unexpected{step.error()};
+    if (!paid) return unexpected{paid.error()};
+    const bool has_entered = *paid && step->kind == DeskStep::Kind::enter;
+    const PublicKeyHash party = order->successor ? public_key_hash(*order->successor) : order->card;
+    return json::value{
+        {"isDone", step->kind == DeskStep::Kind::done},
+        {"says", phrases_json(step->says)},
+        {"warnings", phrases_json(step->warnings)},
+        {"address", party.is_zero() ? "" : call.text_of({party})},
+        {"head", to_hex(has_entered ? (*paid)->payment.view()
+                                    : order->head.value_or(treasury->book().head).view())}};
+}
+
+Answer sign_challenge(const Call& call) {
+    const auto seed = seed_of(call);
+    if (!seed) return unexpected{seed.error()};
+    return json::value(to_hex(signed_challenge(bytes_in(member_of(call.request, "challenge")),
+                                               *seed, call.club.value().club())));
+}
+
+}  // namespace bezant::web::wallet
