@@ -59,7 +59,7 @@ def pays(name: str, request: str) -> str:
 SCENES: dict[str, dict[str, list[str]]] = {
     "start-network.md": {"bezant wallet send": [f"bezant wallet create mia.bzw --network chess/network.toml {PASSWORD}",
                                                 "bezant wallet address mia.bzw"]},
-    "club.md": {
+    "club-commands.md": {
         "cat members.csv": [CLUB, r"printf 'name,amount\nMia,20\nBen,20\nCy,20\n' > members.csv"],
         "bezant wallet members": [
             step for name in ("Mia", "Ben") for step in (

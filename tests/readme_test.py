@@ -60,7 +60,8 @@ class NewUser(unittest.TestCase):
 
     def found_a_club(self) -> None:
         """Types the commands of a founder, and lets a member see the payment in a browser."""
-        found, send, status = (command.text for command in sections_of("docs/start-network.md")["Found a club"])
+        guide = sections_of("docs/start-network.md")
+        found, status, send = (command.text for command in guide["Found a club"] + guide["Without a printer"])
         club = self.start(found)
         for question, answer in (("or an invitation: ", "Chess Club"), ("Pawn: ", "Pawn"), ("New password: ", PASSWORD),
                                  ("Repeat the new password: ", PASSWORD), ("seed phrase down: ", "")):

@@ -151,7 +151,7 @@ void open_club(const Call& call, ByteView books_file);
 [[nodiscard]] Result<Amount> typed_cents(const Call& call);
 /// Returns the books with all names, once they are at the wallet's tip. They are valid for this
 /// call.
-[[nodiscard]] Result<Treasury> named_treasury(const Call& call, const SecretBytes<64>& seed);
+[[nodiscard]] Result<Treasury> named_treasury(const Call& call);
 /// Returns a `DeskStep`. If the request `isAgreed`, it makes the step's payment.
 [[nodiscard]] Answer desk_step(const Call& call);
 [[nodiscard]] Answer sign_challenge(const Call& call);

@@ -19,7 +19,7 @@ void open_club(const Call& call, ByteView books_file) {
 // The worker takes a turn after each request, in which the reader asks if it can.
 Result<void> await_club(const Call& call, bool whole) {
     const light::ClubReader& reader = *call.club;
-    if (whole ? reader.is_at(call.tip()) : reader.has_register()) return {};
+    if (whole ? reader.is_at(call.tip()) : reader.has_register_at(call.tip())) return {};
     const bool has_server = !call.light().source().synced_servers(call.now).empty();
     if (reader.is_reading() || (has_server && !reader.failure())) return too_early();
     return unexpected{reader.failure().value_or(

@@ -104,24 +104,25 @@ Result<Amount> typed_cents(const Call& call) {
     return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
 }
 
-Result<Treasury> named_treasury(const Call& call, const SecretBytes<64>& seed) {
+Result<Treasury> named_treasury(const Call& call) {
+    const auto seed = seed_of(call);
+    if (!seed) return unexpected{seed.error()};
     if (!call.club) return unexpected{input_error(phrase("this network has no treasurer"))};
     if (auto read = await_club(call, true); !read) return unexpected{read.error()};
     const ClubIdentity& club = call.club->club();
     return Treasury{
-        club, call.club->chain(), RegisterKeys::of(seed, club, call.club->treasury().book()), {}};
+        club, call.club->chain(), RegisterKeys::of(*seed, club, call.club->treasury().book()), {}};
 }
 
 Answer desk_step(const Call& call) {
     const auto order = desk_order_of(call);
-    const auto seed = order ? seed_of(call) : unexpected{order.error()};
-    const auto treasury = seed ? named_treasury(call, *seed) : unexpected{seed.error()};
+    const auto treasury = order ? named_treasury(call) : unexpected{order.error()};
     if (!treasury) return unexpected{treasury.error()};
     const RunFacts run{.now = call.now,
                        .has_signed_blocks = call.parameters().is_signed(),
                        .currency = call.parameters().currency};
-    const auto step = next_desk_step(*order, {*treasury, call.statement(), *seed, run,
-                                              call.light().books().free_coins().size()});
+    const auto step = next_desk_step(*order, {*treasury, call.statement(), seed_of(call).value(),
+                                              run, call.light().books().free_coins().size()});
     if (step && step->kind == DeskStep::Kind::wait) return too_early();
     const auto paid = step ? make_payment(call, *step) : unexpected{step.error()};
     if (!paid) return unexpected{paid.error()};
@@ -129,6 +130,7 @@ Answer desk_step(const Call& call) {
     const PublicKeyHash party = order->successor ? public_key_hash(*order->successor) : order->card;
     return json::value{
         {"isDone", step->kind == DeskStep::Kind::done},
+        {"isLast", step->kind == DeskStep::Kind::pay},
         {"says", phrases_json(step->says)},
         {"warnings", phrases_json(step->warnings)},
         {"address", party.is_zero() ? "" : call.text_of({party})},

@@ -167,8 +167,7 @@ std::string_view role_of(const Treasury& treasury) {
 }  // namespace
 
 Answer desk_view(const Call& call) {
-    const auto seed = seed_of(call);
-    const auto treasury = seed ? named_treasury(call, *seed) : unexpected{seed.error()};
+    const auto treasury = named_treasury(call);
     auto signs = treasury ? signs_json(call, treasury->book()) : unexpected{treasury.error()};
     if (!signs) return unexpected{signs.error()};
     const Register& book = treasury->book();
@@ -181,7 +180,7 @@ Answer desk_view(const Call& call) {
     }
     return json::value{
         {"role", role_of(*treasury)},
-        {"code", successor_code(*seed, treasury->books().club)},
+        {"code", successor_code(seed_of(call).value(), treasury->books().club)},
         {"owed", cents_text(report.owed)},
         {"cashBox", cents_text(report.cash_box)},
         {"formerHave", text_unless_zero(amount_of(report[Heading::former_treasurers]))},
@@ -194,8 +193,7 @@ Answer desk_view(const Call& call) {
 
 Answer cash_out(const Call& call) {
     const auto amount = typed_cents(call);
-    const auto seed = amount ? seed_of(call) : unexpected{amount.error()};
-    const auto treasury = seed ? named_treasury(call, *seed) : unexpected{seed.error()};
+    const auto treasury = amount ? named_treasury(call) : unexpected{amount.error()};
     const auto invitation = treasury ? printed_invitation(call) : unexpected{treasury.error()};
     if (!invitation) return unexpected{invitation.error()};
     const RequestReport request =
@@ -220,8 +218,7 @@ Answer cash_out(const Call& call) {
 }
 
 Answer report(const Call& call) {
-    const auto seed = seed_of(call);
-    const auto treasury = seed ? named_treasury(call, *seed) : unexpected{seed.error()};
+    const auto treasury = named_treasury(call);
     if (!treasury) return unexpected{treasury.error()};
     if (treasury->books().has_gap)
         return unexpected{input_error(phrase("the server has left payments of the club out"),
@@ -238,7 +235,8 @@ Answer report(const Call& call) {
                          {"mark", mark},
                          {"key", key},
                          {"amount", cents_text(amount)}});
-    const RegisterKeys keys = RegisterKeys::of(*seed, treasury->books().club, treasury->book());
+    const RegisterKeys keys =
+        RegisterKeys::of(seed_of(call).value(), treasury->books().club, treasury->book());
     json::array cash;
     for (const auto& [record, noted] : other_cash_in(treasury->book(), period))
         cash.push_back({{"time", noted},

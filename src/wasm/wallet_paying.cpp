@@ -355,6 +355,7 @@ Answer club_payee(const Call& call) {
                        {"bar", payment.bar},
                        {"note", payment.note},
                        {"run", payment.run},
+                       {"isForOther", payment.is_for_other},
                        {"price", text_unless_zero(payment.price)}};
 }
 
@@ -415,7 +416,9 @@ Answer refund(const Call& call) {
     const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
     if (auto read = call.club ? await_club(call, false) : Result<void>{}; !read)
         return unexpected{read.error()};
-    const WalletStatement rows = call.statement();
+    WalletStatement rows = call.statement();
+    // The phone keeps offering a refund that no server has yet, so a second tap is no error.
+    for (StatementRow& row : rows) row.is_stuck = false;
     const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
         return row.payment == id && row.output == number_in(call.request, "output") &&
                !row.payer.empty() && row.status == PaymentStatus::confirmed;

@@ -40,6 +40,7 @@ nav:
       - operations.md
   - Reference:
       - commands.md
+      - club-commands.md
       - wallet-reference.md
       - node-reference.md
       - mining.md
@@ -60,6 +61,7 @@ nav:
       - The club's machines: design/machines.md
       - Addresses and the copy: design/reach.md
       - A club's register: design/register.md
+      - Cards and the desk: design/desk.md
       - Network: design/network.md
       - Relay: design/relay.md
       - Mempool and mining: design/pool-and-mining.md

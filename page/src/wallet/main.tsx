@@ -114,7 +114,7 @@ function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): R
   if (screen.name === "cards") return <PrintCards club={standing.kind === "open" ? standing.view.name : opened.name} />;
   if (standing.kind === "none") {
     if (screen.name === "create") return <Create made={setNewWords} isDesk={isDeskSlot(opened.slot)} />;
-    if (opened.cardId) return <AnotherCard link={link} view={null} isCard={false} />;
+    if (opened.cardId) return <AnotherCard link={link} view={null} hasDesk={opened.others.length > 0} />;
     return isDeskSlot(opened.slot) ? <DeskStart opened={opened} isSuccessor={opened.others.some(({ slot }) => isDeskSlot(slot))} /> : <Welcome opened={opened} link={link} />;
   }
   if (screen.name === "remove") return <Remove isCard={standing.isCard} />;

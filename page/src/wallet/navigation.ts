@@ -79,6 +79,8 @@ export function replaceIfShown({ key }: { key: string }, screen: Screen): void {
 
 export const newKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
+export const openNewDesk = (network: string): void => openLink(`#network=${network}&wallet=desk-${newKey().slice(0, 8)}`);
+
 export const orderOf = (payee: Payee, mayRepeat = payee.kind === "standing"): Order => ({ ...payee, key: newKey(), mayRepeat });
 
 export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: orderOf(payee) } : { name: "pay", payee });

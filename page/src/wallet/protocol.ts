@@ -163,6 +163,8 @@ export interface ClubPayee {
   note: string;
   run: string;
   price: string;
+  /** The dues are charged to another member than this wallet's. */
+  isForOther: boolean;
 }
 
 export interface BlankCard {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A month of a club with BZT, by the commands of docs/club.md.
+// A month of a club with BZT, by the commands of docs/club-commands.md.
 import assert from "node:assert/strict";
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

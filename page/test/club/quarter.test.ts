@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Three months of a club with its own money and four machines, by the commands of docs/start-network.md and docs/club.md.
+// Three months of a club with its own money and four machines, by the commands of docs/start-network.md and docs/club-commands.md.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

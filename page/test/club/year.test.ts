@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { buy, CardClub, firstDrinks, type Card } from "../wallet/card_club";
 import type { Founder } from "../wallet/founder";
-import type { ChromiumPhone } from "../wallet/phone";
+import { password, type ChromiumPhone } from "../wallet/phone";
 
 /** Gives the hundredths that these cards hold, by the node's blocks alone. */
 async function recount(founder: Founder, cards: Card[]): Promise<number> {
@@ -98,7 +98,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.at.sees(/1 of 3 have paid/, "dues");
     await treasurer.ask(["Close", "Cy"]);
     await treasurer.at.sees(/Owes 5\.00 for Spring.*Top-up/s, "member");
-    await treasurer.order(["Withdraw"], {}, /no longer owes/);
+    await treasurer.order(["Cancel these dues"], {}, /no longer owes/);
     await payDues(ben, 3);
   });
 
@@ -189,7 +189,9 @@ void test("a club lives a year without a terminal", async (context) => {
     await nora.at.sees(/You are not the treasurer yet/, "successor");
     await treasurer.unlock(await nora.at.scan());
     await treasurer.at.sees(/successor's code/, "hand-over-form");
-    await treasurer.order(["Continue"], {}, /You cannot take this back/, "hand-over");
+    await treasurer.at.press("Continue");
+    await treasurer.at.type("Password", password);
+    await treasurer.order([], {}, /You cannot take this back/, "hand-over");
     await treasurer.at.sees(/You have handed over/, "former");
     assert.doesNotMatch(await treasurer.at.text(), /Mia|Pass /);
     await nora.at.sees(/The club's machine is well.*Cy <b>Ørsted\s+6\.50\s+Mia\s+8\.00\s+owes 5\.00/s, "home");

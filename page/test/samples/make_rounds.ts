@@ -72,7 +72,7 @@ await eventually(async () => assert.match(await run("status"), /other nodes +3/)
 await run("signers add --yes", keys.ben, keys.cy, keys.dee);
 await isWell();
 
-// The month of docs/club.md.
+// The month of docs/club-commands.md.
 writeFileSync(join(ada.folder, "members.csv"), "name,amount\nMia,20\nZoë,20\nJörg,15\n");
 writeFileSync(join(ada.folder, "expenses.csv"), "name,amount,note\nMia,12.50,Chess clock\nZoë,4.20,Grüße\n");
 const [usedByMia, usedByPhone, open] = await linksOf(pay("vouchers members.csv --json"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A club with vouchers and a bar, as docs/club.md describes it.
+// A club with vouchers and a bar, as docs/club-commands.md describes it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { Founder } from "./founder";
 import { ChromiumPhone, password, phoneSize, type Phone } from "./phone";
 
 /** Gives the words after `bezant` of the command in the manual that begins so. */
-export function commandOfManual(beginning: string, page = "club"): string[] {
+export function commandOfManual(beginning: string, page = "club-commands"): string[] {
   const line = readFileSync(`../docs/${page}.md`, "utf8").replaceAll("\\\n", "").split("\n").map((each) => each.replace(/^ *(\$ )?/, "")).find((each) => each.startsWith(`bezant ${beginning}`));
   assert.ok(line, beginning);
   return Array.from(line.split(" > ")[0].matchAll(/["'](.*?)["']|\S+/g), ([word, quoted]) => quoted ?? word).slice(1);

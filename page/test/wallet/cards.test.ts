@@ -2,9 +2,11 @@
 // Cards and the desk on plain http, and what they must never do.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { eventually } from "../browser/visit";
 import { otherHost } from "../class/other_host";
-import { buy, CardClub, firstDrinks, storedBy } from "./card_club";
-import { password } from "./phone";
+import { buy, CardClub, firstDrinks, storedBy, Treasurer } from "./card_club";
+import { Founder } from "./founder";
+import { ChromiumPhone, password } from "./phone";
 
 const secretOf = ({ secretLink }: { secretLink: string }): string => /card=(\w+)/.exec(secretLink)?.[1] ?? assert.fail();
 
@@ -96,9 +98,44 @@ void test("a club has cards", async (context) => {
     for (const name of ["Bar and prices", "Remove", "Yes, do it"]) await other.getByRole("button", { name }).first().click();
     await other.getByText("It is final").waitFor();
     await desk.press("Yes, do it");
-    await desk.sees(/The register has changed meanwhile/);
+    await desk.sees(/The books have changed meanwhile/);
     await mia.open(signs[0]);
     await mia.sees(/The club has withdrawn this sign/);
+  });
+
+  await context.test("a top-up that the treasurer abandons is not signed again", async () => {
+    const [submit, refusal] = [4, { body: Buffer.from("\x01\x05\x06\x0bfee_too_low"), headers: { "access-control-allow-origin": "*" } }];
+    await desk.page.context().route("**/light", (route) => (route.request().postDataBuffer()?.[33] === submit ? route.fulfill(refusal) : route.continue()));
+    await treasurer.ask(["Close", "Mia", "Top up"], { "Cash that you get": "7" });
+    await desk.press("Yes, do it");
+    await desk.sees(/This is sent, and waits/);
+    assert.ok(await desk.page.evaluate(() => (history.state as { isSent?: boolean }).isSent), "a reload would call it an earlier payment");
+    await treasurer.ask(["Close", "Abandon it"]);
+    await eventually(async () => assert.doesNotMatch((await desk.page.textContent("body")) ?? "", /−7\.00/));
+    await desk.page.context().unrouteAll();
+    await treasurer.order(["Mia", "Top up"], { "Cash that you get": "1" }, /Mia gets 1\.00/);
+    await desk.sees(/Mia\s+31\.50/);
+  });
+
+  await context.test("an equal order of another tab is not paid before its warning is read", async () => {
+    const other = new Treasurer(await ChromiumPhone.inTab(desk.page.context(), "other"), founder.folder);
+    await other.unlock(founder.desk);
+    await treasurer.ask(["Mia", "Top up"], { "Cash that you get": "2" });
+    await desk.sees(/Mia gets 2\.00/);
+    await other.order(["Mia", "Top up"], { "Cash that you get": "2" }, /Mia gets 2\.00/);
+    await desk.press("Yes, do it");
+    await desk.sees(/The books have changed meanwhile.*within the last hour/s);
+  });
+
+  await context.test("a sticker with the card of another club does not hide the wallet", async () => {
+    const stranger = new Founder();
+    context.after(() => stranger.end());
+    await stranger.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"], new URL(founder.invitation).hostname);
+    const page = founder.invitation.split("#")[0];
+    await mia.open(`${page}#${stranger.invitation.split("#")[1]}&servers=${stranger.server}&card=${"7".repeat(32)}`);
+    await mia.sees(/not of the club whose wallet you have here/);
+    await mia.press("Close");
+    await mia.seesBalance("33.50");
   });
   club.assertNoErrors();
 });

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { test, type TestContext } from "node:test";
 import { ProgramError } from "../../src/channel/channel";
-import type { Entry, ModuleName, Paid, View } from "../../src/wallet/protocol";
+import type { DeskOrder } from "../../src/wallet/desk/protocol";
+import type { Entry, ModuleName, Outgoing, Paid, View } from "../../src/wallet/protocol";
 import { Module, randomHex, toHex } from "../../src/wallet/worker/module";
 import { post } from "../../src/wallet/worker/post";
 import { eventually } from "../browser/visit";
@@ -17,20 +18,31 @@ const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
-  refund: [], withdraw: [], voucher: [],
+  refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [],
+  challenge: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
 };
 const password = "a password";
 
-/** Passes the module's requests to its server until its view is as wanted. */
+/** Counts the wallets that the module has loaded, so that none gets a reply for an earlier one. */
+let loads = (): number => 0;
+
+/** Passes the module's requests to its server until it has no question, and its view is as wanted. */
 function syncUntil(module: Module, isWanted: (view: View) => boolean): Promise<void> {
+  const pass = async (request: Outgoing, load = loads()): Promise<void> => {
+    const reply = await post(request);
+    if (load !== loads()) return;
+    if (typeof reply === "string") module.ask("failed", { number: request.number, why: reply });
+    else module.takeReply(request.number, reply);
+  };
   return eventually(async () => {
-    for (const request of module.ask("turn").requests) {
-      const reply = await post(request);
-      if (typeof reply === "string") module.ask("failed", { number: request.number, why: reply });
-      else module.takeReply(request.number, reply);
+    for (let hasAsked = true; hasAsked; ) {
+      const { requests } = module.ask("turn");
+      module.ask("view", { entries: 30 });
+      for (const request of requests.filter(({ isWaiting }) => isWaiting)) void pass(request);
+      hasAsked = (await Promise.all(requests.filter(({ isWaiting }) => !isWaiting).map((request) => pass(request)))).length > 0;
     }
     const view = module.ask("view", { entries: 30 });
     assert.ok(isWanted(view), JSON.stringify(view));
@@ -124,6 +136,49 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
   assert.ok("payee" in sticker && sticker.payee.isNameTaken);
 }
 
+/** The treasurer gives a member and the bar their cards. The member buys a drink, and takes cash. */
+async function useCards(module: Module, founder: Founder): Promise<void> {
+  await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
+  const printing = { ...(await joiningBy(module, founder.invitation)), invitation: founder.invitation, page: founder.server, entries: 30 };
+  const [mia, bar] = [0, 1].map(() => module.ask("blankCard", { ...printing, entropy: randomHex(16) }));
+  const settle = (): Promise<void> => syncUntil(module, ({ state, history, club }) => state === "up_to_date" && club?.dues !== null && history.every(({ isFinal }) => isFinal));
+  module.load();
+  module.ask("restore", { ...printing, words: /^(\w+ ){11}\w+$/m.exec(founder.printed)?.[0], passphrase: "" });
+  const atDesk = { ...printing, seed: module.ask("seed", { password }) };
+  const order = async (given: Omit<DeskOrder, "key">): Promise<void> => {
+    for (const isDone of [false, true]) {
+      await settle();
+      assert.equal(module.ask("deskStep", { ...atDesk, ...given, key: given.kind, isAgreed: true }).isDone, isDone);
+    }
+  };
+  await order({ kind: "add", text: "Mia", code: mia.publicLink });
+  const members = module.ask("desk", atDesk).members.map(({ id }) => id);
+  await order({ kind: "topUp", members, amount: "20" });
+  await order({ kind: "charge", members, amount: "5", text: "May" });
+  await order({ kind: "cash", amount: "3", text: "Donation" });
+  await order({ kind: "bar", text: "The bar", code: bar.address });
+  await order({ kind: "price", text: "Beer", amount: "2" });
+  const cashing = { ...atDesk, amount: "1", key: "1" };
+  const [links, desk] = [[module.ask("desk", atDesk).signs[0].link, module.ask("cashOut", cashing).link], module.save()];
+
+  module.load();
+  module.ask("card", await joiningBy(module, mia.secretLink));
+  await settle();
+  assert.equal(module.ask("otherCard", { link: bar.secretLink }).kind, "bar");
+  for (const text of links) {
+    const bill = { ...module.ask("payee", { text }), key: text, mayRepeat: true, card: module.ask("link", { link: mia.secretLink }).card };
+    assert.ok(module.ask("clubPayee", bill));
+    module.ask("pay", { ...bill, ...module.ask("quote", bill) });
+    await settle();
+  }
+  module.load(desk);
+  await settle();
+  assert.equal(module.ask("cashOut", cashing).payments.length, 1);
+  assert.equal(module.ask("desk", atDesk).cashBox, "22.00");
+  module.ask("report", atDesk);
+  module.ask("challenge", { ...atDesk, challenge: "00" });
+}
+
 async function joiningBy(module: Module, link: string): Promise<object> {
   const reply = await post(module.ask("link", { link }));
   assert.ok(typeof reply !== "string");
@@ -138,6 +193,8 @@ void test("the wallet's module answers each request with the members and kinds o
   context.mock.method(globalThis, "fetch", () => file, { times: 1 });
   const module = await Module.start();
   const asked = context.mock.method(module, "ask");
+  const loaded = context.mock.method(module, "load");
+  loads = () => loaded.mock.callCount();
   const syncUntilOneIs = (wanted: Entry["status"]): Promise<void> =>
     syncUntil(module, ({ state, history }) => state === "up_to_date" && history.some(({ status }) => status === wanted));
 
@@ -181,6 +238,9 @@ void test("the wallet's module answers each request with the members and kinds o
   const club = new Founder();
   context.after(() => club.end());
   await sellAndRefund(module, club, context);
+  const cards = new Founder();
+  context.after(() => cards.end());
+  await useCards(module, cards);
 
   const failures: unknown[] = [];
   for (const { arguments: [name], result, error } of asked.mock.calls) {

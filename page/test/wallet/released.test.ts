@@ -173,7 +173,7 @@ void test("a phone's record, vouchers and requests of 5295e556", async (context)
   });
 
   await context.test("it pays its dues and the bar", async () => {
-    for (const [link, text, amount] of [[requests.duesOfZoe, /Treasurer.*Dues, May: Zoë/s, "5.00"], [requests.bar, /The bar.*Beer/s, "1.50"]] as const) {
+    for (const [link, text, amount] of [[requests.duesOfZoe, /Treasurer.*Dues, May: Zoë/s, "5.00"], [requests.bar, /Treasurer.*paid this address before.*Beer/s, "1.50"]] as const) {
       await zoe.open(link);
       await zoe.sees(text);
       await zoe.type("Password", sample.password);

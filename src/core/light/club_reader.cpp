@@ -58,7 +58,7 @@ bool ClubReader::follow(BooksScope scope) {
 void ClubReader::advance() {
     is_whole_ = false;
     if (!follow(BooksScope::board)) return;
-    has_register_ = true;
+    register_at_ = target_;
     if (!follow(scope())) return;
     fetched_.clear();
     const bool has_gap = treasury_->book().has_unlinked_entry ||
@@ -67,7 +67,7 @@ void ClubReader::advance() {
         resting_[server_] = {};
         stored_.second = {};
         treasury_.emplace(club_, chain_ = {}, RegisterKeys{}, DeviceRecords{});
-        has_register_ = false;
+        register_at_.reset();
         return advance();
     }
     target_.reset();
@@ -116,7 +116,8 @@ void ClubReader::answered(std::uint64_t request, ByteView reply, Time now) {
 
 void ClubReader::wake() {
     resting_.clear();
-    is_open_ = has_register_ = is_whole_ = false;
+    register_at_.reset();
+    is_open_ = is_whole_ = false;
 }
 
 void ClubReader::follow_dues() { is_whole_ = std::exchange(follows_dues_, true) && is_whole_; }

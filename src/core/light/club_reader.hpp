@@ -31,7 +31,8 @@ public:
     void follow_dues();
 
     /// Whether it has read the register since `wake`.
-    [[nodiscard]] bool has_register() const { return has_register_; }
+    [[nodiscard]] bool has_register() const { return register_at_.has_value(); }
+    [[nodiscard]] bool has_register_at(const BlockName& tip) const { return register_at_ == tip; }
     /// Whether it has all of its scope up to this block.
     [[nodiscard]] bool is_at(const BlockName& tip) const { return is_whole_ && chain_.tip == tip; }
     /// Whether a request is open. If none is after `request`, waiting brings nothing new.
@@ -58,6 +59,7 @@ private:
     ClubChain chain_;
     std::optional<Treasury> treasury_;
     std::optional<BlockName> target_;  ///< stays the same until it is reached, or a server fails
+    std::optional<BlockName> register_at_;      ///< up to which the register was read since `wake`
     std::map<Asked, FetchedPayments> fetched_;  ///< on the way to the target
     std::optional<std::pair<Asked, PaymentFetch>> fetch_;
     std::string server_;
@@ -66,7 +68,6 @@ private:
     std::uint64_t request_ = first_request;
     std::pair<Height, Hash256> stored_;  ///< the height of the stored chain, and its last entry
     bool is_open_ = false;
-    bool has_register_ = false;
     bool is_whole_ = false;
     bool follows_dues_ = false;
     bool has_begun_anew_ = false;

@@ -74,7 +74,9 @@ std::string WalletServer::desk_link() const {
                                               ? own
                                               : NetworkAddress{ipv4_host(127, 0, 0, 1), own.port});
     }
-    return to_text(light::Link{.server = link.server, .network = link.network}) + "&wallet=desk";
+    return to_text(
+               light::Link{.server = link.server, .network = link.network, .epoch = link.epoch}) +
+           "&wallet=desk";
 }
 
 bool WalletServer::is_plain_used() const { return was_plain_used_ || service_->is_used_directly(); }

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Members by name, refunds, and the addresses of vouchers, in a club with its own money (docs/club.md)."""
+"""Members by name, refunds, and the addresses of vouchers, in a club with its own money (docs/club-commands.md)."""
 import os
 import sys
 import unittest

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""A club's register, accounts, report and handover, by the commands of docs/club.md. club_years_test.cpp has many more lives."""
+"""A club's register, accounts, report and handover, by docs/club-commands.md. club_years_test.cpp has many more lives."""
 import os
 import re
 import shutil

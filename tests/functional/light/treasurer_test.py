@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Tables, vouchers and statements (docs/club.md)."""
+"""Tables, vouchers and statements (docs/club-commands.md)."""
 import csv
 import json
 import os

@@ -15,7 +15,7 @@ const byDrink = (signs: Desk["signs"]): Desk["signs"] => [...signs].sort((one, o
 export function BarPage({ desk: { bar, signs } }: DeskProps): ReactNode {
   const { unit } = useUnit();
   return (
-    <Page title={bar?.name || t("The bar")}>
+    <Page title={(bar?.name ?? "") || t("The bar")}>
       {bar ? (
         <p>{rich("The bar's card has <b>{amount} {unit}</b>. Each phone that scans its secret code shows the till.", { amount: <Money amount={bar.balance} />, unit })}</p>
       ) : (

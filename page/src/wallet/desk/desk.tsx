@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
-import { go, home, type Screen } from "../navigation";
+import { go, home, type Screen, openNewDesk } from "../navigation";
 import { Alert, Code, Form, Link, Page, Password, verbatim, type Typed } from "../parts";
 import type { Opened, View } from "../protocol";
 import { newPassword, NewPassword } from "../screens/start";
@@ -25,8 +25,8 @@ import { ReportPage } from "./report";
 /** Gives the screen for the link that has opened the desk. */
 export function screenAtDesk({ address }: Opened, link: string): Screen {
   const code = /[#&]successor=(\w+)/.exec(link)?.[1];
-  if (code) return { name: "form", kind: "handOver", code };
-  return address ? { name: "scanned", address } : home;
+  if (address) return { name: "scanned", address };
+  return code ? { name: "form", kind: "handOver", code } : home;
 }
 
 export function DeskStart({ opened: { name }, isSuccessor }: { opened: Opened; isSuccessor: boolean }): ReactNode {
@@ -34,23 +34,24 @@ export function DeskStart({ opened: { name }, isSuccessor }: { opened: Opened; i
     await ask("restore", { words: typed("words"), passphrase: "", gapLimit: 0, password: newPassword(typed) });
     askToKeepStorage();
   };
+  const form = (
+    <Form action={t("Open the desk")} submit={restore}>
+      <p>{t("Type the twelve words that you wrote down when you founded the club or took it over. This browser keeps them under a password that you choose now.")}</p>
+      <label>
+        {t("Your seed phrase, word by word")}
+        <textarea name="words" lang="en" rows={3} required {...verbatim} />
+      </label>
+      <NewPassword />
+    </Form>
+  );
   return (
     <Page title={name} corner={<LanguageMenu />}>
       <h2 className="lead">{t("Treasurer's desk")}</h2>
-      {!isSuccessor && (
-        <Form action={t("Open the desk")} submit={restore}>
-          <p>{t("Type the twelve words that you wrote down when you founded the club or took it over. This browser keeps them under a password that you choose now.")}</p>
-          <label>
-            {t("Your seed phrase, word by word")}
-            <textarea name="words" lang="en" rows={3} required {...verbatim} />
-          </label>
-          <NewPassword />
-        </Form>
-      )}
-      {isSuccessor && <p>{t("The new treasurer needs a new key. She or he now chooses its password, and writes down its twelve words.")}</p>}
+      {isSuccessor ? <p>{t("A new treasurer needs a new key, with its own password and its own twelve words.")}</p> : form}
       <button type="button" className={isSuccessor ? "primary" : ""} onClick={() => go({ name: "create" })}>
         {t("I am to be the new treasurer")}
       </button>
+      {isSuccessor && <details><summary>{t("I have my twelve words already")}</summary>{form}</details>}
       <p className="soft small">
         {rich("These words hold all the club's money. Type them only if {server} is your club's address, and you trust whoever runs that machine.", { server: <Code text={location.host} /> })}
       </p>
@@ -107,6 +108,7 @@ export function OpenDesk({ isUnlocked, ...props }: { screen: Screen; view: View;
         <Password />
       </Form>
       <Forgotten />
+      <Link press={() => openNewDesk(props.opened.network)}>{t("Another treasurer's desk")}</Link>
     </Page>
   );
 }

@@ -4,7 +4,7 @@ import { useState, type ReactNode } from "react";
 import { locale, localAmount, t } from "../../language/language";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
-import { go, newKey, openLink } from "../navigation";
+import { go, newKey, openNewDesk } from "../navigation";
 import { Field, Form, Link, Note, Page, refusal, type Typed } from "../parts";
 import { isDeskSlot, type Opened } from "../protocol";
 import { ask } from "../wallet";
@@ -55,11 +55,10 @@ function Debtors({ desk }: { desk: Desk }): ReactNode {
 }
 
 function Successor({ code, opened: { network, others } }: { code?: string; opened: Opened }): ReactNode {
-  const newDesk = (): void => openLink(`#network=${network}&wallet=desk-${newKey().slice(0, 8)}`);
   return (
     <>
       <p>{t("Your successor opens the desk on another device, taps “I am to be the new treasurer”, and gets a code for you.")}</p>
-      {!code && <Link press={newDesk}>{t("My successor will use this browser")}</Link>}
+      {!code && <Link press={() => openNewDesk(network)}>{t("My successor will use this browser")}</Link>}
       {!code && others.some(({ slot }) => isDeskSlot(slot)) && <p className="soft small">{t("If your successor has made a key here already, Settings leads to that desk.")}</p>}
       <CodeField label={t("Your successor's code")} code={code} />
     </>
@@ -100,7 +99,7 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
         </>
       );
     case "bar":
-      return <><p>{t("The bar needs a blank card of its own, which gets the takings.")}</p>{line(t("The bar's name"), desk.bar?.name || t("The bar"))}{card}</>;
+      return <><p>{t("The bar needs a blank card of its own, which gets the takings.")}</p>{line(t("The bar's name"), (desk.bar?.name ?? "") || t("The bar"))}{card}</>;
     case "price":
       return <>{text ? <input type="hidden" name="text" value={text} /> : line(t("Drink"))}{money(text ? t("Price of {drink} in {unit}", { drink: text, unit }) : t("Price in {unit}", { unit }))}</>;
     case "handOver":

@@ -17,7 +17,7 @@ function Debts({ member: { id, debts } }: { member: Member }): ReactNode {
       {debts.map(({ run, amount }, index) => (
         <li key={index} className="card due">
           <p>{rich("Owes <b>{amount}</b> for {run}", { amount: <Money amount={amount} />, run: <Note text={run} /> })}</p>
-          <Order order={{ kind: "withdraw", members: [id], text: run }} look="plain link">{t("Withdraw")}</Order>
+          <Order order={{ kind: "withdraw", members: [id], text: run }} look="plain link">{t("Cancel these dues")}</Order>
         </li>
       ))}
     </ul>

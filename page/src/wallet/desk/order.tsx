@@ -5,7 +5,7 @@ import { t } from "../../language/language";
 import type { Phrase } from "../../language/phrase";
 import { say } from "../../language/say";
 import { home, replace, replaceIfShown } from "../navigation";
-import { Alert, Code, errorText, Form, Link, Page } from "../parts";
+import { Alert, Code, errorText, Form, Link, Page, Password } from "../parts";
 import type { View } from "../protocol";
 import { Picture } from "../screens/payee";
 import { grouped } from "../screens/print_cards";
@@ -50,16 +50,20 @@ function Done({ order: { kind, members, code }, said, desk }: { order: DeskOrder
   );
 }
 
-function Question({ order, view }: { order: DeskOrder; view: View }): ReactNode {
+function Question({ screen: { order, isSent }, view }: { screen: OrderScreen; view: View }): ReactNode {
   const [failures, setFailures] = useState<string[]>([]);
-  const [isSent, setSent] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  // A scanned link can fill in the successor, so the whole reserve must not move by the taps that add a member.
+  const needsPassword = order.kind === "handOver" && Boolean(order.code);
   const finish = (done: Phrase[], { address }: DeskStep): void => replaceIfShown(order, { name: "order", order: { ...order, code: address }, done });
   const step = useAnswer(() => ask("deskStep", order).then((next) => (next.isDone && finish([], next), next)), `${failures.length}`);
-  const agree = async (agreed: DeskStep): Promise<void> => {
-    setSent(true);
-    await ask("deskOrder", { ...order, head: agreed.head }).then(
+  const agree = async (agreed: DeskStep, password: string): Promise<void> => {
+    if (needsPassword) await ask("openDesk", { password });
+    setBusy(true);
+    replaceIfShown(order, { name: "order", order, isSent: true });
+    await ask("deskOrder", { ...order, head: agreed.head, warnings: agreed.warnings.length }).then(
       () => finish(agreed.says, agreed),
-      (error: unknown) => (setFailures([...failures, errorText(error)]), setSent(false)),
+      (error: unknown) => (setFailures([...failures, errorText(error)]), setBusy(false)),
     );
   };
   const isPending = view.history.some(({ status, isOutgoing }) => status === "waiting" && isOutgoing);
@@ -68,7 +72,7 @@ function Question({ order, view }: { order: DeskOrder; view: View }): ReactNode 
       {failures.length > 0 && failures.at(-1) !== step && <Alert>{failures.at(-1)}</Alert>}
       {typeof step === "string" && <Alert>{step}</Alert>}
       {step && typeof step !== "string" && (
-        <Form action={t("Yes, do it")} submit={() => agree(step)}>
+        <Form action={t("Yes, do it")} submit={(typed) => agree(step, typed("password"))}>
           <section className="card stack">
             <Sentences all={step.says} />
           </section>
@@ -76,15 +80,16 @@ function Question({ order, view }: { order: DeskOrder; view: View }): ReactNode 
           {step.warnings.map((each, index) => (
             <Alert key={index}>{say(each)}</Alert>
           ))}
+          {needsPassword && <Password />}
         </Form>
       )}
       <Problems view={view} isPaying />
       {isPending && <p role="status">{isSent ? t("This is sent, and waits to be final. Do not enter it again.") : t("An earlier payment is not final yet, so the desk waits.")}</p>}
-      {!isSent && <Link press={() => history.back()}>{t("No, go back")}</Link>}
+      {!isBusy && !(isSent && isPending) && <Link press={() => history.back()}>{t("No, go back")}</Link>}
     </Page>
   );
 }
 
-export function OrderPage({ screen: { order, done }, view, desk }: { screen: OrderScreen; view: View; desk: Desk | null }): ReactNode {
-  return done ? <Done order={order} said={done} desk={desk} /> : <Question order={order} view={view} />;
+export function OrderPage({ screen, view, desk }: { screen: OrderScreen; view: View; desk: Desk | null }): ReactNode {
+  return screen.done ? <Done order={screen.order} said={screen.done} desk={desk} /> : <Question screen={screen} view={view} />;
 }

@@ -68,6 +68,8 @@ export interface DeskOrder {
 
 export interface DeskStep {
   isDone: boolean;
+  /** It pays the order's money, so no step may follow it. */
+  isLast: boolean;
   says: Phrase[];
   warnings: Phrase[];
   /** Of the card or the successor; or empty. */
@@ -101,8 +103,8 @@ export interface DeskRequests {
   desk: [{ entries: number; member: string; forPrint: boolean }, Desk];
   /** Says what an order will do, and does nothing. */
   deskStep: [DeskOrder, DeskStep];
-  /** Carries an order out, until all of it is final. */
-  deskOrder: [DeskOrder & { head: string }, null];
+  /** Carries an order out, until all of it is final. It refuses if there are now more `warnings` than the treasurer has read. */
+  deskOrder: [DeskOrder & { head: string; warnings: number }, null];
   cashOut: [{ amount: string; key: string }, CashOut];
   /** In seconds since 1970. */
   report: [{ since?: number; until?: number }, Report];

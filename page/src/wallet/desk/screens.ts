@@ -11,5 +11,5 @@ export type DeskScreen =
   | { name: "scanned"; address: string }
   | { name: "form"; kind: FormKind; member?: string; code?: string; text?: string }
   | { name: "cashOut"; member: string; amount: string; key: string }
-  /** An order that is `done` is never offered again. */
-  | { name: "order"; order: DeskOrder; done?: Phrase[] };
+  /** An order that is `done` is never offered again. One that `isSent` was agreed to, perhaps before a reload. */
+  | { name: "order"; order: DeskOrder; isSent?: boolean; done?: Phrase[] };

@@ -41,15 +41,15 @@ function Move({ link, address, view, isCard }: { link: string; address: string; 
   );
 }
 
-/** Without a `view`, the browser has only a desk. */
-export function AnotherCard({ link, view, isCard }: { link: string; view: View | null; isCard: boolean }): ReactNode {
+/** Without a `view`, the browser has only a desk of the card's club, or else only wallets of another club. */
+export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { link: string; view: View | null; isCard?: boolean; hasDesk?: boolean }): ReactNode {
   const { unit } = useUnit();
   const [card, setCard] = useState<OtherCard | string | null>(view ? null : { kind: "other", address: "" });
   const hasWallet = view !== null;
   useEffect(() => {
     if (hasWallet) ask("otherCard", { link }).then((found) => (found.kind === "same" ? replace(home) : setCard(found)), (error: unknown) => setCard(errorText(error)));
   }, [link, hasWallet]);
-  const stay = <Link press={() => (view ? replace(home) : openLink(`#${/network=\w+/.exec(link)?.[0]}&wallet=desk`))}>{t("Close")}</Link>;
+  const stay = <Link press={() => (view ? replace(home) : openLink(hasDesk ? `#${/network=\w+/.exec(link)?.[0]}&wallet=desk` : "#"))}>{t("Close")}</Link>;
   if (card === null || typeof card === "string")
     return <Page title={t("Card")} corner={stay}>{card ? <Alert>{card}</Alert> : <p className="soft">{t("One moment …")}</p>}</Page>;
   if (card.kind === "bar") {
@@ -66,7 +66,7 @@ export function AnotherCard({ link, view, isCard }: { link: string; view: View |
       {view ? (
         <p>{rich("This phone already has a wallet with <b>{amount} {unit}</b>. It stays here, and Settings leads back to it.", { amount: <Money amount={view.balance.own} />, unit })}</p>
       ) : (
-        <Alert>{t("This is the secret code of a card. The desk needs only its public code.")}</Alert>
+        <Alert>{hasDesk ? t("This is the secret code of a card. The desk needs only its public code.") : t("This card is not of the club whose wallet you have here, whatever its name says.")}</Alert>
       )}
       {view && <Problems view={view} isPaying />}
       {view && isNew && <Move link={link} address={card.address} view={view} isCard={isCard} />}

@@ -2,6 +2,7 @@
 // What a payer sees in place of an address if the club's register vouches for the payee.
 import { useEffect, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { replace } from "../navigation";
 import { errorText, Money, Note } from "../parts";
@@ -34,7 +35,7 @@ function Quantity({ order }: { order: Order }): ReactNode {
   );
 }
 
-export function ClubBill({ payee: { kind, note, run, price }, order, amount, club }: { payee: ClubPayee; order: Order; amount: string; club: string }): ReactNode {
+export function ClubBill({ payee: { kind, note, run, price, isForOther }, order, amount, club }: { payee: ClubPayee; order: Order; amount: string; club: string }): ReactNode {
   const { unit } = useUnit();
   return (
     <section className="card goods">
@@ -48,6 +49,7 @@ export function ClubBill({ payee: { kind, note, run, price }, order, amount, clu
         <Money amount={price || amount} /> <span className="unit">{unit}</span>
       </p>
       {price && <Quantity order={order} />}
+      {isForOther && <p className="warning">{rich("These dues are not charged to this wallet. The link says: {note}", { note: <Note text={order.note} /> })}</p>}
       {kind === "cashOut" && <p>{t("The treasurer gives you this in cash. Pay only while you are at the desk.")}</p>}
     </section>
   );

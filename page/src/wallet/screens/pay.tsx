@@ -200,6 +200,7 @@ export function Confirm({ order, view, limit }: { order: Order; view: View; limi
   return (
     <Page title={club ? club.bar || view.name : t("Check this payment")}>
       {warning && <Alert>{warning}</Alert>}
+      {club && view.club?.role === "bar" && <Alert>{t("You pay with the bar's card, from its takings.")}</Alert>}
       {club && <ClubBill payee={club} order={order} amount={known?.amount ?? order.amount} club={view.name} />}
       {!club && <Who payee={order} known={known?.payee} isTreasurer={order.address === view.club?.treasurer} />}
       {!club && <Bill order={order} quote={known} />}

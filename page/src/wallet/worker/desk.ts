@@ -2,7 +2,7 @@
 // The worker's part of the treasurer's desk. Her seed is only here, and only while the desk is unlocked.
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { Condition, DeskRequests } from "../desk/protocol";
+import type { Condition, DeskRequests, DeskStep } from "../desk/protocol";
 import type { Keeper } from "./keeper";
 import { toHex } from "./module";
 import { post } from "./post";
@@ -46,17 +46,26 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
       return desk;
     },
     deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(true) }),
-    async deskOrder(order) {
-      const agreed = { ...order, ...unlocked(true), isAgreed: true };
-      for (let left = stepsMax; left > 0; left -= 1) {
-        const step = await keeper.act(() => keeper.ask("deskStep", agreed), { needsServer: true });
+    // It signs nothing while the desk is locked, and never repeats a payment that the treasurer has abandoned meanwhile.
+    async deskOrder({ warnings, ...order }) {
+      unlocked(true);
+      let hasPaid = false;
+      for (let count = 0; count < stepsMax; count += 1) {
+        const next = (): DeskStep => {
+          const request = { ...order, ...unlocked(false) };
+          if (count === 0 && keeper.ask("deskStep", request).warnings.length > warnings)
+            throw new ProgramError(phrasedFailure(phrase("the books have changed meanwhile"), phrase("read again what this will do")));
+          return keeper.ask("deskStep", { ...request, isAgreed: !hasPaid });
+        };
+        const step = await keeper.act(next, { needsServer: true });
         if (step.isDone) return null;
-        agreed.head = step.head;
+        if (hasPaid) break;
+        [order.head, hasPaid] = [step.head, step.isLast];
       }
       throw new ProgramError(phrasedFailure(phrase("this is not finished yet"), phrase("try again")));
     },
     cashOut: async (request) => keeper.askSettled("cashOut", { ...request, ...(await inviting(true)), ...unlocked(false) }),
-    report: async (request) => keeper.askSettled("report", { ...request, ...unlocked(true) }),
+    report: async (request) => keeper.askSettled("report", { ...request, ...unlocked(false) }),
     async status() {
       const challenge = toHex(await askStatus(""));
       const reply = await askStatus(await keeper.step(() => keeper.ask("challenge", { challenge, ...unlocked(false) })));

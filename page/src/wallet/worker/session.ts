@@ -164,8 +164,9 @@ export async function openSession(module: Module, { link: text, choice }: Reques
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  // A card opens without a question only in a browser that has no wallet of the club.
-  if (slot === link.cardId && !keeper.record && (choice || others.length === 0)) {
+  // A card opens without a question only in a browser that has no wallet of the club or of this page. Otherwise a sticker
+  // could hide the owner's wallet behind one of a stranger's network.
+  if (slot === link.cardId && !keeper.record && (choice || (others.length === 0 && records.every(({ page }) => page !== link.server)))) {
     const request = await joining();
     const changes = { card: link.card, areWordsWritten: true, ...(choice?.isChosen === false && { chosenAt: 0 }) };
     await keeper.act(() => keeper.record ?? module.ask("card", request), { changes });

@@ -49,13 +49,13 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
             !agreed)
             return agreed;
     const auto statement = wallet.statement();
-    const Amount paid = statement ? treasury.paid_by_others(*address, *statement) : Amount{};
-    if (paid == Amount{}) return {};
-    const Amount rest = checked_subtract(payee.requested, paid).value_or(Amount{});
-    if (amount_from_text(payee.amount).value_or(payee.requested) > rest) {
+    const Cents paid = statement ? treasury.paid_by_others(*address, *statement) : 0;
+    if (paid == 0) return {};
+    const Amount rest = amount_of(cents_of(payee.requested) - paid);
+    if (paid > 0 && amount_from_text(payee.amount).value_or(payee.requested) > rest) {
         return unexpected{input_error(
             fmt::format("{} of these dues was paid from another wallet, by another link or in cash",
-                        (*club)->money(paid)),
+                        (*club)->money(amount_of(paid))),
             rest == Amount{} ? "nothing is left to pay"
                              : fmt::format("name at most {} as the amount", to_text(rest)))};
     }

@@ -43,8 +43,8 @@ ClubPayment payment_of_dues(const Treasury& treasury, const Address& payee,
     ClubPayment dues{.kind = ClubPayment::Kind::dues, .note = charge.note, .run = charge.run};
     for (const auto& [request, debt] : account.debts) {
         if (request.topic != payee.topic) continue;
-        const Cents requested = cents_of(debt) + cents_of(request.received) -
-                                cents_of(treasury.paid_by_others(payee, statement));
+        const Cents requested =
+            cents_of(debt) + cents_of(request.received) - treasury.paid_by_others(payee, statement);
         dues.requested = amount_of(requested);
         dues.amount = std::min(debt, amount_of(requested - cents_of(wallet.paid_to(payee).sum)));
     }
@@ -57,8 +57,12 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
                                  std::uint32_t quantity, const UserWallet& wallet,
                                  const std::function<WalletStatement()>& statement) {
     const Register& book = treasury.book();
-    if (const auto sign = book.signs.find(payee); sign != book.signs.end())
-        return payment_of_sign(book, sign->second, amount, quantity);
+    const PublicKeyHash& own = treasury.books().club.own;
+    if (const auto sign = book.signs.find(payee); sign != book.signs.end()) {
+        if (payee.owner != own) return payment_of_sign(book, sign->second, amount, quantity);
+        return unexpected{input_error(phrase("this wallet is the bar's, and cannot buy there"),
+                                      phrase("scan your own card first"))};
+    }
     if (payee.owner == book.treasurer() && is_kind(payee.topic, TopicKind::cash_out))
         return ClubPayment{.kind = ClubPayment::Kind::cash_out, .amount = amount};
     const auto charge = book.charges.find(payee.topic);
@@ -70,6 +74,9 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
     ClubPayment dues = payment_of_dues(
         treasury, payee, treasury.account_of(charge->second.line.member), wallet, statement());
     dues.amount = std::min(dues.amount, amount);
+    const auto payer = book.member_at.find(own);
+    dues.is_for_other =
+        payer == book.member_at.end() || payer->second != charge->second.line.member;
     return dues;
 }
 

@@ -14,17 +14,18 @@ struct ClubPayment {
     enum class Kind : std::uint8_t { other, sign, dues, cash_out };
 
     Kind kind{};
-    Amount amount{};     ///< what to pay. For dues it is at most what is owed, and may be 0
-    Amount requested{};  ///< of dues; see SendOrder::requested
-    Amount price{};      ///< of a sign; 0 if the payer chooses
-    std::string bar{};   ///< the name of a sign's bar; empty for the club itself
-    std::string note{};  ///< the drink, or what the dues are for
-    std::string run{};   ///< of dues
+    Amount amount{};            ///< what to pay. For dues it is at most what is owed, and may be 0
+    Amount requested{};         ///< of dues; see SendOrder::requested
+    Amount price{};             ///< of a sign; 0 if the payer chooses
+    std::string bar{};          ///< the name of a sign's bar; empty for the club itself
+    std::string note{};         ///< the drink, or what the dues are for
+    std::string run{};          ///< of dues
+    bool is_for_other = false;  ///< the dues are charged to another member than this wallet's
 };
 
-/// Judges the payment of an address. It refuses a sign or a charge that is withdrawn. For dues, the
-/// books must have BooksScope::office, and be at the tip of the wallet's statement; the wallet's
-/// pending payments count as paid.
+/// Judges the payment of an address. It refuses a sign or a charge that is withdrawn, and the
+/// wallet's own sign. For dues, the books must have BooksScope::office, and be at the tip of the
+/// wallet's statement; the wallet's pending payments count as paid.
 [[nodiscard]] Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
                                                Amount amount, std::uint32_t quantity,
                                                const UserWallet& wallet,

@@ -69,7 +69,7 @@ private:
         if (!change) return unexpected{change.error()};
         if (change->records.empty()) return DeskStep{};
         if (order_.head.value_or(book_.head) != book_.head)
-            return refusal(phrase("the register has changed meanwhile"),
+            return refusal(phrase("the books have changed meanwhile"),
                            phrase("read again what this will do"));
         return pay(treasury_.entry_of(change->records), DeskStep::Kind::enter);
     }
@@ -234,25 +234,31 @@ private:
         return enter(treasury_.note_cash(order_.amount, member_, order_.text, order_.key));
     }
 
+    // One member's withdrawn or reduced dues must not refuse the run: under another name, everybody
+    // would owe it again.
     Step charge_dues() {
         if (auto plain = check_text(); !plain) return unexpected{plain.error()};
         std::vector<KnownRequest> known;
         for (const RequestReport& each : treasury_.requests())
-            known.push_back(
-                {each.note, each.request.amount, each.request.time, each.received > Amount{}});
+            known.push_back({each.note, amount_, each.request.time, each.received > Amount{}});
         std::vector<Due> dues;
         for (const KnownMember* each : people_) dues.push_back({{}, each->shown(), amount_});
         const RunTerms run{order_.text};
         const auto plan = plan_dues(dues, known, desk_dues_note, run, facts_.run);
-        const auto is_withdrawn = [&](const std::optional<std::size_t>& kept) {
-            return kept && treasury_.requests()[*kept].state == RequestState::withdrawn;
+        const auto differs = [&](const std::optional<std::size_t>& kept) {
+            return kept && (treasury_.requests()[*kept].state == RequestState::withdrawn ||
+                            treasury_.requests()[*kept].request.amount != amount_);
         };
-        if (!plan || std::ranges::any_of(plan->kept, is_withdrawn))
+        if (!plan || std::ranges::all_of(plan->kept, differs))
             return refusal(
                 phrase("dues called {text} were withdrawn, had another amount, or are long past"),
                 phrase("choose another name"));
         std::vector<RequestReport> requests;
         for (std::size_t i = 0; i < dues.size(); ++i) {
+            if (differs(plan->kept[i]))
+                warn(
+                    phrase("{other} is left out: these dues were withdrawn, or had another amount.",
+                           {{"other", dues[i].member}}));
             if (plan->kept[i]) continue;
             const RequestTerms terms = treasury_.dues_of(dues[i], desk_dues_note, run);
             requests.push_back({.owner = book_.treasurer(),

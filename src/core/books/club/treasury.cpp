@@ -236,7 +236,7 @@ RequestTerms Treasury::dues_of(const Due& due, const std::string& note, const Ru
     return terms;
 }
 
-Amount Treasury::paid_by_others(const Address& request, const WalletStatement& statement) const {
+Cents Treasury::paid_by_others(const Address& request, const WalletStatement& statement) const {
     const auto takings = books_.requests.find(request.topic);
     if (!book().is_office(request.owner) || !book().charges.contains(request.topic) ||
         takings == books_.requests.end())
@@ -251,7 +251,7 @@ Amount Treasury::paid_by_others(const Address& request, const WalletStatement& s
         }
         if (!row.is_outgoing && refunds.contains(row.address)) paid += cents_of(row.amount);
     }
-    return amount_of(paid);
+    return paid;
 }
 
 WalletStatement Treasury::with_history(const WalletStatement& statement) const {

@@ -140,9 +140,10 @@ public:
     [[nodiscard]] RequestTerms dues_of(const Due& due, const std::string& note,
                                        const RunTerms& run) const;
     /// Returns what others than this wallet have paid of the dues that an address asks for: another
-    /// wallet of the member, anybody else, or cash. That includes payments to former treasurers.
-    [[nodiscard]] Amount paid_by_others(const Address& request,
-                                        const WalletStatement& statement) const;
+    /// wallet of the member, anybody else, or cash. That includes payments to former treasurers. It
+    /// is negative if a payment of this wallet was refunded to another one.
+    [[nodiscard]] Cents paid_by_others(const Address& request,
+                                       const WalletStatement& statement) const;
 
     /// Returns the wallet's statement after the rows of the other treasurers, if it is the
     /// treasurer's. Vouchers have their members' present names.

@@ -21,11 +21,12 @@ struct Intent {
         cash_out,
         sale,
         refund,
+        price,
         handover
     };
     Kind kind{};
     std::size_t person = 0;
-    std::string text{};  ///< her name, a run, or an idempotency key
+    std::string text{};  ///< her name, a run, a drink, or an idempotency key
     Cents amount = 0;
     std::size_t wallet = 0;  ///< that is named or paid. Wallets are numbered as they are made
     PaymentTopic topic{};    ///< of dues
@@ -50,6 +51,7 @@ struct ClubModel {
     std::map<PaymentTopic, Charge> charges{};
     std::map<PaymentTopic, Cents> paid{};
     std::map<TransactionId, Sale> sales{};
+    std::map<std::string, std::vector<Cents>> prices{};  ///< of each drink; the present one is last
     std::map<Intent::Kind, Cents> sums{};
     std::string breach{};
 
@@ -61,6 +63,7 @@ struct ClubModel {
         if (intent.kind == handover) treasurers.push_back(intent.wallet);
         if (intent.kind == charge)
             charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
+        if (intent.kind == price) prices[intent.text].push_back(intent.amount);
         if (intent.kind == cash) paid[intent.topic] += intent.amount;
         if (intent.kind == sale || intent.kind == dues) sales[id] = {intent};
         if (intent.kind == refund || intent.kind == cash_out) late_.push_back(intent);

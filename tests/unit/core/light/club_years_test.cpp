@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club lives for years. Members come, are renamed, and lose wallets. The treasurer has two
 // devices, restores them from her seed phrase and from old backups, crashes between steps, and
-// hands over. Payments are delayed, undone, and brought back in any order. The books must agree
-// with a plain model of people and debts, and nothing is paid twice or to a replaced wallet.
+// hands over. She uses the terminal and the desk, and members use cards. Payments are delayed,
+// undone, and brought back in any order. The books must agree with a plain model of people and
+// debts, and nothing is paid twice or to a replaced wallet.
 #include <gtest/gtest.h>
 
 #include "tests/seeds.hpp"
-#include "tests/unit/core/light/club_audit.hpp"
+#include "tests/unit/core/light/card_years.hpp"
 
 namespace bezant::test {
 namespace {
@@ -14,11 +15,9 @@ namespace {
 /// What 0.3.0 did, and the generator must find.
 enum class OldFault : std::uint8_t { none, dues_by_name, payee_by_label, vouchers_by_notes };
 
-class ClubYears {
-    using Kind = Intent::Kind;
-
+class ClubYears : public CardYears {
 public:
-    ClubYears(std::uint64_t seed, OldFault fault) : random_(seed), fault_(fault) {}
+    ClubYears(std::uint64_t seed, OldFault fault) : CardYears(seed), fault_(fault) {}
 
     /// Returns the first breach, and then the story; or nothing.
     std::string live(int steps) {
@@ -26,15 +25,18 @@ public:
         std::vector<RegisterRecord> records =
             first.treasury->name_bar({club_keys(bar_wallet).owner, "The bar"}, {}).value().records;
         chain_.confirm(first.sign(first.treasury->entry_of(records)).value());
-        constexpr std::array actions{
-            &ClubYears::admit,     &ClubYears::admit,       &ClubYears::redeem,
-            &ClubYears::redeem,    &ClubYears::give_wallet, &ClubYears::give_wallet,
-            &ClubYears::rename,    &ClubYears::charge,      &ClubYears::pay_dues,
-            &ClubYears::pay_dues,  &ClubYears::pay_cash,    &ClubYears::pay_table,
-            &ClubYears::pay_table, &ClubYears::top_up,      &ClubYears::buy,
-            &ClubYears::refund,    &ClubYears::refund,      &ClubYears::restore,
-            &ClubYears::hand_over, &ClubYears::forge,       &ClubYears::undo,
-            &ClubYears::bring_back};
+        constexpr auto actions = std::to_array<void (ClubYears::*)()>(
+            {&ClubYears::admit,        &ClubYears::admit,       &ClubYears::redeem,
+             &ClubYears::redeem,       &ClubYears::give_wallet, &ClubYears::give_wallet,
+             &ClubYears::rename,       &ClubYears::charge,      &ClubYears::pay_dues,
+             &ClubYears::pay_dues,     &ClubYears::pay_cash,    &ClubYears::pay_table,
+             &ClubYears::pay_table,    &ClubYears::top_up,      &ClubYears::buy,
+             &ClubYears::refund,       &ClubYears::refund,      &ClubYears::restore,
+             &ClubYears::hand_over,    &ClubYears::forge,       &ClubYears::undo,
+             &ClubYears::bring_back,   &ClubYears::give_order,  &ClubYears::give_order,
+             &ClubYears::give_order,   &ClubYears::set_price,   &ClubYears::repeat_order,
+             &ClubYears::repeat_order, &ClubYears::scan_sign,   &ClubYears::scan_sign,
+             &ClubYears::tap_dues});
         for (int step = 1; step <= steps && breach_.empty(); ++step) {
             const std::size_t action = people_.empty() ? 0 : random_.index_below(actions.size());
             story_ += fmt::format("{}@{} ", action, chain_.height());
@@ -44,72 +46,7 @@ public:
         return breach_.empty() ? "" : breach_ + '\n' + story_;
     }
 
-    std::set<std::string> seen;
-
 private:
-    struct Member {
-        std::string first_name;
-        std::size_t wallet = 0;  ///< that she has now
-    };
-
-    void expect(bool holds, const std::string& breach) {
-        if (!holds && breach_.empty()) breach_ = breach;
-    }
-
-    void recount() {
-        model_ = {};
-        for (const ChainPayment& each : chain_.payments)
-            for (const Intent& intent : intents_[each.id]) model_.add(each.id, intent);
-        model_.close();
-        expect(model_.breach.empty(), model_.breach);
-    }
-
-    /// Some payments stay on their way, and their device crashes. Returns whether it is confirmed.
-    bool submit(const std::optional<Transaction>& payment, std::vector<Intent> intents) {
-        if (!payment) return false;
-        intents_[transaction_id(*payment)] = std::move(intents);
-        if (random_.chance(1, 10)) {
-            on_their_way_.push_back(*payment);
-            return false;
-        }
-        expect(chain_.confirm(*payment), "the ledger refuses a new payment");
-        recount();
-        return true;
-    }
-
-    bool enter(ClubSitting& at, RegisterChange change, std::vector<Intent> intents) {
-        return change.records.empty() ||
-               submit(at.sign(at.treasury->entry_of(change.records)), std::move(intents));
-    }
-
-    ClubDevice& device_of(std::size_t wallet) {
-        return devices_.try_emplace({wallet, random_.below(2)}, ClubDevice{wallet}).first->second;
-    }
-
-    ClubSitting treasurer() { return {chain_, device_of(model_.treasurers.back())}; }
-
-    /// Returns one of the register's members, as the model has them.
-    std::optional<std::size_t> some_member() {
-        if (model_.names.empty()) return std::nullopt;
-        return std::next(model_.names.begin(),
-                         static_cast<std::ptrdiff_t>(random_.below(model_.names.size())))
-            ->first;
-    }
-
-    /// Returns a text as somebody may type it.
-    std::string typed(const std::string& text) {
-        return std::array{text, folded(text), decomposed(text), "\u200e" + text}.at(
-            random_.below(4));
-    }
-
-    std::string name_of(std::size_t person) const {
-        return model_.names.contains(person) ? model_.names.at(person) : people_[person].first_name;
-    }
-
-    std::string text_of(const Address& address) const {
-        return address_of(address, chain_.parameters().address_prefix);
-    }
-
     /// She repeats the list of all members, often with a new one.
     void admit() {
         if (people_.size() < 2 || (people_.size() < 8 && random_.chance(2, 3)))
@@ -183,10 +120,6 @@ private:
               {{Kind::name, *person, name}});
     }
 
-    std::string some_run() {
-        return fmt::format("Май {}", chain_.height() / 30 + random_.below(2));
-    }
-
     void charge() {
         ClubSitting at = treasurer();
         const Treasury& treasury = *at.treasury;
@@ -230,7 +163,7 @@ private:
         ClubSitting at{chain_, device_of(people_[due.person].wallet)};
         const Address link{club_keys(payee).owner, topic};
         const Cents amount = random_.chance(1, 2) ? 250 : 500;
-        const Cents rest = 500 - cents_of(at.treasury->paid_by_others(link, at.statement));
+        const Cents rest = 500 - at.treasury->paid_by_others(link, at.statement);
         if (amount > rest) return;
         SendOrder order{.outputs = {},
                         .fee = {},
@@ -415,32 +348,23 @@ private:
         ClubAudit audit{chain_, model_};
         audit.compare_with(treasurer().treasury->book());
         expect(audit.breach.empty(), audit.breach);
+        audit_phones();
         if (model_.treasurers.size() > 1 && !model_.charges.empty()) seen.insert("successor");
     }
 
-    Random random_;
     OldFault fault_;
-    PlainClub chain_;
-    ClubModel model_;
-    std::vector<Member> people_;
-    std::size_t wallets_ = bar_wallet;
-    std::map<std::pair<std::size_t, std::uint64_t>, ClubDevice> devices_;
-    std::map<std::size_t, ClubDevice> backups_;
-    std::map<TransactionId, std::vector<Intent>> intents_;
-    std::vector<Transaction> on_their_way_;
-    std::string story_;
-    std::string breach_;
 };
 
 TEST(ClubYears, TheBooksAgreeWithAPlainModel) {
     std::set<std::string> seen;
     for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(seeds_to_try(30), 8); ++seed) {
         ClubYears club{seed, OldFault::none};
-        ASSERT_EQ(club.live(140), "") << "seed " << seed;
+        ASSERT_EQ(club.live(180), "") << "seed " << seed;
         seen.merge(club.seen);
     }
-    EXPECT_EQ(seen, (std::set<std::string>{"came back", "forged", "instalment", "rest of a run",
-                                           "second refund", "successor"}));
+    EXPECT_EQ(seen, (std::set<std::string>{"came back", "done before", "forged", "instalment",
+                                           "old sign", "stale order", "tapped dues",
+                                           "rest of a run", "second refund", "successor"}));
 }
 
 TEST(ClubYears, TheGeneratorFindsTheFaultsOf030) {
@@ -449,7 +373,7 @@ TEST(ClubYears, TheGeneratorFindsTheFaultsOf030) {
                                         {OldFault::vouchers_by_notes, "a voucher twice"}}) {
         bool is_found = false;
         for (std::uint64_t seed = 0; seed < 30 && !is_found; ++seed)
-            is_found = ClubYears{seed, fault}.live(140).starts_with(breach);
+            is_found = ClubYears{seed, fault}.live(180).starts_with(breach);
         EXPECT_TRUE(is_found) << breach;
     }
 }

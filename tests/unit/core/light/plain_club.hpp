@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/books/club/till.hpp"
 #include "core/books/club/treasury.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "tests/unit/core/keys/wallets.hpp"
@@ -196,6 +197,10 @@ public:
         book.inherit(cache.keys.vouchers);
         book.read(rows).value();
         return book;
+    }
+
+    [[nodiscard]] Till till() const {
+        return till_of(*books_, keys.keyring, device.records, treasury->book().signs, {}, 100);
     }
 
     ClubDevice& device;

@@ -188,7 +188,7 @@ public:
     explicit PhoneDevice(WalletHost& host) : Device(host) {
         Bytes parts;
         Encoder out{parts};
-        for (const Bytes& part : {encoded(host.file()), encoded(first_state()), Bytes{}}) {
+        for (const Bytes& part : {encoded(host.file()), encoded(first_state()), Bytes{}, Bytes{}}) {
             out.u32(static_cast<std::uint32_t>(part.size()));
             out.raw(part);
         }
