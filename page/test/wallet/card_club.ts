@@ -2,7 +2,7 @@
 // A club with cards, as docs/club.md describes it. After the founding, only browsers act.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { violationsIn } from "../axe";
@@ -130,11 +130,14 @@ export class CardClub {
     if (kind === "moving clock") club.letClockMove();
     founder.port = await freePort();
     const url = kind === "https" ? `https://${host}:${await freePort()}` : `http://${host}:${founder.port}`;
-    await founder.runClub([...commandOfManual("club chess", "start-network"), "--name", "Chess Club", "--unit", "Pawn"], kind === "https" ? "127.0.0.1" : "0.0.0.0", "--wallets-url", url);
     if (kind === "https") {
-      const caddy = startCaddy(founder, new URL(url).host);
+      const caddy = startCaddy({ folder: founder.folder, server: `http://127.0.0.1:${founder.port}` }, new URL(url).host);
       context.after(() => caddy.kill("SIGKILL"));
+      // The node tries its own address, so it must trust this Caddy.
+      const authority = (founder.place.env.SSL_CERT_FILE = join(founder.folder, ".local/share/caddy/pki/authorities/local/root.crt"));
+      await eventually(() => assert.ok(existsSync(authority)));
     }
+    await founder.runClub([...commandOfManual("club chess", "start-network"), "--name", "Chess Club", "--unit", "Pawn"], kind === "https" ? "127.0.0.1" : "0.0.0.0", "--wallets-url", url);
     club.treasurer = await club.newDesk("desk");
     const { at } = club.treasurer;
     await eventually(() => at.open(founder.desk));
@@ -159,7 +162,8 @@ export class CardClub {
   }
 
   private async phoneIn(browser: Browser, name: string, options: BrowserContextOptions): Promise<ChromiumPhone> {
-    const context = await browser.newContext({ ...phoneSize, ignoreHTTPSErrors: true, ...options });
+    // Chromium takes no service worker from a certificate that it only ignores. installed.test.ts has one.
+    const context = await browser.newContext({ ...phoneSize, ignoreHTTPSErrors: true, serviceWorkers: "block", ...options });
     // Playwright's own clock does not reach a worker.
     if (this.hasMovingClock) {
       await context.route(/(wallet|worker)\.js/, async (route) => {

@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { savePicture } from "../browser/png";
 import { buy, CardClub } from "./card_club";
 
-const viewport = { width: 340, height: 660 };
+const viewport = { width: 380, height: 680 };
 const ends: (() => unknown)[] = [];
 const shotOf = async (part: Page | Locator): Promise<string> => `<img src="data:image/png;base64,${(await part.screenshot()).toString("base64")}">`;
 try {
@@ -13,7 +13,7 @@ try {
   const desk = treasurer.at;
   const save = async (name: string, shots: string[], size = { ...viewport, width: 3 * viewport.width + 12 }): Promise<void> => {
     const all = await club.browser.newPage({ viewport: size });
-    await all.setContent(`<body style="display: flex; align-items: start; gap: 6px; margin: 0; background: #16202c">${shots.join("").replaceAll("<img", `<img style="height: ${size.height}px"`)}`);
+    await all.setContent(`<body style="display: flex; align-items: start; gap: 6px; margin: 0; background: ${shots.length > 1 ? "#16202c" : "white"}">${shots.join("").replaceAll("<img", `<img style="height: ${size.height}px"`)}`);
     await savePicture(all, `../docs/${name}.png`);
   };
   await desk.page.setViewportSize(viewport);
