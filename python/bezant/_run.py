@@ -71,6 +71,11 @@ class Run:
         return self._table("messages")
 
     @property
+    def votes(self) -> pandas.DataFrame:
+        """A row for each vote: its time, signer, kind, height, round and block. It needs two or more signers."""
+        return self._table("votes")
+
+    @property
     def arrivals(self) -> pandas.DataFrame:
         """When and from which peer each participant first got each block and payment. It needs `messages=True`."""
         return self._table("arrivals")
@@ -98,6 +103,8 @@ class Run:
     def _need_of(self, table: str) -> str:
         if self._texts and "payments.csv" not in self._texts and table != "arrivals":
             return 'it needs model = "ledger"'
+        if self._texts and table == "votes":
+            return "it needs two or more signers"
         return "simulate with messages=True" if table in ("messages", "arrivals") else "simulate with tables=True"
 
     @property

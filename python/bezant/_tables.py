@@ -13,7 +13,8 @@ _TRUTHS = ("main_chain", "valid", "attacker", "undone")
 _FRACTIONS = ("difficulty", "hash_share", "revenue_share", "revenue_per_hour")
 # Whole numbers that may be missing. pandas would read them as floats, which have too few digits for amounts.
 _WITH_GAPS = {
-    "blocks": ("parent", "published_us"),
+    "blocks": ("parent", "published_us", "round", "proposer"),
+    "votes": ("block",),
     "payments": ("payer", "payee", "amount", "fee", "made_us", "block", "height", "confirmation_us", "finality_us"),
     "arrivals": ("block",),
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/ledger/codec.hpp"
+#include "core/participant/keeping.hpp"
 #include "node/record/record_fields.hpp"
 #include "system/files.hpp"
 
@@ -17,36 +18,6 @@ namespace {
 constexpr std::uint32_t pool_file_version = 1;
 constexpr std::size_t pool_file_bytes_max = 2 * MempoolLimits{}.bytes_max;
 constexpr std::size_t verified_together = 256;
-
-/// Returns the payments of the pool, each after those whose coins it spends.
-std::vector<TransactionIndex> parents_first(const Mempool& pool, const Archive& archive) {
-    std::vector<TransactionIndex> ordered;
-    IndexSet listed;
-    std::vector<TransactionIndex> waiting;
-    for (const TransactionIndex payment : pool.payments()) waiting.push_back(payment);
-    while (!waiting.empty()) {
-        const TransactionIndex payment = waiting.back();
-        const std::size_t before = waiting.size();
-        if (!listed.contains(payment.value)) {
-            for (const Input& input : archive.transactions()[payment].transaction.inputs) {
-                const auto parent = pool.find(input.previous.transaction);
-                if (parent && !listed.contains(parent->value)) waiting.push_back(*parent);
-            }
-        }
-        if (waiting.size() > before) continue;
-        if (listed.insert(payment.value)) ordered.push_back(payment);
-        waiting.pop_back();
-    }
-    return ordered;
-}
-
-/// A payment that would be refused is not submitted, because the pool would keep an orphan.
-void submit_if_valid(Driver& driver, Transaction payment) {
-    const TransactionIndex index = driver.add_transaction(std::move(payment));
-    const Participant& participant = driver.participant();
-    if (participant.mempool().consider(index, participant.chain().tip()))
-        driver.handle(PaymentSubmitted{index});
-}
 
 }  // namespace
 
@@ -71,7 +42,11 @@ Result<std::size_t> KeptPool::restore(const std::function<bool(const Transaction
     for (std::span<Transaction> rest{payments}; !rest.empty();) {
         const auto some = rest.first(std::min(rest.size(), verified_together));
         driver_.verify_together(some);
-        for (Transaction& payment : some) submit_if_valid(driver_, std::move(payment));
+        for (Transaction& payment : some) {
+            const TransactionIndex index = driver_.add_transaction(std::move(payment));
+            if (is_restorable(driver_.participant(), index))
+                driver_.handle(PaymentSubmitted{index});
+        }
         rest = rest.subspan(some.size());
     }
     return driver_.participant().mempool().size();
@@ -98,7 +73,7 @@ void KeptPool::expire(Time now) {
 Result<void> KeptPool::save(Time now) {
     note_payments(now);
     const Archive& archive = driver_.archive();
-    const auto payments = parents_first(driver_.participant().mempool(), archive);
+    const auto payments = parents_first(driver_.participant().mempool().payments(), archive);
     Bytes bytes;
     Encoder out{bytes};
     out.u32(pool_file_version);

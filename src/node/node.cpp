@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "core/participant/keeping.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "node/key_file.hpp"
 #include "system/entropy.hpp"
@@ -17,7 +18,6 @@ namespace bezant::node {
 
 namespace {
 
-constexpr Duration tidy_interval = seconds(900);
 constexpr std::string_view closed_by_operator = "closed by the operator";
 constexpr std::size_t default_outbound_slots = 8;
 constexpr std::size_t default_inbound_slots = 117;
@@ -55,9 +55,6 @@ bool has_little_room(const std::filesystem::path& path) {
     const std::filesystem::space_info space = std::filesystem::space(path, unknown);
     return !unknown && space.available < std::min(room_min, space.capacity / 20);
 }
-
-/// Whether the book is saved whenever its `book_progress` changes.
-bool is_small(const AddressBook& book) { return book.size() <= addresses_per_message_max; }
 
 /// Returns a number that grows when an address is learned, and when one first answers.
 std::size_t book_progress(const AddressBook& book) { return book.size() + book.tried_count(); }
@@ -319,11 +316,12 @@ void Node::ban(const Host& host, Duration length) {
 bool Node::lift_ban(const Host& host) { return bans_.lift(host); }
 
 void Node::tidy_up_later() {
-    tidying_.expires_after(real(tidy_interval));
+    tidying_.expires_after(real(saving_interval));
     tidying_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive) return;
         // An idle signed network writes nothing.
-        if (participant().signed_chain() == nullptr || !is_small(participant().addresses()))
+        if (participant().signed_chain() == nullptr ||
+            !is_saved_as_it_grows(participant().addresses()))
             driver_->save_addresses();
         pool_->expire(now());
         save_pool();
@@ -346,7 +344,8 @@ void Node::watch_later() {
             log_.note_signers(summary_of_signers(*chain));
         if (wallet_) wallet_->watch();
         const std::size_t known = book_progress(unflushed.addresses());
-        if (is_small(unflushed.addresses()) && std::exchange(saved_addresses_, known) != known)
+        if (is_saved_as_it_grows(unflushed.addresses()) &&
+            std::exchange(saved_addresses_, known) != known)
             driver_->save_addresses();
         watch_later();
     });

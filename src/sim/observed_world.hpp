@@ -32,6 +32,9 @@ struct BlockHistory {
     Duration nine_tenths{};
     /// When it was first final at an honest participant (Summary::Finality).
     std::optional<Time> final_at{};
+    /// The last round in which signers proposed it before that, and by whom. Empty without rounds.
+    std::optional<std::uint32_t> round{};
+    std::optional<ParticipantId> proposer{};
 
     /// When its miner published it, or found it if it is still secret.
     [[nodiscard]] Time published_at() const { return mined + published.value_or(Duration{}); }

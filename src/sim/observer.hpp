@@ -15,6 +15,9 @@ class ObservedWorld;
 /// The number of a participant in the world, and of its node in the topology.
 using ParticipantId = std::uint32_t;
 
+/// The sender of a payment that a participant has kept over a restart (PaymentAccepted).
+inline constexpr PeerId own_disk{UINT32_MAX};
+
 /// Watches a world from outside. The functions are called during the run, in the order of events,
 /// and must not change anything. By default they do nothing.
 class Observer {
@@ -52,6 +55,8 @@ public:
     virtual void mining_stopped(const ObservedWorld&, ParticipantId /*who*/) {}
     /// A participant gave notice of something.
     virtual void noticed(const ObservedWorld&, ParticipantId /*who*/, const Notice&) {}
+    /// A signer has voted in a round.
+    virtual void voted(const ObservedWorld&, ParticipantId /*who*/, const CastVote&) {}
     /// A fault began or ended.
     virtual void fault(const ObservedWorld&, const FaultEvent&) {}
     /// The run is over, whether it succeeded or failed.

@@ -47,6 +47,7 @@ struct NetworkSettings {
     std::optional<Amount> subsidy{};                   ///< of the first block
     std::optional<std::uint32_t> halving_blocks{};
     std::uint32_t signers = 0;  ///< so many of the first participants sign blocks; 0: all mine
+    bool currency = false;      ///< the signed network has the rules of a club's own money
 };
 
 /// Who is connected to whom. Key prefix: topology.
@@ -167,6 +168,7 @@ struct WorkloadSettings {
     /// Participants that neither pay nor are paid. It is no key: a world puts its attackers here.
     std::vector<std::uint32_t> excluded{};
     Duration duration_min{};  ///< stream: `blocks` does not end it before this time
+    Amount amount_unit{1};    ///< all amounts are multiples of it. It is no key; see suit_currency
 };
 
 enum class FaultKind : std::uint8_t {

@@ -210,6 +210,7 @@ struct Summary {
     std::vector<Count> bytes_by_kind;             ///< of the same messages
     std::optional<CompactBlocks> compact_blocks;  ///< if they are in use
     std::uint64_t checker_steps = 0;              ///< checks made; a check that fails ends the run
+    std::vector<Count> votes{};                   ///< signed in rounds, by kind
     std::optional<AttackOutcome> attack;
     std::vector<Deviation> deviations;  ///< from what was asked for, those of the attack included
     /// Whether all miners had their first hash rates all the time, and no link failed.

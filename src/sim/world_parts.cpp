@@ -32,6 +32,7 @@ Scenario prepared(Scenario scenario, Attack* attack, Graph& graph) {
         scenario.workload.excluded = attackers_of(scenario.attack);
     const bool is_signed = scenario.network.signers > 0;
     if (is_signed) drop_mining(scenario);
+    suit_currency(scenario);
     // An attack on miners counts on the coins of the workload that it was given.
     if (!is_signed) allocate_for_workload(scenario);
     if (attack != nullptr) {
@@ -277,6 +278,11 @@ void World::Parts::noticed(ParticipantId who, const Notice& notice, Time at) {
     for (Observer* observer : observers) observer->noticed(self, who, notice);
 }
 
+void World::Parts::voted(ParticipantId who, const CastVote& vote) {
+    measurement.voted(who, vote);
+    for (Observer* observer : observers) observer->voted(self, who, vote);
+}
+
 void World::Parts::happened(const WorldEvent& event) { std::visit(Reaction{*this}, event); }
 
 void World::Parts::round_started(std::uint32_t round) {
@@ -325,6 +331,7 @@ void World::Parts::submit(ParticipantId at, TransactionIndex payment, Duration a
 
 std::uint64_t World::Parts::order(ParticipantId payer, const PublicKeyHash& to, Amount amount,
                                   Amount fee, Duration after) {
+    if (scenario.network.currency) fee = {};
     engine.order(payer, {.order = ++orders, .to = to, .amount = amount, .fee = fee},
                  engine.timeline().now() + after);
     return orders;

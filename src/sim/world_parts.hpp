@@ -79,6 +79,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void mining_started(ParticipantId who, const BlockHeader* header, Time from) override;
     void mining_stopped(ParticipantId who) override;
     void noticed(ParticipantId who, const Notice& notice, Time at) override;
+    void voted(ParticipantId who, const CastVote& vote) override;
     void happened(const WorldEvent& event) override;
 
     // WorkloadHost

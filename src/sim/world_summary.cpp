@@ -38,6 +38,7 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
     summary.rejections = measurement.rejections();
     summary.dropped_peers = measurement.dropped_peers();
     summary.messages = measurement.messages();
+    summary.votes = measurement.votes();
     summary.message_bytes = measurement.message_bytes();
     if (scenario.participant.block_relay == BlockRelay::compact)
         summary.compact_blocks = measurement.compact_blocks();

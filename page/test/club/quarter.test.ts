@@ -106,7 +106,8 @@ class Quarter {
 
   /** Refunds the newest sale with two quick taps. */
   async refund(name: string, drink: Drink): Promise<void> {
-    await this.phone("Bar").press("Give it back", 2);
+    await this.phone("Bar").press("Give it back");
+    await this.phone("Bar").press("Yes, give", 2);
     await this.count(-1, -prices[drink]);
     this.book(name, prices[drink]);
     await this.phone(name).sees(new RegExp(`Refund for The bar: ${drink}\\s+\\+${prices[drink].toFixed(2)}`), "refunded");

@@ -138,12 +138,13 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.order(["Cy", "The card is lost"], {}, /nothing until there is a new card/, "lost");
     await bar.open(founder.invitation);
     await bar.press("Give it back");
+    await bar.press("Yes, give");
     await bar.sees(/The wallet that has paid this is lost/);
     await treasurer.ask(["Cy", "Give a new card"], { "The card's public code": cards[3].code });
     await treasurer.at.sees(/This card is or was that of Cy/);
     await treasurer.order([], { "The card's public code": cards[5].code }, /on the new card/);
     await bar.open(founder.invitation);
-    await bar.press("Give it back", 2);
+    await bar.press("Yes, give", 2);
     await bar.sees(/refunded/, "refunded");
     money.takings -= 1.5;
     await treasurer.order(["Cy", "Pay an expense"], { Amount: "10", "What for": "Lost card" }, /gets 10\.00 Pawn from the club/, "expense");

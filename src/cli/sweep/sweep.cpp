@@ -13,6 +13,7 @@
 #include "cli/common/status_line.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/sweep/sweep_source.hpp"
+#include "core/text/shell_word.hpp"
 #include "core/version/version.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "study/sweep/missing_measures.hpp"
@@ -136,7 +137,10 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
     if (options.json) {
         fmt::print("{}\n", sweep::result_json(plan, result));
     } else {
-        fmt::print("{}\n{}\n", sweep::result_text(output_style(options.colour), plan, result),
+        fmt::print("{}\n{}\n",
+                   sweep::result_text(
+                       output_style(options.colour), plan, result,
+                       shell_word(options.show.empty() ? folder_of(options) : options.show)),
                    closing_line(options, result));
         if (!options.figures.report.empty())
             fmt::print("report written to {}\n", options.figures.report);
@@ -164,7 +168,7 @@ ExitCode assist_first(sweep::MessagePort& port, const Result<sweep::Task>& task)
 }
 
 ExitCode show_sweep(const SweepOptions& options) {
-    const auto stored = sweep::read_results(options.show);
+    const auto stored = sweep::read_results(options.show, options.choice.changes.measures);
     if (!stored) return print_failure(stored.error());
     std::vector<std::string> measures;
     for (const auto& measure : stored->result.results.measures) measures.push_back(measure.name);
@@ -248,7 +252,7 @@ Command add_sweep(CLI::App& program) {
            "Run nothing: print, report or plot the results that any version has written to this "
            "folder")
         ->check(allow_name_of("folder"))
-        ->excludes("plan", "--threads", "--out", "--seeds", "--set", "--grid", "--measure");
+        ->excludes("plan", "--threads", "--out", "--seeds", "--set", "--grid");
     add_figure_flags(*app, options->figures);
     app->add_flag("--json", options->json, "Print only the results, as JSON");
     app->add_flag("--list", options->list, "List the built-in plans");

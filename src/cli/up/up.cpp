@@ -18,6 +18,7 @@
 #include "cli/common/run_opening.hpp"
 #include "cli/common/scenario_flags.hpp"
 #include "cli/up/fleet/fleet.hpp"
+#include "cli/up/fleet/node_clock.hpp"
 #include "cli/up/fleet/rounds.hpp"
 #include "cli/up/live/visited_fleet.hpp"
 #include "cli/view/view_server.hpp"
@@ -62,9 +63,8 @@ std::optional<std::string> why_unsuitable(const sim::Scenario& scenario) {
     if (scenario.attack.kind != sim::AttackKind::none) return "it has an attack";
     if (scenario.chaos.until > Duration{} || scenario.churn.until > Duration{})
         return "it has random faults";
-    if (!scenario.faults.empty() && !is_signed) return "it has faults, and no signers";
-    if (std::ranges::count(scenario.faults, sim::FaultKind::clock_skew, &sim::Fault::kind) > 0)
-        return "it sets clocks, and nodes have the clock of this machine";
+    if (fleet::sets_clocks(scenario) && !fleet::clock_library())
+        return "it sets clocks, which needs the package libfaketime";
     if (!scenario.actions.empty()) return "it has actions at given moments";
     if (scenario.participants > processes_max) {
         return fmt::format("it has {} participants, each is a process, and {} is the maximum",

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include "core/base/time.hpp"
@@ -118,6 +120,27 @@ using Notice = std::variant<TipMoved, BlockMined, BlockRefused, BlockLeftStale, 
                             PaymentRefused, DoubleSpendAttempted, OrderPaid, OrderFailed,
                             PeerDropped, SubmissionRefused, ClockDiffers, DataRefused>;
 
+/// A vote that this participant has signed in a round of signers (docs/design/signed.md, "Rounds").
+struct CastVote {
+    enum class Kind : std::uint8_t {
+        heartbeat,  ///< shows only that the signer runs
+        wish,       ///< to enter the round
+        proposal,   ///< the prepare of the round's proposer
+        prepare,
+        commit,
+        seal  ///< always has round 0
+    };
+    static constexpr auto kind_names = std::to_array<std::string_view>(
+        {"heartbeat", "wish", "proposal", "prepare", "commit", "seal"});
+
+    Kind kind{};
+    Height height;
+    std::uint32_t round = 0;
+    BlockIndex block = no_block;  ///< `no_block` for the first two kinds
+
+    [[nodiscard]] std::string_view name() const { return kind_names.at(std::to_underlying(kind)); }
+};
+
 /// The work that handling an event took, for a simulation that charges it in virtual time.
 struct Verification {
     std::uint32_t signatures = 0;
@@ -154,6 +177,8 @@ public:
     virtual void stop_mining() = 0;
     virtual void charge(Verification work) = 0;
     virtual void notice(const Notice& notice) = 0;
+    /// Is for observers of a simulation. It is no Notice, because a node's record has all of those.
+    virtual void voted(const CastVote& /*vote*/) {}
     /// Dials this address. Exactly one of two events follows: PeerConnected with `outbound` and
     /// this address, or DialFailed.
     virtual void dial(const NetworkAddress& address) = 0;

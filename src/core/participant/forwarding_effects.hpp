@@ -22,6 +22,7 @@ public:
     void stop_mining() override { target_.stop_mining(); }
     void charge(Verification work) override { target_.charge(work); }
     void notice(const Notice& notice) override { target_.notice(notice); }
+    void voted(const CastVote& vote) override { target_.voted(vote); }
     void dial(const NetworkAddress& address) override { target_.dial(address); }
 
 protected:

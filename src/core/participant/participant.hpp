@@ -82,6 +82,9 @@ struct ParticipantOptions {
 
     /// The version of the protocol. Only the replay of an old record has an older one.
     std::uint32_t version = protocol_version;
+    /// While work waits, a signer gives round r this time, multiplied by r + 1. Only a simulation
+    /// changes it.
+    Duration round_timeout = seconds(1);
 };
 
 /// What an external miner may choose about the next block.

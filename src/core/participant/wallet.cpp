@@ -222,6 +222,11 @@ bool Wallet::is_payer_of(const Transaction& transaction) const {
            transaction.inputs.front().public_key == public_key_;
 }
 
+bool Wallet::is_party_to(const Transaction& transaction) const {
+    return is_payer_of(transaction) ||
+           std::ranges::count(transaction.outputs, owner_, &Output::owner) > 0;
+}
+
 // With all calls inlined, the look-ups of coins do not read the outputs, which are not needed.
 [[gnu::flatten]] Balance Wallet::balance(const LocalChain& chain, const Mempool& pool,
                                          const Archive& archive) const {

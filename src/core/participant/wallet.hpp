@@ -106,6 +106,9 @@ public:
     /// Whether the transaction spends coins of this wallet's key.
     [[nodiscard]] bool is_payer_of(const Transaction& transaction) const;
 
+    /// Whether the transaction spends or creates coins of this wallet.
+    [[nodiscard]] bool is_party_to(const Transaction& transaction) const;
+
     /// Computes the balance from every coin of this wallet.
     [[nodiscard]] Balance balance(const LocalChain& chain, const Mempool& pool,
                                   const Archive& archive) const;

@@ -74,7 +74,8 @@ void encode(Encoder& out, const ParticipantOptions& options) {
     const auto& [mempool, announce, request, ping, block_template, fee_floor, blocks_in_flight,
                  payments_in_flight, waiting_bytes, block_relay, in_memory, mines, payout, work,
                  fork_choice, outbound, inbound, dial, feeler, advertised, realm, book, address,
-                 version] = options;
+                 version, round_timeout] = options;
+    CHECK(round_timeout == ParticipantOptions{}.round_timeout, "a node uses the default timeout");
     CHECK(fork_choice == nullptr, "a node uses the default fork choice");
     encode(out, mempool);
     for (const Duration span : {announce, request, ping, block_template, fee_floor}) put(out, span);

@@ -15,7 +15,7 @@ void Checkers::noticed(ParticipantId who, const Notice& notice) {
         delivery_.made(who, mined->block);
     } else if (const auto* accepted = std::get_if<PaymentAccepted>(&notice)) {
         accepted_.push_back(accepted->payment);
-        if (accepted->from) {
+        if (accepted->from.value_or(own_disk) != own_disk) {
             keep(who, delivery_.check_use(who, accepted->payment));
         } else {
             delivery_.made(who, accepted->payment);

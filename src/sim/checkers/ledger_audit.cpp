@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
+#include "core/ledger/reference.hpp"
 
 namespace bezant::sim {
 
@@ -184,8 +185,8 @@ CheckResult LedgerAudit::check_shown_coins(BlockIndex block) const {
 void LedgerAudit::create(TransactionIndex transaction, Step& step) {
     const TransactionFact& fact = archive_.transactions()[transaction];
     for (std::uint32_t i = 0; i < fact.transaction.outputs.size(); ++i) {
-        const OutPoint outpoint{.transaction = fact.id, .index = i};
-        put(outpoint, fact.transaction.outputs[i]);
+        const OutPoint outpoint = coin_created_by(fact.transaction, fact.id, i);
+        put(outpoint, output_stored_for(fact.transaction, i));
         step.created.push_back(outpoint);
     }
 }

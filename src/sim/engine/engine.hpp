@@ -33,9 +33,6 @@ inline constexpr Duration reconnect_after = seconds(60);
 /// How long a participant waits for an answer to its dial; as a deployed node.
 inline constexpr Duration dial_time_max = seconds(5);
 
-/// How often a participant writes its address book to its disk; as a deployed node.
-inline constexpr Duration peers_stored_every = seconds(900);
-
 /// Drives the participants of a world: gives each its events in order, and carries out its effects.
 /// It simulates links, restarts, disks, clocks and miners. It knows nothing of rounds, payments and
 /// faults; other classes bring these about through its functions.
@@ -59,6 +56,7 @@ public:
 
     // State
 
+    [[nodiscard]] const Scenario& scenario() const { return scenario_; }
     [[nodiscard]] Timeline& timeline() { return timeline_; }
     [[nodiscard]] const Timeline& timeline() const { return timeline_; }
     [[nodiscard]] Archive& archive() const { return archive_; }
@@ -116,9 +114,10 @@ public:
 
     /// Starts a participant with what its disk has kept, and connects it to its running peers.
     void start(ParticipantId who);
-    /// Stops a participant at once. What was under way to and from it is lost.
+    /// Stops a participant at once. What was under way to and from it is lost. It keeps what
+    /// core/participant/keeping.hpp says.
     void crash(ParticipantId who);
-    /// Stops a participant in good order: everything that it has written is safe on its disk.
+    /// Stops a participant in good order: it saves all first.
     void leave(ParticipantId who);
     /// Sets how far the participant's clock is ahead of virtual time.
     void set_skew(ParticipantId who, Duration skew);
@@ -218,6 +217,10 @@ private:
     // Restarts
     void seat_actor(ParticipantId who);
     void give_signing_files(ParticipantId who);
+    void restore_payments(const EventOrder& order);
+    void save_when_due(ParticipantId who);
+    void save(ParticipantId who);
+    void save_addresses(ParticipantId who, const Participant& participant);
     void drop_inbox(ParticipantId who);
 
     // Connections
@@ -238,7 +241,6 @@ private:
     [[nodiscard]] LinkTraits traits_of(Edge pair) const;
     [[nodiscard]] Connections::EdgeIndex idle_link(Edge pair);
     void remove_idle_links(Edge pair);
-    void store_peers(ParticipantId who);
 
     const Scenario& scenario_;
     const Graph& graph_;
@@ -260,6 +262,7 @@ private:
     std::uint64_t links_lost_ = 0;
     bool mining_on_;
     bool has_conflict_ = false;
+    bool is_restoring_ = false;  ///< a participant gets the payments that it has kept
 };
 
 }  // namespace bezant::sim

@@ -18,7 +18,6 @@ constexpr std::int64_t latencies_of_a_dial = 4;
 /// Adds to a seat what a participant needs to find others.
 void Engine::prepare_discovery(ParticipantId who, Seat& seat) {
     Machine& machine = machines_[who];
-    machine.storage->peers_stored_at = timeline_.now();
     seat.options.advertised_address = directory_.home(who);
     seat.options.address_realm = AddressRealm::internet;
     if (machine.storage->disk.peers().empty()) return;
@@ -104,18 +103,6 @@ void Engine::remove_idle_links(Edge pair) {
     const auto is_idle = [&](Connections::EdgeIndex edge) { return connections_.is_idle(edge); };
     if (has_discovery() && std::ranges::all_of(connections_.links_between(pair), is_idle))
         connections_.remove_links(pair);
-}
-
-/// Writes the participant's address book to its disk if that is due. What it has learned since the
-/// last time is lost in a crash, as in a deployed node.
-void Engine::store_peers(ParticipantId who) {
-    Machine& machine = machines_[who];
-    if (timeline_.now() - machine.storage->peers_stored_at < peers_stored_every) return;
-    machine.storage->peers_stored_at = timeline_.now();
-    const Participant* participant = machine.actor->participant();
-    if (participant == nullptr) return;
-    machine.storage->disk.store_peers(
-        encode_address_book(participant->addresses(), participant->anchors()));
 }
 
 }  // namespace bezant::sim

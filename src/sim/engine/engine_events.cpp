@@ -128,10 +128,11 @@ inline void Engine::deliver(const EventOrder& order, Delivery& delivery) {
 template <class Action>
 void Engine::let_act(ParticipantId who, const Action& action) {
     ++events_;
+    if (timeline_.now() >= machines_[who].saves_at) [[unlikely]]
+        save_when_due(who);
     EventEffects effects{*this, who};
     action(*machines_[who].actor, timeline_.now() + machines_[who].skew, effects);
     effects.finish();
-    if (has_discovery()) store_peers(who);
     if (effects.tip_moved()) note_tip(who);
     // A secret tip moves without a notice.
     if (effects.tip_moved() || machines_[who].state == nullptr) retarget(who);
@@ -145,6 +146,8 @@ void Engine::give(const EventOrder& order, const Event& event) {
     if (const auto* switched = std::get_if<MiningSwitched>(&event))
         miner_switched(who, switched->on);
     listener_.handled(who);
+    if (order.kind() == EventKind::started && std::holds_alternative<Started>(event))
+        restore_payments(order);
 }
 
 /// Tells the miner the target of its next block, and when it eases by its own clock.

@@ -46,6 +46,7 @@ public:
     virtual void mining_stopped(ParticipantId /*who*/) {}
     /// A participant gives notice. `at` is later than now if the event has cost it time.
     virtual void noticed(ParticipantId who, const Notice& notice, Time at) = 0;
+    virtual void voted(ParticipantId /*who*/, const CastVote& /*vote*/) {}
     /// An event that was scheduled for the world is due.
     virtual void happened(const WorldEvent& event) = 0;
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How participants start and stop.
+#include "core/participant/keeping.hpp"
 #include "core/participant/signing/vote_record.hpp"
 #include "sim/engine/engine.hpp"
 
@@ -11,6 +12,7 @@ void Engine::start(ParticipantId who) {
     ++machine.incarnation;
     machine.sequence_at_start = timeline_.sequence_of(who);
     machine.busy_until = timeline_.now();
+    machine.saves_at = timeline_.now() + saving_interval;
     seat_actor(who);
     schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, Started{},
                          machine.incarnation);
@@ -67,9 +69,54 @@ void Engine::seat_actor(ParticipantId who) {
     listener_.started(who, *stored);
 }
 
+/// Submits the payments that a participant has kept, before it has a peer.
+void Engine::restore_payments(const EventOrder& order) {
+    const ParticipantId who = order.destination();
+    MachineStorage& storage = *machines_[who].storage;
+    std::vector<TransactionIndex> kept = storage.saved_pool;
+    std::ranges::copy(std::exchange(storage.wallet_payments, {}), std::back_inserter(kept));
+    // Pruning forgets only payments that are confirmed, or that no running participant has.
+    std::erase_if(kept,
+                  [&](TransactionIndex each) { return !archive_.transactions().is_known(each); });
+    if (!is_honest(who)) return;
+    is_restoring_ = true;
+    for (const TransactionIndex payment : parents_first(kept, archive_))
+        if (is_restorable(*participant(who), payment)) give(order, PaymentSubmitted{payment});
+    is_restoring_ = false;
+}
+
+/// A participant changes only by its events, so the saving can wait until the next one.
+void Engine::save_when_due(ParticipantId who) {
+    Time& due = machines_[who].saves_at;
+    if (timeline_.now() < due) return;
+    due = due + saving_interval *
+                    ((timeline_.now() - due).microseconds / saving_interval.microseconds + 1);
+    save(who);
+}
+
+void Engine::save(ParticipantId who) {
+    const Participant* const running = participant(who);
+    if (running == nullptr) return;
+    machines_[who].storage->saved_pool = running->mempool().payments();
+    save_addresses(who, *running);
+}
+
+void Engine::save_addresses(ParticipantId who, const Participant& participant) {
+    if (has_discovery())
+        machines_[who].storage->disk.store_peers(
+            encode_address_book(participant.addresses(), participant.anchors()));
+}
+
 void Engine::crash(ParticipantId who) {
     Machine& machine = machines_[who];
     CHECK(machine.actor, "a participant that crashes was running");
+    save_when_due(who);
+    if (const Participant* const running = participant(who)) {
+        for (const TransactionIndex payment : running->mempool().payments())
+            if (running->wallet().is_party_to(archive_.transactions()[payment].transaction))
+                machine.storage->wallet_payments.push_back(payment);
+        if (is_saved_as_it_grows(running->addresses())) save_addresses(who, *running);
+    }
     machine.state = nullptr;
     machine.actor.reset();
     machine.storage->disk.crash();
@@ -90,6 +137,8 @@ void Engine::crash(ParticipantId who) {
 void Engine::leave(ParticipantId who) {
     SimulatedDisk& disk = machines_[who].storage->disk;
     disk.sync_first(disk.appended());
+    // One that leaves in the moment of its start has not read its saved mempool yet.
+    if (machines_[who].saves_at - saving_interval < timeline_.now()) save(who);
     crash(who);
 }
 

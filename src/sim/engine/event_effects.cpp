@@ -91,8 +91,14 @@ void Engine::EventEffects::charge(Verification work) {
 
 void Engine::EventEffects::notice(const Notice& notice) {
     if (std::holds_alternative<TipMoved>(notice)) tip_moved_ = true;
+    if (const auto* const accepted =
+            engine_.is_restoring_ ? std::get_if<PaymentAccepted>(&notice) : nullptr)
+        return engine_.listener_.noticed(who_, PaymentAccepted{own_disk, accepted->payment},
+                                         moment_);
     engine_.listener_.noticed(who_, notice, moment_);
 }
+
+void Engine::EventEffects::voted(const CastVote& vote) { engine_.listener_.voted(who_, vote); }
 
 void Engine::EventEffects::dial(const NetworkAddress& address) {
     CHECK(engine_.has_discovery(), "participants dial others only with discovery");

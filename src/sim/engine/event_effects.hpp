@@ -21,6 +21,7 @@ public:
     void stop_mining() override;
     void charge(Verification work) override;
     void notice(const Notice& notice) override;
+    void voted(const CastVote& vote) override;
     void dial(const NetworkAddress& address) override;
 
     /// To be called after the event: keeps the participant busy for the time that the event took.

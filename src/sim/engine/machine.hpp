@@ -17,7 +17,8 @@ namespace bezant::sim {
 struct MachineStorage {
     Inbox inbox;
     SimulatedDisk disk;
-    Time peers_stored_at;                               ///< when it last wrote its address book
+    std::vector<TransactionIndex> saved_pool;
+    std::vector<TransactionIndex> wallet_payments;      ///< that were pending at a stop
     std::map<SigningInput::Kind, Bytes> signing_files;  ///< what Effects::keep was given last
 };
 
@@ -26,6 +27,7 @@ struct alignas(cache_line_bytes) Machine {
     std::unique_ptr<Actor> actor;             ///< null while the participant does not run
     const ParticipantState* state = nullptr;  ///< null unless the actor is an HonestActor
     Time busy_until;
+    Time saves_at;    ///< its mempool and its address book
     Duration skew{};  ///< how far its clock is ahead
     Incarnation incarnation = 0;
     /// The sequence of its last event before this start. Timers up to it are dropped.

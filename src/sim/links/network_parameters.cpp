@@ -15,15 +15,17 @@ namespace bezant::sim {
 
 namespace {
 
-/// Divides `each` into this many coins for each owner. The first coin gets the remainder, and coins
-/// of amount zero are left out.
-std::vector<Output> allocation_of(Amount each, std::uint32_t coins,
+/// Divides the allocation of each owner into its coins. The first coin gets the remainder, and
+/// coins of amount zero are left out.
+std::vector<Output> allocation_of(const NetworkSettings& settings,
                                   std::span<const PublicKeyHash> owners) {
+    const auto [each, coins] = std::pair{settings.allocation, settings.allocation_coins};
+    const std::uint64_t unit = settings.currency ? hundredth.value : 1;
     std::vector<Output> outputs;
-    const Amount part{each.value / coins};
+    const Amount part{each.value / coins / unit * unit};
     for (const PublicKeyHash& owner : owners) {
         for (std::uint32_t i = 0; i < coins; ++i) {
-            const Amount amount{part.value + (i == 0 ? each.value % coins : 0)};
+            const Amount amount{part.value + (i == 0 ? each.value - part.value * coins : 0)};
             if (amount > Amount{}) outputs.push_back({.amount = amount, .owner = owner});
         }
     }
@@ -77,8 +79,7 @@ CompactTarget target_limit_of(TargetSchedule schedule, CompactTarget first) {
 Parameters network_parameters(const NetworkSettings& settings,
                               std::span<const PublicKeyHash> owners,
                               std::span<const Output> others) {
-    std::vector<Output> allocation =
-        allocation_of(settings.allocation, settings.allocation_coins, owners);
+    std::vector<Output> allocation = allocation_of(settings, owners);
     allocation.insert(allocation.end(), others.begin(), others.end());
     auto parameters = built_in_parameters(settings.rules, allocation);
     CHECK(parameters, "the scenario names a built-in network");
@@ -130,9 +131,11 @@ Parameters signed_parameters(const NetworkSettings& settings, Signers signers,
     without_mining.block_bytes_max = settings.block_bytes_max;
     without_mining.allocation = settings.allocation;
     without_mining.allocation_coins = settings.allocation_coins;
+    without_mining.currency = settings.currency;
     Parameters parameters = network_parameters(without_mining, owners, others);
     set_signers(parameters, std::move(signers));
     if (parameters.signers.size() > 1) set_rounds(parameters);
+    if (settings.currency) parameters.currency = {parameters.name, "BZT"};
     const Block genesis = parameters.genesis;
     set_genesis(parameters, genesis.header.time, genesis.header.target,
                 genesis.transactions.front().outputs);

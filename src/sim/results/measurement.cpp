@@ -75,6 +75,14 @@ void Measurement::noticed(ParticipantId who, const Notice& notice, Time at) {
     }
 }
 
+void Measurement::voted(ParticipantId who, const CastVote& vote) {
+    add_one(votes_, vote.name());
+    const auto found = by_block_.find(vote.block.value);
+    if (vote.kind != CastVote::Kind::proposal || found == by_block_.end()) return;
+    BlockHistory& history = histories_[found->second];
+    if (!history.final_at) std::tie(history.round, history.proposer) = std::pair{vote.round, who};
+}
+
 void Measurement::mined(ParticipantId who, BlockIndex block, Time at) {
     const auto index = static_cast<std::uint32_t>(histories_.size());
     if (!by_block_.emplace(block.value, index).second) return;

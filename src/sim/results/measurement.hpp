@@ -15,6 +15,7 @@
 #include "core/participant/effects.hpp"
 #include "sim/results/compact_counts.hpp"
 #include "sim/results/quantiles.hpp"
+#include "sim/results/waiting_times.hpp"
 #include "sim/scenario.hpp"
 #include "sim/summary.hpp"
 #include "sim/world.hpp"
@@ -46,6 +47,7 @@ public:
     void stopped(ParticipantId who);
     void arriving(ParticipantId from, ParticipantId to, const Message& message, std::size_t bytes);
     void noticed(ParticipantId who, const Notice& notice, Time at);
+    void voted(ParticipantId who, const CastVote& vote);
 
     /// The history of a block, or null if no participant has mined it.
     [[nodiscard]] const BlockHistory* history(BlockIndex block) const;
@@ -75,6 +77,7 @@ public:
     }
     [[nodiscard]] std::vector<Count> rejections() const { return counts_of(rejections_); }
     [[nodiscard]] std::vector<Count> dropped_peers() const { return counts_of(dropped_peers_); }
+    [[nodiscard]] std::vector<Count> votes() const { return counts_of(votes_); }
     [[nodiscard]] std::vector<Count> messages() const { return by_kind(&MessageCount::count); }
     [[nodiscard]] std::vector<Count> bytes_by_kind() const { return by_kind(&MessageCount::bytes); }
     [[nodiscard]] std::uint64_t message_bytes() const;
@@ -114,6 +117,7 @@ private:
     void note_undone(const TipChange& change);
     [[nodiscard]] std::span<const TransactionIndex> payments_of(BlockIndex block) const;
     [[nodiscard]] std::uint64_t close_undone(BlockIndex tip);
+    [[nodiscard]] std::vector<Wait> waits_of_beaten(BlockIndex tip) const;
     /// Moves the times of blocks that are deep enough below this tip into the quantiles.
     void retire_histories(BlockIndex tip);
     [[nodiscard]] bool is_still_spreading(BlockIndex block) const;
@@ -139,6 +143,7 @@ private:
     CompactCounts compact_;
     Counts rejections_;
     Counts dropped_peers_;
+    Counts votes_;
     IndexSet turned_down_;
     IndexSet honest_tips_;  ///< blocks that have been the tip of an honest participant
     std::set<TransactionIndex> undone_;

@@ -60,6 +60,32 @@ std::uint64_t Measurement::close_undone(BlockIndex tip) {
     return lost.size();
 }
 
+/// Returns the waits of the payments that a rival on the chain of this tip has made invalid. Each
+/// ends with the first block that spends one of its coins.
+std::vector<Wait> Measurement::waits_of_beaten(BlockIndex tip) const {
+    const auto& payments = archive_.transactions();
+    std::map<CoinIndex, std::pair<Time, TransactionIndex>> spent;
+    for (std::size_t i = 0; i < histories_.size(); ++i) {
+        if (!archive_.blocks().is_ancestor(histories_[i].block, tip)) continue;
+        for (const TransactionIndex payment : bodies_[i]) {
+            if (!payments.is_known(payment)) continue;
+            for (const CoinIndex coin : payments[payment].spends)
+                spent[coin] = {histories_[i].confirmed_at(archive_.parameters()), payment};
+        }
+    }
+    std::vector<Wait> waits;
+    payments.for_each_known([&](TransactionIndex payment, const TransactionFact& fact) {
+        const auto since = made_at(payment);
+        std::optional<Time> until;
+        for (const CoinIndex coin : fact.spends)
+            if (const auto rival = spent.find(coin);
+                rival != spent.end() && rival->second.second != payment)
+                until = std::min(until.value_or(rival->second.first), rival->second.first);
+        if (since && since < until) waits.push_back({*since, until});
+    });
+    return waits;
+}
+
 void Measurement::add_payment_times(Summary& summary, BlockIndex tip, Time end,
                                     Duration stall_min) {
     std::vector<Wait> to_block;
@@ -92,6 +118,8 @@ void Measurement::add_payment_times(Summary& summary, BlockIndex tip, Time end,
     if (!archive_.parameters().is_signed()) finality.confirmations = final_depth_;
     finality.lost = close_undone(tip);
     finality.undone = undone_.size();
+    if (summary.confirmation.refused > 0)
+        std::ranges::copy(waits_of_beaten(tip), std::back_inserter(to_block));
     summary.stalls = stalls_among(to_block, end, stall_min);
 }
 

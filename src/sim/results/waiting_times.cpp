@@ -1,11 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/results/waiting_times.hpp"
+#include "core/base/wide.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 
 namespace bezant::sim {
+
+namespace {
+
+/// Replaces each figure that the estimate does not reach by that of the times as they were
+/// observed. No wait is shorter than observed, so this is never above the truth, and never falls
+/// with time.
+void take_bounds(Summary::Confirmation& result, std::span<const Wait> waits, Time end) {
+    std::vector<Duration> seen;
+    Wide sum = 0;
+    for (const auto& [since, until] : waits)
+        sum += static_cast<std::uint64_t>(
+            seen.emplace_back(std::max(Duration{}, until.value_or(end) - since)).microseconds);
+    std::ranges::sort(seen);
+    const auto quantile = [&](std::size_t percent) {
+        return seen.at((percent * seen.size() - 1) / 100);
+    };
+    if (result.is_bound(0.5)) result.p50 = quantile(50);
+    if (result.is_bound(0.9)) result.p90 = quantile(90);
+    if (result.is_bound(0.99)) result.p99 = quantile(99);
+    result.mean = Duration{static_cast<std::int64_t>(sum / seen.size())};
+}
+
+}  // namespace
 
 Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end) {
     std::vector<Duration> ended;
@@ -34,14 +58,14 @@ Summary::Confirmation waiting_times(std::span<const Wait> waits, Time end) {
         if (ends) result.beyond *= ratio(waiting - 1, waiting);
     }
     result.mean = Duration{std::llround(mean_us)};
+    if (result.is_bound(1)) take_bounds(result, waits, end);
     return result;
 }
 
 Summary::Stalls stalls_among(std::span<const Wait> waits, Time end, Duration stall_min) {
     std::map<Time, Time> oldest;  // the beginning of the oldest wait, by the moment of its end
     for (const auto& [since, until] : waits) {
-        if (!until) continue;
-        Time& first = oldest.try_emplace(*until, since).first->second;
+        Time& first = oldest.try_emplace(until.value_or(end), since).first->second;
         first = std::min(first, since);
     }
     Summary::Stalls stalls;
@@ -51,21 +75,12 @@ Summary::Stalls stalls_among(std::span<const Wait> waits, Time end, Duration sta
         ++stalls.count;
         stalls.total = stalls.total + span;
     };
-    // Signers end a stall with a small block, and confirm the older payments in the next ones.
-    for (auto later = oldest.rbegin(); later != oldest.rend(); ++later) {
-        const auto earlier = std::next(later);
-        if (earlier != oldest.rend() && later->first - earlier->first < seconds(5))
-            earlier->second = std::min(earlier->second, later->second);
+    Time since{INT64_MAX};  // of the oldest wait that ends at this moment or later
+    for (auto each = oldest.rbegin(); each != oldest.rend(); ++each) {
+        since = std::min(since, each->second);
+        const auto previous = std::next(each);
+        add(each->first - (previous == oldest.rend() ? since : std::max(since, previous->first)));
     }
-    std::optional<Time> previous;
-    for (const auto& [until, since] : oldest) {
-        add(until - std::max(since, previous.value_or(since)));
-        previous = until;
-    }
-    Duration last;
-    for (const auto& [since, until] : waits)
-        if (!until && previous <= since) last = std::max(last, end - since);
-    if (!waits.empty()) add(last);
     return stalls;
 }
 

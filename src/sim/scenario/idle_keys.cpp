@@ -27,6 +27,7 @@ bool does_attack_force(const Situation& at, AttackWorkload workload) {
 
 bool is_relay(const Situation& at) { return at.scenario.model == Model::relay; }
 bool has_signers(const Situation& at) { return at.scenario.network.signers > 0; }
+bool has_currency(const Situation& at) { return at.scenario.network.currency; }
 bool has_real_nodes(const Situation& at) { return at.runner == Runner::real_nodes; }
 bool is_ledger(const Situation& at) { return !is_relay(at); }
 bool is_stream(const Situation& at) {
@@ -113,6 +114,7 @@ constexpr std::string_view only_simulated = "it counts only in a simulation";
 constexpr std::string_view own_latencies = "every link of this network has its own latency";
 constexpr std::string_view unlimited_links = "no link has a limited bandwidth";
 constexpr std::string_view no_payments = "no payments are made";
+constexpr std::string_view no_fees = "network.currency has no fees";
 constexpr std::string_view no_compact_blocks =
     "no compact blocks are sent without relay.compact_share";
 constexpr std::string_view not_this_attack = "the attack does not use it";
@@ -151,6 +153,11 @@ constexpr std::array rules{
     Rule{"topology.hash_rate_attribute", has_signers, only_mined},
     Rule{"participant.template_interval", has_signers, only_mined},
     Rule{"participant.block_relay", has_signers, only_mined},
+    Rule{"participant.round_timeout",
+         [](const Situation& at) { return at.scenario.network.signers < 2; },
+         "only two or more signers have rounds"},
+    Rule{"workload.fee_", has_currency, no_fees},
+    Rule{"participant.fee_", has_currency, no_fees},
     Rule{"finality.confirmations", has_signers, "with signers, a certificate makes a block final"},
     Rule{"finality.", is_relay, only_ledger},
     Rule{"finality.", has_no_payment_at_all, no_payments},

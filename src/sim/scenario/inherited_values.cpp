@@ -41,6 +41,21 @@ void drop_displaced_keys(Scenario& scenario, const IsFlagged& is_flagged,
     suit_attack_of_signers(scenario, is_flagged, remarks);
 }
 
+void join_confirmations(Scenario& scenario, bool is_built_in, const IsFlagged& is_flagged) {
+    constexpr std::uint32_t waited_max = 100;  // the limit of attack.confirmations
+    AttackSettings& attack = scenario.attack;
+    if (attack.kind != AttackKind::majority && attack.kind != AttackKind::partition) return;
+    const auto is_given = [&](std::string_view key) {
+        return is_flagged(key) ||
+               (!is_built_in && std::ranges::count(scenario.keys_given, key) > 0);
+    };
+    if (!is_given("finality.confirmations")) {
+        scenario.finality.confirmations = attack.confirmations;
+    } else if (!is_given("attack.confirmations")) {
+        attack.confirmations = std::min(scenario.finality.confirmations, waited_max);
+    }
+}
+
 void drop_inherited_links(Scenario& scenario, const IsFlagged& is_flagged) {
     constexpr std::array latencies{"link.latency", "link.latency_min", "link.latency_max"};
     const LinkSettings defaults;

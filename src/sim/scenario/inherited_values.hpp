@@ -15,6 +15,10 @@ namespace bezant::sim {
 void drop_displaced_keys(Scenario& scenario, const IsFlagged& is_flagged,
                          std::vector<std::string>& remarks);
 
+/// Gives `attack.confirmations` and `finality.confirmations` one value, unless the user has given
+/// both, or the attack has no victim that waits for them.
+void join_confirmations(Scenario& scenario, bool is_built_in, const IsFlagged& is_flagged);
+
 /// Drops the latency and the bandwidth of the scenario's links, unless they are flagged. For a
 /// user's network whose regions give these values.
 void drop_inherited_links(Scenario& scenario, const IsFlagged& is_flagged);

@@ -79,7 +79,24 @@ void check_dishonest_signers(Checks& checks, const Scenario& scenario) {
                 "choose another one");
 }
 
+void check_currency(Checks& checks, const Scenario& scenario) {
+    checks.need(scenario.network.signers > 0, "network.currency",
+                "a club's own money needs signers", "set network.signers, for example to 4");
+    checks.need(scenario.attack.kind == AttackKind::none, "network.currency",
+                "the attacks pay fees, which a club's own money forbids",
+                "leave it out, or run no attack");
+    const auto need_hundredths = [&](Amount amount, std::string_view key) {
+        checks.need(amount.value % hundredth.value == 0, key,
+                    "network.currency has only two decimals", "round it to a multiple of 0.01");
+    };
+    need_hundredths(scenario.network.allocation, "network.allocation");
+    need_hundredths(scenario.workload.amount_min, "workload.amount_min");
+    need_hundredths(scenario.workload.amount_max, "workload.amount_max");
+    for (const Action& action : scenario.actions) need_hundredths(action.amount, "action");
+}
+
 void check_signers(Checks& checks, const Scenario& scenario) {
+    if (scenario.network.currency) check_currency(checks, scenario);
     if (scenario.network.signers == 0) return;
     checks.need(scenario.network.signers <= scenario.participants, "network.signers",
                 fmt::format("there are only {} participants", scenario.participants),

@@ -71,6 +71,9 @@ std::vector<KeyEntry> network_keys() {
         entry(
             "network.signers", whole_number(0, signers_max), FIELD(network.signers),
             "How many of the first participants sign the blocks, at most 16; 0: blocks are mined."),
+        entry("network.currency", yes_or_no(), FIELD(network.currency),
+              "With signers: use the rules of a club's own money, which has two decimals, no fees, "
+              "and a gate against floods."),
         entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
               "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
               "exact distribution."),
@@ -287,6 +290,10 @@ std::vector<KeyEntry> participant_keys() {
               FIELD(participant.request_timeout),
               "How long a participant waits for a requested block or payment before it asks "
               "another peer."),
+        entry("participant.round_timeout", duration(milliseconds(10), an_hour),
+              FIELD(participant.round_timeout),
+              "How long a signer waits in the first round of a height before she asks for the next "
+              "proposer; each further round takes that much longer."),
         entry("participant.ping_interval", duration(no_time, ten_years),
               FIELD(participant.ping_interval),
               "How often a participant checks that a peer is still there; 0: never."),
@@ -350,7 +357,8 @@ std::vector<KeyEntry> cost_keys() {
 std::vector<KeyEntry> finality_keys() {
     return {
         entry("finality.confirmations", whole_number(1, 1'000), FIELD(finality.confirmations),
-              "A mined payment is final with this many confirmations; its own block is the first."),
+              "A mined payment is final with this many confirmations; its own block is the first. "
+              "If you give only one of this and `attack.confirmations`, both have that value."),
         entry("finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
               "A shorter time in which payments wait and none is confirmed is no stall; left out: "
               "10 s with signers, otherwise the time of ten blocks."),

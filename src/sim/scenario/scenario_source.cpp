@@ -394,6 +394,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return flag_of(key, *settings) != nullptr;
     };
     if (source->is_built_in) drop_displaced_keys(scenario, is_flagged, loaded.remarks);
+    join_confirmations(scenario, source->is_built_in, is_flagged);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -428,6 +429,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     loaded.topology = resolved_network(std::move(loaded.topology),
                                        loaded.regions.value_or(RegionModel{}), scenario);
     scenario.attack.has_its_links = true;
+    suit_currency(scenario);
     loaded.source = texts.finish();
     return loaded;
 }

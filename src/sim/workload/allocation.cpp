@@ -166,6 +166,13 @@ double expected_blocks(const Scenario& scenario) {
     return workload.blocks > 0 && (in_time == 0 || blocks < in_time) ? blocks : in_time;
 }
 
+void suit_currency(Scenario& scenario) {
+    if (!scenario.network.currency) return;
+    scenario.workload.fee_min = scenario.workload.fee_max = {};
+    scenario.workload.amount_unit = hundredth;
+    for (Action& action : scenario.actions) action.fee = {};
+}
+
 Duration stall_min_of(const Scenario& scenario) {
     if (scenario.finality.stall_min) return *scenario.finality.stall_min;
     if (scenario.network.signers > 0) return seconds(10);

@@ -11,6 +11,9 @@ namespace bezant::sim {
 /// Returns how many blocks a stream has at that pace until one of its limits ends it.
 [[nodiscard]] double expected_blocks(const Scenario& scenario);
 
+/// With `network.currency`, removes all fees, and lets the workload pay whole hundredths.
+void suit_currency(Scenario& scenario);
+
 /// Returns `finality.stall_min`, or its default: a time that a healthy network seldom needs.
 [[nodiscard]] Duration stall_min_of(const Scenario& scenario);
 

@@ -75,7 +75,8 @@ std::optional<PaymentPlanner::Sum> PaymentPlanner::sum(Amount spendable) {
     const auto left = checked_subtract(spendable, fee);
     const Amount most = std::min(settings_.amount_max, left.value_or(Amount{}));
     if (most < settings_.amount_min) return std::nullopt;
-    const Amount step = step_for(settings_.amount_min, settings_.amount_max, amount_step);
+    const Amount step = std::max(step_for(settings_.amount_min, settings_.amount_max, amount_step),
+                                 settings_.amount_unit);
     return Sum{.amount = draw(settings_.amount_min, most, step), .fee = fee};
 }
 

@@ -38,6 +38,11 @@ struct Describe {
         object["connected"] = moved.change.connected.size();
         object["payments_returned"] = moved.pool.returned.size();
         object["payments_dropped"] = moved.pool.dropped.size();
+        if (const sim::BlockHistory* history = world.history(moved.change.to);
+            history != nullptr && history->round) {
+            object["round"] = *history->round;
+            object["proposer"] = history->proposer.value();
+        }
         return object;
     }
     json::object operator()(const BlockMined& mined) const {
@@ -131,6 +136,17 @@ void EventLog::round_ended(const sim::ObservedWorld& world, std::uint32_t round)
 void EventLog::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                        const Notice& notice) {
     sink_(json_text(std::visit(Describe{world, who}, notice)) + "\n");
+}
+
+void EventLog::voted(const sim::ObservedWorld& world, sim::ParticipantId who,
+                     const CastVote& vote) {
+    const Describe describe{world, who};
+    json::object object = describe.line("vote");
+    object["kind"] = vote.name();
+    object["height"] = vote.height.value;
+    object["round"] = vote.round;
+    if (vote.block != no_block) object["block"] = describe.hash(vote.block);
+    sink_(json_text(std::move(object)) + "\n");
 }
 
 void EventLog::fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) {

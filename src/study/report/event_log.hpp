@@ -20,6 +20,8 @@ public:
     void round_ended(const sim::ObservedWorld& world, std::uint32_t round) override;
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
+    void voted(const sim::ObservedWorld& world, sim::ParticipantId who,
+               const CastVote& vote) override;
     void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
 
 private:

@@ -208,6 +208,7 @@ json::object summary_object(const sim::Summary& summary, std::string_view versio
                         {"messages", counts(summary.messages, "kind")},
                         {"message_bytes", summary.message_bytes},
                         {"bytes_by_kind", counts(summary.bytes_by_kind, "kind")},
+                        {"votes", counts(summary.votes, "kind")},
                         {"checker_steps", summary.checker_steps}};
     add_common_members(object, summary.blocks, summary.chain, summary.attack);
     object["failure"] = nullptr;

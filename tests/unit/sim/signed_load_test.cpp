@@ -64,7 +64,7 @@ TEST(SignersUnderLoad, TheFirstBurstAfterAStartNeedsNoTurnOfEachSigner) {
 }
 
 TEST(ProposalSize, GrowsOnFastLinksAndFallsAtOnceOnSlowOnes) {
-    ProposalSize size;
+    ProposalSize size{seconds(1)};
     const auto propose = [&](std::int64_t bytes_a_millisecond) {
         const auto bytes = static_cast<std::int64_t>(size.limit());
         size.note_own(size.limit(), milliseconds(100 + bytes / bytes_a_millisecond), true);
@@ -76,7 +76,7 @@ TEST(ProposalSize, GrowsOnFastLinksAndFallsAtOnceOnSlowOnes) {
 }
 
 TEST(ProposalSize, NeitherAnOutageNorAClockNorAnAbandonedBlockMisleadsIt) {
-    ProposalSize size;
+    ProposalSize size{seconds(1)};
     size.note_own(300, milliseconds(100), true);
     const std::size_t before = size.limit();
     size.note_own(300, seconds(30'000), true);

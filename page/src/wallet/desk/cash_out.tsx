@@ -17,13 +17,18 @@ function Paid({ payment, member, isNews, desk }: { payment: CashOut["payments"][
   if (payment.member !== member || payment.party !== "member") {
     return (
       <>
-        <Alert>{t("{amount} has come from another wallet: {name}. Give no cash for it, but give it back.", values)}</Alert>
+        <Alert>{t("{amount} has come from another wallet: {name}. Give no cash for it, but give it back. Until you do, the books count it as cash that was paid out.", values)}</Alert>
         <Order order={{ kind: "refund", id: payment.id, output: payment.output }}>{t("Give it back")}</Order>
       </>
     );
   }
   if (!isNews) return <p className="card">{rich("{name} has paid {amount} {time}. Check whether the cash was paid out.", { ...values, time: <When seconds={payment.time} /> })}</p>;
-  return <p className="card receipt safe when" role="status">{t("✓ {name} has paid. Pay out {amount} in cash.", values)}</p>;
+  return (
+    <>
+      <p className="card receipt safe when" role="status">{t("✓ {name} has paid. Pay out {amount} in cash.", values)}</p>
+      <p>{t("If this only undoes a wrong top-up, pay out no cash that you did not get.")}</p>
+    </>
+  );
 }
 
 export function CashOutPage({ terms: { member, amount, key }, desk, view }: DeskProps & { terms: { member: string; amount: string; key: string } }): ReactNode {

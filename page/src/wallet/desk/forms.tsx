@@ -85,7 +85,7 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
     case "cashOut":
       return <>{money(t("Cash to pay out"))}<p className="soft small">{t("The card has {amount} {unit}.", { amount: localAmount(memberOf(desk, member)?.balance ?? ""), unit })}</p></>;
     case "expense":
-      return <>{money(t("Amount in {unit}", { unit }))}{line(t("What for"))}</>;
+      return <>{money(t("Amount in {unit}", { unit }))}{line(t("What for"))}<p className="soft small">{t("Only this browser keeps what the expense was for, so keep the receipt.")}</p></>;
     case "cash":
       if (member) return <>{money(t("Amount in cash"))}<Direction labels={[t("The member pays it"), t("The member gets it back")]} /></>;
       return <><Direction labels={[t("Into the cash box, such as a donation"), t("Out of the cash box, such as for a crate of beer")]} />{money(t("Amount in cash"))}{line(t("What for"))}</>;
@@ -112,6 +112,8 @@ export function DeskForm({ form, desk, opened }: DeskProps & { form: FormScreen;
   const next = async (typed: Typed): Promise<void> => {
     const [amount, key] = [await amountIn(typed), newKey()];
     if (!amount && (kind === "price" || kind === "cashOut")) throw refusal(t("the amount is missing"), t("write it as 2.50 or 2,50"));
+    const balance = memberOf(desk, member)?.balance ?? "";
+    if (kind === "cashOut" && Number(amount) > Number(balance)) throw refusal(t("the card has only {amount}", { amount: localAmount(balance) }), t("check the amount"));
     if (kind === "cashOut") return ask("cashOut", { amount, key }).then(() => go({ name: "cashOut", member, amount, key }));
     const members = kind === "charge" ? desk.members.map(({ id }) => id).filter(typed) : [member].filter(Boolean);
     // A successor's code may come as a link, or within the terminal's command.

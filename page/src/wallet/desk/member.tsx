@@ -36,7 +36,7 @@ export function MemberPage({ id, desk, view, children }: DeskProps & { id: strin
         <Figure label={credit ? t("Paid too much") : t("Owes")}><Money amount={credit || owes || "0.00"} /></Figure>
       </dl>
       {hasLeft && <p>{t("This member has left the club. To undo that, add the member again by this name.")}</p>}
-      {stranded && <p className="soft small">{t("Former cards have {amount}, which only their holder can spend. To make up for that, pay an expense.", { amount: localAmount(stranded) })}</p>}
+      {stranded && <p className="soft small">{t("Former cards have {amount}, which only their holder can spend. A phone that still has such a card can move that money to the new one.", { amount: localAmount(stranded) })}</p>}
       {address && !isConfirmed && <Order order={{ kind: "confirm", members: [id], code: address }} look="primary">{t("Confirm the wallet")}</Order>}
       <nav className="actions">
         {isConfirmed && form("topUp", t("Top up"), "primary")}

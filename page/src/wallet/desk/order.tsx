@@ -38,6 +38,7 @@ function Done({ order: { kind, members, code }, said, desk }: { order: DeskOrder
         <p className="when">{t("✓ It is final.")}</p>
         {said.length > 0 ? <Sentences all={said.slice(0, 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
       </section>
+      {kind === "topUp" && <p className="soft small">{t("To undo a wrong top-up, use “Cash out”.")}</p>}
       {added && (
         <button type="button" className="primary" onClick={() => replace({ name: "form", kind: "topUp", member: added.id })}>
           {t("Top up {name}", { name: added.name })}

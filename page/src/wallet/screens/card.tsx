@@ -61,6 +61,8 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
     );
   }
   const isNew = card.kind === "replacement";
+  // Once the new card is chosen, no scan leads back to the money on the old one.
+  const mustMove = isNew && isCard && view?.balance.own !== "0.00";
   return (
     <Page title={isNew ? t("Your new card") : t("Another card")} corner={stay}>
       {view ? (
@@ -70,9 +72,11 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
       )}
       {view && <Problems view={view} isPaying />}
       {view && isNew && <Move link={link} address={card.address} view={view} isCard={isCard} />}
-      <Form action={t("Use this card from now on")} look={isNew && view?.balance.own === "0.00" ? "primary" : "secondary"} submit={() => openCard(link, true)}>
-        {!isNew && <p>{t("Use it only if it is your own card.")}</p>}
-      </Form>
+      {!mustMove && (
+        <Form action={t("Use this card from now on")} look={isNew && view?.balance.own === "0.00" ? "primary" : "secondary"} submit={() => openCard(link, true)}>
+          {!isNew && <p>{t("Use it only if it is your own card.")}</p>}
+        </Form>
+      )}
       <PocketMoney />
     </Page>
   );

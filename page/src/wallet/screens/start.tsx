@@ -81,7 +81,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
           <p className="soft small">{t("Without your seed phrase, keep this browser's data, and ask the club to bring the old address back for a day.")}</p>
         </section>
       )}
-      {address && (
+      {address && opened.kind !== "card" && (
         <section className="card">
           <p>
             {requestText(opened, unit)} {t("You need a wallet first, and will see the payment again before it is made.")}

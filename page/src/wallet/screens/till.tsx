@@ -20,11 +20,15 @@ function flawOf({ isRefunded, isForeign, isOutdated, isShort, price }: Sale): st
   return isShort ? t("too little: the price is {price}", { price: localAmount(price) }) : "";
 }
 
-function Refund({ sale: { id, output } }: { sale: Sale }): ReactNode {
+function Refund({ sale: { id, output, amount } }: { sale: Sale }): ReactNode {
+  const [isAsked, setAsked] = useState(false);
   const [needsPassword, setNeedsPassword] = useState(false);
   const refund = async (typed: Typed): Promise<void> => setNeedsPassword((await ask("refund", { id, output, password: typed("password") })).needsPassword);
+  // A stray tap in the list must not give money away.
+  if (!isAsked) return <Form action={t("Give it back")} look="secondary" submit={() => Promise.resolve(setAsked(true))} />;
   return (
-    <Form action={t("Give it back")} look="secondary" submit={refund}>
+    <Form key="asked" action={t("Yes, give {amount} back", { amount: localAmount(amount) })} submit={refund}>
+      <Link press={() => setAsked(false)}>{t("No, go back")}</Link>
       {needsPassword && <Password />}
     </Form>
   );

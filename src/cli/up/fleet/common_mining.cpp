@@ -6,7 +6,6 @@
 #include <string>
 
 #include "core/base/hex.hpp"
-#include "sim/mining/hash_rate.hpp"
 
 namespace bezant::fleet {
 
@@ -17,16 +16,6 @@ using sim::ParticipantId;
 /// How long a tie may last after mining was stopped; then mining resumes.
 constexpr Duration quiet_wait_max = seconds(2);
 
-Result<void> set_mining(Fleet& fleet, bool on) {
-    const auto rates = sim::hash_rates(fleet.world().scenario());
-    for (ParticipantId who = 0; who < rates.size(); ++who) {
-        if (rates[who].per_million_seconds == 0) continue;
-        const auto done = fleet.call(who, "setmining", std::array{std::string{on ? "1" : "0"}});
-        if (!done) return unexpected{done.error()};
-    }
-    return {};
-}
-
 /// Returns whether all nodes have the same tip, by their events and by their own answers. No node
 /// may be mining.
 Result<bool> is_quiet(Fleet& fleet) {
@@ -35,6 +24,7 @@ Result<bool> is_quiet(Fleet& fleet) {
     const BlockNode& tip = world.archive().blocks()[world.common_tip()];
     const std::string expected = to_hex_reversed(tip.hash.view());
     for (ParticipantId who = 0; who < world.size(); ++who) {
+        if (!fleet.is_running(who)) continue;
         const auto best = fleet.call(who, "getbestblockhash");
         if (!best) return unexpected{best.error()};
         if (*best != expected) return false;
@@ -67,10 +57,10 @@ Result<void> mine_above(Fleet& fleet, Height height, const std::function<bool()>
     if (fleet.world().archive().parameters().is_signed())
         return fleet.wait_until(agree, "all agree", std::nullopt);
     while (true) {
-        if (auto begun = set_mining(fleet, true); !begun) return begun;
+        if (auto begun = fleet.switch_mining(true); !begun) return begun;
         if (auto agreed = fleet.wait_until(agree, "all agree", std::nullopt); !agreed)
             return agreed;
-        if (auto ended = set_mining(fleet, false); !ended) return ended;
+        if (auto ended = fleet.switch_mining(false); !ended) return ended;
         const auto quiet = wait_for_quiet(fleet);
         if (!quiet) return unexpected{quiet.error()};
         if (*quiet) return {};

@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "cli/up/fleet/node_clock.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/text/json.hpp"
@@ -47,6 +48,9 @@ Result<std::unique_ptr<Fleet>> Fleet::start(const sim::Scenario& scenario, const
                                             const FleetOptions& options) {
     auto preparation = prepare(scenario, options.names, options.folder, options.others);
     if (!preparation) return unexpected{preparation.error()};
+    for (const Member& member : preparation->members)
+        if (auto set = sets_clocks(scenario) ? set_clock(member.folder, {}) : Result<void>{}; !set)
+            return unexpected{set.error()};
     std::unique_ptr<Fleet> fleet{new Fleet{scenario, *std::move(preparation), options}};
     for (const auto step : {&Fleet::launch, &Fleet::await}) {
         for (ParticipantId who = 0; who < scenario.participants; ++who)
@@ -84,7 +88,8 @@ Result<void> Fleet::launch(ParticipantId who) {
          .network = preparation_.network,
          .wallet = member.wallet,
          .hashes_per_second = static_cast<double>(rate.per_million_seconds) * microhertz,
-         .signing_key = member.signing_key});
+         .signing_key = member.signing_key,
+         .has_own_clock = sets_clocks(world_.scenario())});
     if (!process) return unexpected{process.error()};
     nodes_[who].emplace(*std::move(process));
     return {};
@@ -117,10 +122,26 @@ Result<void> Fleet::stop_node(ParticipantId who, bool leaves) {
 Result<void> Fleet::restart_node(ParticipantId who) {
     if (auto launched = launch(who); !launched) return launched;
     if (auto ready = await(who); !ready) return ready;
+    if (auto mines = is_mining_ ? switch_miner(who, true) : Result<void>{}; !mines) return mines;
     const auto tip = call(who, "getbestblockhash");
     if (!tip) return unexpected{tip.error()};
     return world_.started(who, fixed_from_hex_reversed<BlockHash>(*tip).value_or(BlockHash{}),
                           [this, who](const BlockHash& hash) { return fetch(who, hash); });
+}
+
+Result<void> Fleet::switch_miner(ParticipantId who, bool on) {
+    if (!is_running(who) || sim::hash_rates(world_.scenario())[who].per_million_seconds == 0)
+        return {};
+    const auto done = call(who, "setmining", std::array{std::string{on ? "1" : "0"}});
+    if (!done) return unexpected{done.error()};
+    return {};
+}
+
+Result<void> Fleet::switch_mining(bool on) {
+    is_mining_ = on;
+    for (ParticipantId who = 0; who < world_.size(); ++who)
+        if (auto done = switch_miner(who, on); !done) return done;
+    return {};
 }
 
 Result<void> Fleet::set_link(sim::Edge link, bool is_wanted) {
@@ -190,8 +211,9 @@ Result<void> Fleet::call_all(std::string_view method, std::span<const std::strin
 }
 
 void Fleet::on_event(ParticipantId who, std::string_view event) {
-    const auto reported = reported_event_from(event);
+    auto reported = reported_event_from(event);
     if (!reported || failure_ || !is_running(who)) return;
+    if (sets_clocks(world_.scenario())) reported->at = system::time_of_day();
     const auto processed = world_.process(
         who, *reported, [this, who](const BlockHash& hash) { return fetch(who, hash); });
     if (!processed) failure_ = check_error(processed.error().what);

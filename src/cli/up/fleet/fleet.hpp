@@ -68,6 +68,8 @@ public:
     [[nodiscard]] Result<void> stop_node(sim::ParticipantId who, bool leaves);
     /// Starts a node that was stopped, and waits until it answers. It has no links yet.
     [[nodiscard]] Result<void> restart_node(sim::ParticipantId who);
+    /// Switches the miners of all nodes, also of those that start later.
+    [[nodiscard]] Result<void> switch_mining(bool on);
     /// Lets the lower end of a link dial the other one, or hang up and stay away. It does not wait.
     [[nodiscard]] Result<void> set_link(sim::Edge link, bool is_wanted);
 
@@ -97,6 +99,7 @@ private:
 
     [[nodiscard]] Result<void> launch(sim::ParticipantId who);
     [[nodiscard]] Result<void> await(sim::ParticipantId who);
+    [[nodiscard]] Result<void> switch_miner(sim::ParticipantId who, bool on);
     [[nodiscard]] Result<void> listen(sim::ParticipantId who);
     [[nodiscard]] Result<void> connect(const sim::Graph& graph);
     [[nodiscard]] Result<void> wait_for_links(const sim::Graph& graph);
@@ -117,6 +120,7 @@ private:
     std::function<void(sim::ParticipantId, const ReportedEvent&)> watcher_;
     std::optional<Error> failure_;
     bool is_ending_ = false;
+    bool is_mining_ = false;
 };
 
 }  // namespace bezant::fleet

@@ -79,8 +79,9 @@ Result<Summary> summarise(Fleet& fleet, std::uint64_t payments) {
                             .pending = payments - confirmed};
     const BlockNode& tip = world.archive().blocks()[world.common_tip()];
     summary.agreement = {.tips = world.agreement().tips(), .height = tip.height, .tip = tip.hash};
-    auto ledger =
-        ledger_of(fleet, confirmed < payments && world.archive().parameters().is_signed());
+    const bool may_wait =
+        world.archive().parameters().is_signed() || !world.scenario().faults.empty();
+    auto ledger = ledger_of(fleet, confirmed < payments && may_wait);
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *std::move(ledger);
     summary.propagation = world.measurement().propagation(world.common_tip());

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <string>
 
+#include "cli/up/fleet/node_clock.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
 #include "node/rpc/http/cookie.hpp"
@@ -57,6 +58,10 @@ Result<NodeProcess> NodeProcess::start(const NodeLaunch& launch) {
     if (launch.hashes_per_second > 0) {
         words.emplace_back("--hash-rate");
         words.push_back(fmt::format("{}", launch.hashes_per_second));
+    }
+    if (launch.has_own_clock) {
+        const std::vector<std::string> before = own_clock_words(launch.folder);
+        words.insert(words.begin(), before.begin(), before.end());
     }
     auto process =
         system::Process::start({.command = words, .output_file = output_in(launch.folder)});

@@ -23,6 +23,7 @@ struct NodeLaunch {
     std::filesystem::path wallet;
     double hashes_per_second = 0;         ///< limit on its mining; 0: the default
     std::filesystem::path signing_key{};  ///< empty unless it is a signer
+    bool has_own_clock = false;           ///< see node_clock.hpp
 };
 
 /// A `bezant node` process that listens on loopback, at free ports.

@@ -9,6 +9,7 @@
 #include "cli/up/fleet/timed_faults.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
 #include "core/participant/signing/signed_chain.hpp"
+#include "sim/workload/allocation.hpp"
 #include "sim/workload/round_payments.hpp"
 
 namespace bezant::fleet {
@@ -19,6 +20,7 @@ using sim::ParticipantId;
 
 /// Pause between rounds, for those who watch.
 constexpr Duration pause_between = milliseconds(500);
+constexpr Duration catching_up_max = seconds(5);
 constexpr Duration spread_wait_max = seconds(60);
 /// With faults, rounds keep the pace of a simulation, so that each fault meets the same round.
 constexpr Duration simulated_pause = seconds(1);
@@ -47,7 +49,7 @@ public:
         }
         if (has_faults()) {
             auto done = wait_until([&] { return !faults_.any_to_come(); });
-            if (done) done = await_signers();
+            if (done) done = is_signed() ? await_signers() : converge();
             if (!done) return unexpected{done.error()};
             world_.notify(observers_);
             world_.set_elapsed(fleet_.elapsed());
@@ -64,8 +66,7 @@ private:
         if (auto paid = pay(); !paid) return paid;
         const Duration rest = begun + world_.scenario().workload.spread_time - fleet_.elapsed();
         if (auto paused = pause(has_faults() ? rest : Duration{}); !paused) return paused;
-        auto agreed = is_signed() ? await_signers()
-                                  : mine_above(fleet_, before, [&] { return is_all_confirmed(); });
+        auto agreed = is_signed() ? await_signers() : mine(before);
         if (!agreed) return agreed;
         world_.notify(observers_);
         world_.set_elapsed(fleet_.elapsed());
@@ -90,6 +91,32 @@ private:
 
     Result<void> pause(Duration length) {
         return wait_until([&, end = fleet_.elapsed() + length] { return fleet_.elapsed() >= end; });
+    }
+
+    /// Mines until all running nodes agree above this height, and inflicts the faults meanwhile.
+    Result<void> mine(Height above) {
+        if (!has_faults()) return mine_above(fleet_, above, [&] { return is_all_confirmed(); });
+        if (auto begun = fleet_.switch_mining(true); !begun) return begun;
+        Duration faults_ended = fleet_.elapsed();
+        const Duration patience = seconds(60) + sim::stall_min_of(world_.scenario()) * 10;
+        const auto waited = wait_until([&] {
+            if (faults_.any_to_come()) faults_ended = fleet_.elapsed();
+            return world_.all_agree_above(above) || fleet_.elapsed() - faults_ended > patience;
+        });
+        if (!waited) return waited;
+        if (world_.all_agree_above(above)) return mine_above(fleet_, above, [] { return true; });
+        return unexpected{
+            check_error("the nodes do not come to agree on a new block after the last fault")};
+    }
+
+    /// Gives nodes that a late repair has brought back some time to catch up, and then breaks a
+    /// tie.
+    Result<void> converge() {
+        const auto agree = [&] { return world_.agreement().tips() <= 1; };
+        const auto waited = wait_until([&, end = fleet_.elapsed() + catching_up_max] {
+            return agree() || fleet_.elapsed() >= end;
+        });
+        return !waited || agree() ? waited : mine(Height{0});
     }
 
     /// Waits until all running nodes have all payments in their chains, or the signers have
@@ -122,8 +149,8 @@ private:
             sent.push_back(*std::move(id));
             ++payments_;
         }
-        // Signers do not wait until a payment has spread.
-        if (is_signed()) return {};
+        // Signers do not wait until a payment has spread, and a fault may keep it from spreading.
+        if (is_signed() || has_faults()) return {};
         const auto have_spread = [&] {
             return std::ranges::all_of(sent, [&](const std::string& payment) {
                 return world_.holders_of(payment) == world_.size();

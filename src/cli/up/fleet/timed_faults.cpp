@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/up/fleet/node_clock.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
 
 namespace bezant::fleet {
@@ -41,6 +42,12 @@ Result<void> TimedFaults::inflict(const sim::Fault& fault) {
         const bool cuts = fault.kind == FaultKind::disconnect;
         cuts ? obstacles_.cut(link) : obstacles_.restore(link);
         report({cuts ? Struck::disconnect : Struck::reconnect, {link.low, link.high}});
+    } else if (fault.kind == FaultKind::clock_skew) {
+        for (const sim::ParticipantId who : fault.participants) {
+            if (auto set = set_clock(fleet_.preparation().members[who].folder, fault.skew); !set)
+                return set;
+            report({Struck::clock_skew, {who}, fault.skew});
+        }
     } else {
         for (const sim::ParticipantId who : fault.participants)
             if (auto done = switch_node(who, fault.kind); !done) return done;

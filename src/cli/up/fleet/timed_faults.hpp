@@ -16,7 +16,7 @@ namespace bezant::fleet {
 /// construction.
 class TimedFaults {
 public:
-    /// All arguments must outlive this. The scenario must set no clock.
+    /// All arguments must outlive this.
     TimedFaults(Fleet& fleet, const sim::Graph& graph,
                 const std::vector<sim::Observer*>& observers);
 

@@ -57,11 +57,11 @@ Result<std::string> send(Fleet& fleet, const sim::RoundPayment& payment) {
         std::max<std::uint64_t>(1, payment.sum.fee.value / payment_bytes_typical);
     // The scenario determines the fee, so the wallet must not limit it.
     const Amount fee_max{rate * preparation.parameters.transaction_bytes_max};
+    const std::array words{
+        address_of(preparation.members[payment.payee].owner, preparation.parameters.address_prefix),
+        to_text(payment.sum.amount), std::to_string(rate), std::string{"false"}, to_text(fee_max)};
     return fleet.call(payment.payer, "sendtoaddress",
-                      std::array{address_of(preparation.members[payment.payee].owner,
-                                            preparation.parameters.address_prefix),
-                                 to_text(payment.sum.amount), std::to_string(rate),
-                                 std::string{"false"}, to_text(fee_max)});
+                      std::span{words}.first(preparation.parameters.currency ? 2 : words.size()));
 }
 
 }  // namespace bezant::fleet

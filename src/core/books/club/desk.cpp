@@ -287,6 +287,9 @@ private:
         say(member_ != nullptr ? phrase("{name} no longer owes the dues for {text}.")
                                : phrase("Nobody owes the dues for {text} any more. Dues that were "
                                         "paid in full stay paid."));
+        if (member_ == nullptr)
+            warn(phrase(
+                "Before you charge these dues anew, give back what members have paid for them."));
         return enter(treasury_.charge(open));
     }
 

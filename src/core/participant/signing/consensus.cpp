@@ -27,7 +27,8 @@ Consensus::Consensus(ParticipantState& self, Agenda& agenda, CertifiedChain& cha
       floods_(floods),
       handovers_(advisers.handovers),
       peers_(advisers.peers),
-      links_(advisers.links) {}
+      links_(advisers.links),
+      size_(self.options.round_timeout) {}
 
 void Consensus::begin_height_after(Time now, BlockIndex block, const Certificate& certificate) {
     const std::size_t payments = self_.archive.body(block).size() - 1;

@@ -67,6 +67,8 @@ public:
     /// Whether a change of signers or a proposed block waits. Alarms run only then, or while a
     /// payment may be proposed, so an idle chain costs nothing.
     [[nodiscard]] bool has_open_business() const;
+    /// Whether the key will propose, vote or leave its round at some time, without any news.
+    [[nodiscard]] bool is_timing() const { return sign_alarm_.is_set() || round_alarm_.is_set(); }
     /// Whether the key has wished to leave a round of this height because it took too long.
     [[nodiscard]] bool has_timed_out() const { return has_timed_out_; }
     /// Returns how many payments the node may have requested from one peer. With rounds, that is

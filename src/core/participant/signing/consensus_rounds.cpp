@@ -8,6 +8,20 @@
 
 namespace bezant {
 
+namespace {
+
+CastVote described(const Ballot& ballot, const HeightRounds& rounds,
+                   std::optional<std::size_t> own) {
+    using enum CastVote::Kind;
+    const std::array kinds{ballot.round == 0 ? heartbeat : wish,
+                           rounds.proposer(ballot.round) == own ? proposal : prepare, commit, seal};
+    const ProposedBlock* const held = rounds.held(vote_message(ballot.decision));
+    return {kinds.at(std::to_underlying(ballot.phase)), ballot.decision.block.height, ballot.round,
+            held != nullptr ? held->block : no_block};
+}
+
+}  // namespace
+
 /// Returns the key's position if it may vote in this height's rounds. A key that may not vote does
 /// not wish either, so rounds go on only while a quorum could end them.
 std::optional<std::size_t> Consensus::active_position() const {
@@ -49,7 +63,9 @@ PaymentBytes Consensus::proposal_bytes(const HeightRounds& rounds) const {
 
 /// Returns whether the Voter has signed the ballot.
 bool Consensus::cast(Turn& turn, HeightRounds& rounds, Ballot ballot) {
+    const CastVote vote = described(ballot, rounds, voter_.position());
     if (!voter_.vote(turn, rounds, std::move(ballot))) return false;
+    turn.effects.voted(vote);
     agenda_.is_relay_due = true;
     return true;
 }
@@ -110,7 +126,7 @@ void Consensus::set_alarms(Turn& turn, const HeightRounds& rounds) {
         round_alarm_.cancel();
         sign_alarm_.cancel();
     }
-    const Duration timeout = round_timeout * (std::int64_t{round} + 1);
+    const Duration timeout = self_.options.round_timeout * (std::int64_t{round} + 1);
     if (rounds.wish_to_leave(*own)) round_alarm_.set(turn, timeout);
     if (chain_.has_moved() && due_vote(rounds)) {
         sign_alarm_.set(turn, {});
@@ -142,7 +158,7 @@ Consensus::Verdict Consensus::take_ballot(Turn& turn, const Ballot& ballot) {
         if (is_unknown) voter_.note_unknown_vote(turn, rounds);
     } else if (news.round > 0) {
         // Its signer has payments that we may have asked a frozen peer for.
-        give_up_payments_after(turn, Duration{round_timeout.microseconds / 2});
+        give_up_payments_after(turn, Duration{self_.options.round_timeout.microseconds / 2});
     }
     return Verdict::taken;
 }

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] bool has_passing() const;
     /// Signers differ in their budgets, so only a payment that is due can make the chain late.
     [[nodiscard]] bool has_due() const;
+    /// Whether a held payment may pass at some time, without any news.
+    [[nodiscard]] bool will_pass_more() const { return held() > 0 && alarm_.is_set(); }
     /// Returns how many payments this node holds back, because too many free ones are made.
     [[nodiscard]] std::size_t held() const { return verdict_.held; }
 

@@ -83,6 +83,12 @@ void RunTables::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
     }
 }
 
+void RunTables::voted(const sim::ObservedWorld& world, sim::ParticipantId who,
+                      const CastVote& vote) {
+    votes_ += csv_line_of(world.elapsed().microseconds, who, vote.name(), vote.height.value,
+                          vote.round, field_of(number_of(vote.block)));
+}
+
 void RunTables::delivered(const sim::ObservedWorld& world, sim::ParticipantId from,
                           sim::ParticipantId to, const Message& message) {
     if (!counts_messages_) return;
@@ -124,6 +130,10 @@ std::vector<Table> RunTables::tables(const sim::World& world, const Roster& name
     std::vector all{blocks_table(rows), payments_table(world, rows),
                     participants_table(world, names, world.chain_figures())};
     if (counts_messages_) all.push_back(messages_table());
+    if (world.scenario().network.signers > 1)
+        all.push_back(
+            {"votes.csv",
+             csv_line_of("time_us", "participant", "kind", "height", "round", "block") + votes_});
     return all;
 }
 
@@ -180,7 +190,9 @@ std::vector<BlockRow> RunTables::block_rows(const sim::World& world) const {
             .payments = archive.body(block).size() - 1,
             .bytes = encoded_size(archive.assemble(block)),
             .difficulty = first / target_from_compact(node.header.target).value().to_double(),
-            .hash = to_hex_reversed(node.hash.view())};
+            .hash = to_hex_reversed(node.hash.view()),
+            .round = history.round,
+            .proposer = history.proposer};
         if (history.holders > 0 || history.violation)
             row.published_us = (history.published_at() - start).microseconds;
         row.is_valid =

@@ -22,10 +22,13 @@ public:
 
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
+    void voted(const sim::ObservedWorld& world, sim::ParticipantId who,
+               const CastVote& vote) override;
     void delivered(const sim::ObservedWorld& world, sim::ParticipantId from, sim::ParticipantId to,
                    const Message& message) override;
 
-    /// Returns the tables of blocks, payments, participants and messages.
+    /// Returns the tables of blocks, payments, participants, messages and, with several signers,
+    /// votes.
     [[nodiscard]] std::vector<Table> tables(const sim::World& world, const Roster& names) const;
     /// Returns one of the first three by its name, such as "blocks", in a run that goes on. The
     /// cost of "participants" depends on the blocks since the last call, not on all blocks.
@@ -61,6 +64,7 @@ private:
     sim::ChainFigures buried_figures_;     ///< of the chain up to that block
     std::map<BlockIndex, std::int64_t> numbers_{{genesis_index, 0}};
     std::map<std::pair<sim::ParticipantId, std::string_view>, Traffic> traffic_;  ///< by kind
+    std::string votes_;  ///< the lines of that table
     Holders block_holders_;
     Holders payment_holders_;
 };

@@ -22,16 +22,18 @@ std::string field_of(std::optional<std::int64_t> number) {
 }
 
 Table blocks_table(std::span<const BlockRow> blocks) {
-    std::string text = csv_line_of("block", "parent", "height", "miner", "found_us", "half_us",
-                                   "nine_tenths_us", "main_chain", "published_us", "valid",
-                                   "reward", "fees", "payments", "bytes", "difficulty", "hash");
+    std::string text =
+        csv_line_of("block", "parent", "height", "miner", "found_us", "half_us", "nine_tenths_us",
+                    "main_chain", "published_us", "valid", "reward", "fees", "payments", "bytes",
+                    "difficulty", "hash", "round", "proposer");
     std::size_t number = 0;
     for (const BlockRow& block : blocks) {
-        text += csv_line_of(++number, field_of(block.parent), block.height, block.miner,
-                            block.found_us, block.half_us, block.nine_tenths_us,
-                            block.is_on_main_chain ? 1 : 0, field_of(block.published_us),
-                            block.is_valid ? 1 : 0, block.reward.value, block.fees.value,
-                            block.payments, block.bytes, block.difficulty, block.hash);
+        text +=
+            csv_line_of(++number, field_of(block.parent), block.height, block.miner, block.found_us,
+                        block.half_us, block.nine_tenths_us, block.is_on_main_chain ? 1 : 0,
+                        field_of(block.published_us), block.is_valid ? 1 : 0, block.reward.value,
+                        block.fees.value, block.payments, block.bytes, block.difficulty, block.hash,
+                        field_of(block.round), field_of(block.proposer));
     }
     return {"blocks.csv", std::move(text)};
 }

@@ -46,6 +46,8 @@ struct BlockRow {
     std::size_t bytes = 0;
     double difficulty = 1;  ///< as a multiple of the first
     std::string hash{};
+    std::optional<std::int64_t> round{};
+    std::optional<std::int64_t> proposer{};
 };
 
 [[nodiscard]] Table blocks_table(std::span<const BlockRow> blocks);

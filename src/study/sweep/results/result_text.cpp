@@ -219,8 +219,8 @@ json::object json_of(const Plan& plan, const Results& results, std::size_t cell)
 
 }  // namespace
 
-std::string result_text(const report::TextStyle& style, const Plan& plan,
-                        const SweepResult& result) {
+std::string result_text(const report::TextStyle& style, const Plan& plan, const SweepResult& result,
+                        std::string_view folder) {
     std::string text =
         fmt::format("{}, {} of {}\n", report::counted(sum_of(result.results.runs), "run", "runs"),
                     report::counted(plan.cells.size(), "cell", "cells"),
@@ -237,8 +237,10 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
                                     population_note(population, result.results.measures[i].name));
     }
     if (const std::size_t others = result.results.measures.size() - shown.size(); others > 0)
-        text +=
-            fmt::format("\ncells.csv has {} more measures; --measure NAME prints one.\n", others);
+        text += fmt::format(
+            "\nThere are {} more measures, which cells.csv lists. This prints one:\n"
+            "bezant sweep --show {} --measure NAME\n",
+            others, folder);
     return text + remarks_text(style, plan, result.results.remarks) +
            failed_text(style, result.results.failed);
 }

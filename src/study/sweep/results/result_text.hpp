@@ -12,7 +12,8 @@ namespace bezant::sweep {
 /// The results as text: a table for each measure, with a row for each cell, and then the runs that
 /// failed.
 [[nodiscard]] std::string result_text(const report::TextStyle& style, const Plan& plan,
-                                      const SweepResult& result);
+                                      const SweepResult& result,
+                                      std::string_view folder = "FOLDER");
 
 /// The results as one JSON object (docs/sweeps.md).
 [[nodiscard]] std::string result_json(const Plan& plan, const SweepResult& result);

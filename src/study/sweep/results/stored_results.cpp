@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "study/sweep/results/stored_results.hpp"
+#include "core/base/suggestion.hpp"
 #include "system/os/file.hpp"
 
 #include <fmt/format.h>
@@ -62,7 +63,28 @@ void complete_tables(sqlite::Database& database, const StoredSweep& stored,
     database.run("COMMIT");
 }
 
-Result<StoredResults> results_in(sqlite::Database& database, const std::string& path) {
+/// Returns the wanted ones of the stored measures, in the order of `wanted`.
+Result<std::vector<KnownMeasure>> chosen_of(const std::vector<KnownMeasure>& stored,
+                                            const std::vector<std::string>& wanted) {
+    std::vector<std::string_view> names;
+    for (const KnownMeasure& each : stored) names.emplace_back(each.name);
+    std::vector<KnownMeasure> chosen;
+    for (const std::string& name : wanted) {
+        const auto found = std::ranges::find(stored, name, &KnownMeasure::name);
+        if (found == stored.end()) {
+            const auto similar = nearest(name, names);
+            return unexpected(
+                usage_error(fmt::format("--measure {}: the sweep has not kept this measure", name),
+                            similar ? fmt::format("did you mean {}?", *similar)
+                                    : "cells.csv lists those that it has"));
+        }
+        if (std::ranges::count(chosen, name, &KnownMeasure::name) == 0) chosen.push_back(*found);
+    }
+    return chosen;
+}
+
+Result<StoredResults> results_in(sqlite::Database& database, const std::string& path,
+                                 const std::vector<std::string>& wanted) {
     auto stored = read_stored_sweep(database, path);
     if (!stored) return unexpected(stored.error());
     stored->plan.baselines = stored_baselines(database, *stored);
@@ -75,10 +97,13 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
                         "name a file that 'bezant sweep' has written"));
     }
     complete_tables(database, *stored, measures);
+    const auto chosen = wanted.empty() ? measures : chosen_of(measures, wanted);
+    if (!chosen) return unexpected(chosen.error());
+    stored->plan.measures = wanted;
     return StoredResults{
         .plan = stored->plan,
         .result = {.plan_hash = stored->plan_hash,
-                   .results = results_of(database, stored->plan, measures),
+                   .results = results_of(database, stored->plan, *chosen),
                    .version = stored->version,
                    .is_finished = stored->is_finished},
         .source = {.command = stored->fact("command"), .plan = stored->fact("text")}};
@@ -86,7 +111,8 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
 
 }  // namespace
 
-Result<StoredResults> read_results(const std::string& location) {
+Result<StoredResults> read_results(const std::string& location,
+                                   const std::vector<std::string>& wanted) {
     std::error_code ignored;
     const bool is_folder = std::filesystem::is_directory(system::path_from_utf8(location), ignored);
     const std::string path =
@@ -96,7 +122,7 @@ Result<StoredResults> read_results(const std::string& location) {
                                       "name the folder of a sweep's results"));
     }
     sqlite::Database database = sqlite::Database::open_existing(path);
-    auto results = results_in(database, path);
+    auto results = results_in(database, path, wanted);
     if (database.failed()) return unreadable(path, database);
     if (!results) return unexpected(results.error());
     return *std::move(results);

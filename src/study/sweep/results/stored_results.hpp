@@ -20,6 +20,8 @@ struct StoredResults {
 /// nothing, needs neither plan nor scenario, and does not change what is stored. A finished sweep
 /// has the means, intervals and differences of its file. An unfinished one has the means and
 /// intervals of the runs that it has, and no differences.
-[[nodiscard]] Result<StoredResults> read_results(const std::string& location);
+/// With `wanted`, it reads only these measures.
+[[nodiscard]] Result<StoredResults> read_results(const std::string& location,
+                                                 const std::vector<std::string>& wanted = {});
 
 }  // namespace bezant::sweep

@@ -31,8 +31,33 @@ TEST(WaitingTimes, FindTheTrueMedianThoughHalfAreCensored) {
     EXPECT_FALSE(times.is_bound(0.5));
     EXPECT_NEAR(static_cast<double>(times.p50.microseconds), 1e8 * std::numbers::ln2, 2e6);
     EXPECT_TRUE(times.is_bound(0.9));
-    EXPECT_NEAR(static_cast<double>(times.p90.microseconds), 150e6, 1e6);
-    EXPECT_NEAR(static_cast<double>(times.mean.microseconds), 1e8 * (1 - std::exp(-1.5)), 1e6);
+    // The observed time is the smaller of the two draws. A tenth of them exceed 107 s.
+    EXPECT_NEAR(static_cast<double>(times.p90.microseconds), 107e6, 2e6);
+    EXPECT_LT(times.mean, seconds(100));
+}
+
+TEST(WaitingTimes, NoBoundIsAboveTheTruthOrFallsWithTime) {
+    Random random{1};
+    for (int run = 0; run < 300; ++run) {
+        std::vector<Wait> truth;
+        const Time outage_end = Time{} + seconds(random.between(100, 200));
+        for (auto left = random.between(1, 30); left > 0; --left) {
+            const Time since = Time{} + seconds(random.between(0, 100));
+            truth.push_back({since, random.chance(2, 3) ? outage_end : since + seconds(1)});
+        }
+        Summary::Confirmation before;
+        for (Time end = Time{} + seconds(100); end <= Time{} + seconds(210);
+             end = end + seconds(10)) {
+            std::vector<Wait> seen = truth;
+            for (Wait& each : seen)
+                if (each.until > end) each.until.reset();
+            const Summary::Confirmation now = waiting_times(seen, end);
+            EXPECT_TRUE(!before.is_bound(0.5) || before.p50 <= now.p50);
+            EXPECT_TRUE(!before.is_bound(0.9) || before.p90 <= now.p90);
+            EXPECT_TRUE(!before.is_bound(1) || before.mean <= now.mean);
+            before = now;
+        }
+    }
 }
 
 TEST(WaitingTimes, AreThePlainQuantilesIfAllHaveEnded) {
@@ -69,15 +94,11 @@ TEST(Stalls, AreNotShortenedByASmallBlockThatHasOnlyAYoungPayment) {
     EXPECT_EQ(stalls_among(waits, Time{} + seconds(1'000), seconds(5)).longest, seconds(890));
 }
 
-TEST(Stalls, AreNotMadeOfIdleTimeByPaymentsThatOthersOvertake) {
-    Random random{1};
-    std::vector<Wait> waits;
-    for (std::int64_t at = 0; at < 2'000; at += 20) {
-        waits.push_back(wait_of(at + 15, at + 16));
-        if (random.chance(1, 4)) waits.push_back(wait_of(at, {}));
-    }
-    const Summary::Stalls stalls = stalls_among(waits, Time{} + seconds(2'060), seconds(5));
-    EXPECT_EQ(std::tuple(stalls.count, stalls.longest), std::tuple(0U, seconds(1)));
+TEST(Stalls, CountAPaymentThatIsNeverConfirmed) {
+    const std::array waits{wait_of(60, {}), wait_of(599, 600), wait_of(610, 611)};
+    const Summary::Stalls stalls = stalls_among(waits, Time{} + seconds(700), seconds(5));
+    EXPECT_EQ(std::tuple(stalls.count, stalls.total, stalls.longest),
+              std::tuple(3U, seconds(640), seconds(540)));
 }
 
 }  // namespace

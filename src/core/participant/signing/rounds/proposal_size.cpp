@@ -26,7 +26,7 @@ void ProposalSize::note_own(std::size_t bytes, Duration took, bool was_decided) 
     const std::int64_t base = base_.emplace(std::min(before, took)).microseconds;
     // A height should take three quarters of a round. Where votes alone need more than half of
     // that, a block may take as long as they do.
-    const std::int64_t allowed = std::max(round_timeout.microseconds * 3 / 4 - base, base);
+    const std::int64_t allowed = std::max(round_timeout_.microseconds * 3 / 4 - base, base);
     const std::int64_t transfer = took.microseconds - base;
     const auto scaled = [&](std::int64_t times, std::int64_t by) {
         return static_cast<std::size_t>(static_cast<std::int64_t>(bytes) * times / by);

@@ -7,9 +7,6 @@
 
 namespace bezant {
 
-/// While work waits, a signer gives round r this time, multiplied by r + 1.
-inline constexpr Duration round_timeout = seconds(1);
-
 /// Learns how many bytes of payments a signer can propose, so that her block does not outlast its
 /// round (docs/design/signed.md, "Overload"). It is a policy of each signer, and no rule.
 ///
@@ -24,6 +21,8 @@ public:
     /// The limit once the base time is known.
     static constexpr std::size_t first_bytes = 16'000;
 
+    explicit ProposalSize(Duration round_timeout) : round_timeout_(round_timeout) {}
+
     [[nodiscard]] std::size_t limit() const { return base_ ? limit_ : least_bytes; }
     /// Notes how long a height has lasted after the signer proposed so many bytes of payments, and
     /// whether it has ended with her block.
@@ -33,6 +32,7 @@ public:
     void note_other(std::size_t bytes, Duration took);
 
 private:
+    Duration round_timeout_;
     std::size_t limit_ = first_bytes;
     std::optional<Duration> base_;
     std::optional<Duration> last_small_;  ///< what the last small block took

@@ -168,7 +168,7 @@ TEST_F(FourInTurn, OnlyTheFirstPaymentAfterAFailureWaitsForATimer) {
         world.run();
         EXPECT_EQ(follower().failures_tolerated(), 1);
         frozen.is_asleep = true;
-        EXPECT_LE(wait_of_payment(world.machines[4]), round_timeout);
+        EXPECT_LE(wait_of_payment(world.machines[4]), ParticipantOptions{}.round_timeout);
         for (int later = 0; later < 4; ++later)
             EXPECT_EQ(wait_of_payment(world.machines[4]), Duration{});
         EXPECT_FALSE(position_in(follower().reachable(), club_member(frozen.key).public_key));

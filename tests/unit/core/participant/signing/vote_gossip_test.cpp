@@ -98,7 +98,8 @@ TEST_F(VotesOfFour, PeersThatClaimToBeSignersCostOneRoundInSixteenBlocks) {
         }
     }
     std::size_t delayed = 0;
-    for (int block = 0; block < 16; ++block) delayed += pay() >= round_timeout ? 1U : 0U;
+    for (int block = 0; block < 16; ++block)
+        delayed += pay() >= ParticipantOptions{}.round_timeout ? 1U : 0U;
     EXPECT_EQ(delayed, 1U);
 }
 
