@@ -2,7 +2,8 @@
 // A club with cards, as docs/club.md describes it. After the founding, only browsers act.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
+import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { violationsIn } from "../axe";
@@ -135,7 +136,7 @@ export class CardClub {
       context.after(() => caddy.kill("SIGKILL"));
       // The node tries its own address, so it must trust this Caddy.
       const authority = (founder.place.env.SSL_CERT_FILE = join(founder.folder, ".local/share/caddy/pki/authorities/local/root.crt"));
-      await eventually(() => assert.ok(existsSync(authority)));
+      await eventually(() => access(authority));
     }
     await founder.runClub([...commandOfManual("club chess", "start-network"), "--name", "Chess Club", "--unit", "Pawn"], kind === "https" ? "127.0.0.1" : "0.0.0.0", "--wallets-url", url);
     club.treasurer = await club.newDesk("desk");

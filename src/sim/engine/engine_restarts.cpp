@@ -102,7 +102,8 @@ void Engine::save(ParticipantId who) {
 }
 
 void Engine::save_addresses(ParticipantId who, const Participant& participant) {
-    if (has_discovery())
+    // Without a book, it is told of its first peers again, as a node reads its network file again.
+    if (has_discovery() && participant.addresses().size() > 0)
         machines_[who].storage->disk.store_peers(
             encode_address_book(participant.addresses(), participant.anchors()));
 }

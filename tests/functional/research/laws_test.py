@@ -100,7 +100,8 @@ class LawsTest(ProgramTest):
 
     def test_a_clubs_money_holds_a_flood_of_small_coins_back(self):
         flood = {"workload.kind": "stream", "workload.duration": 60, "workload.payments_per_1000_seconds": 10_000, "fault": "[]",
-                 "network.allocation": 10, "network.allocation_coins": 200, "workload.amount_min": 0.01, "workload.amount_max": 0.01}
+                 "network.allocation": 10, "network.allocation_coins": 200, "workload.amount_min": 0.01,
+                 "workload.amount_max": 0.01}
         free, gated = (self.summary("signed", {**flood, "network.currency": each}) for each in ("false", "true"))
         self.assertEqual((gated["ledger"]["fees"], gated["transactions"]["pending"]), (0, 0))
         self.assertGreater(gated["finality"]["p90_seconds"], 100 * free["finality"]["p90_seconds"])

@@ -43,7 +43,8 @@ class TimeoutsTest(ProgramTest):
         self.assertEqual([(row["round"], row["proposer"]) for row in blocks], [("2", "3")])
         self.assertEqual({(each["round"], each["proposer"]) for each in events if each["event"] == "tip_moved"}, {(2, 3)})
         self.assertEqual([(row["participant"], row["kind"], row["round"]) for row in votes],
-                         [(str(each["participant"]), each["kind"], str(each["round"])) for each in events if each["event"] == "vote"])
+                         [(str(each["participant"]), each["kind"], str(each["round"]))
+                          for each in events if each["event"] == "vote"])
         for each in summary["votes"]:
             self.assertEqual(sum(row["kind"] == each["kind"] for row in votes), each["count"])
 

@@ -41,6 +41,7 @@ protected:
         begin({{.kind = DeskOrder::Kind::price,
                 .text = random_.chance(1, 2) ? "Cola" : "Tea",
                 .amount = static_cast<Cents>(100 * random_.below(4))}});
+        if (orders_.back().order.amount > 0) signs_.push_back(orders_.back().order);
     }
 
     /// She finds an order in the history of her browser. She has agreed to it back then, or she
@@ -61,9 +62,8 @@ protected:
 
     /// A member scans any sign that was ever printed. Its link asks for too much.
     void scan_sign() {
-        if (orders_.empty()) return;
-        const DeskOrder& printed = random_.pick(orders_).order;
-        if (printed.kind != DeskOrder::Kind::price || printed.amount == 0) return;
+        if (signs_.empty()) return;
+        const DeskOrder& printed = random_.pick(signs_);
         const std::size_t person = random_.index_below(people_.size());
         ClubSitting at{chain_, device_of(people_[person].wallet)};
         const Address sign{club_keys(bar_wallet).owner,
@@ -198,6 +198,7 @@ private:
     ClubServer server_{chain_};
     std::map<std::size_t, std::unique_ptr<light::ClubReader>> readers_;
     std::vector<Given> orders_;
+    std::vector<DeskOrder> signs_;
     std::map<TransactionId, std::string> order_of_;  ///< the key of the order that made a payment
 };
 
