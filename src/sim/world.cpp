@@ -52,6 +52,8 @@ bool World::step() {
         parts.fail("no_convergence",
                    fmt::format("{} different tips, the best at height {}: {}", agreement.tips(),
                                agreement.best_height().value, why));
+        if (elapsed() > parts.scenario.virtual_time_max)
+            parts.failure->advice = "raise virtual_time_max";
         return false;
     }
     parts.step();
@@ -61,6 +63,9 @@ bool World::step() {
         parts.fail(parts.checkers->failure()->check, parts.checkers->failure()->detail);
     } else if (const auto apart = parts.separation()) {
         parts.fail("separation", to_text(*apart), apart->parts);
+        parts.failure->advice =
+            "add a [[fault]] that restarts, reconnects or heals, or choose a network with more "
+            "links";
     }
     return !parts.failure;
 }

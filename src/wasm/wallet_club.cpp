@@ -56,11 +56,12 @@ json::value club_json(const Call& call) {
     if (call.club->is_at(call.tip())) {
         json::array& all = dues.emplace_array();
         for (const auto& [address, each] :
-             own_dues(treasury, call.decider(), [&] { return call.statement(); }))
+             own_dues(treasury, call.decider(), [&] { return call.statement(); })) {
             all.push_back({{"address", call.text_of(address)},
                            {"amount", to_text(each.amount)},
                            {"note", each.note},
                            {"run", each.run}});
+        }
     }
     return {{"role", role},
             {"address", call.text_of({own})},

@@ -70,11 +70,12 @@ json::array runs_json(const Treasury& treasury) {
         for (const MemberAccount::Debt& debt : account.debts)
             ++runs.at(places.at(run_spelling(debt.request.run))).unpaid;
     json::array all;
-    for (const Run& run : runs)
+    for (const Run& run : runs) {
         all.push_back({{"name", run.name},
                        {"amount", to_text(run.amount)},
                        {"charged", run.charged},
                        {"unpaid", run.unpaid}});
+    }
     return all;
 }
 
@@ -230,11 +231,12 @@ Answer report(const Call& call) {
     const Period period{time("since", 0), time("until", UINT32_MAX)};
     json::array lines;
     for (const auto& [label, mark, key, amount] :
-         lines_of(ClubReport::of(treasury->books(), period)))
+         lines_of(ClubReport::of(treasury->books(), period))) {
         lines.push_back({{"label", phrase_json(phrase(label))},
                          {"mark", mark},
                          {"key", key},
                          {"amount", cents_text(amount)}});
+    }
     const RegisterKeys keys =
         RegisterKeys::of(seed_of(call).value(), treasury->books().club, treasury->book());
     json::array cash;

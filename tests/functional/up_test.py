@@ -69,6 +69,19 @@ class UpTest(ProgramTest):
                 self.assertGreater(run["virtual_seconds"], 6)
                 self.assertGreater(run["finality"]["samples"], 0)
 
+    def test_a_repair_is_made_although_miners_have_diverged_again(self):
+        faults = ('fault=[{kind="partition", at=0.2, participants=[3]}, {kind="leave", at=2.5, participants=[3]}, '
+                  '{kind="partition", at=2.5, participants=[0]}, {kind="heal", at=4}]')
+        run = json.loads(self.run_good("up", "--participants=4", "--topology=complete", "--rounds=1", "--json", "--set", faults,
+                                       "--set", "workload.spread_time=1s", "--set", "network.hashes_per_block=20"))
+        self.assertEqual((run["agreement"]["tips"], run["ledger"]["balanced"]), (1, True))
+
+    def test_payments_count_although_all_nodes_that_have_them_are_off(self):
+        faults = 'fault=[{kind="partition", at=0, participants=[0, 1]}, {kind="crash", at=5, participants=[2, 3, 4]}]'
+        run = json.loads(self.run_good("up", "signed", "--participants=5", "--topology=complete", "--rounds=1", "--json",
+                                       "--set", faults))
+        self.assertEqual(run["finality"]["censored"], run["transactions"]["created"])
+
     def test_without_a_quorum_for_good_payments_stay_pending(self):
         run = json.loads(self.run_good("up", "signed", "--participants=5", "--topology=complete", "--rounds=1", "--json",
                                        "--set", 'fault=[{kind="partition", at=0, participants=[0, 1]}]'))

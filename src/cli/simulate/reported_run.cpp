@@ -63,7 +63,11 @@ public:
           verifier_(make_signature_workers()) {}
 
     ExitCode run() {
-        const auto chart_names = report::run_chart_names();
+        auto chart_names = report::run_chart_names();
+        if (loaded_.scenario.network.signers > 0)
+            std::erase_if(chart_names, [](std::string_view name) {
+                return name == "intervals" || name == "revenue";
+            });
         if (auto good = check_figures(options_.figures, chart_names); !good)
             return print_failure(good.error());
         if (auto made = make_run(); !made) return cannot_write(made.error());
@@ -88,7 +92,8 @@ public:
             print_error(fmt::format("the run failed its check '{}' {}", failure->check,
                                     names().named(failure->detail)),
                         failure->advice.empty()
-                            ? fmt::format("repeat the run with --seed {}", failure->seed)
+                            ? fmt::format("the same command with --seed {} fails in the same way",
+                                          failure->seed)
                             : failure->advice);
         }
         return outcome.error.empty() ? ExitCode::good : ExitCode::check_failed;

@@ -18,6 +18,12 @@ Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
             fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
             "choose another folder for --out"));
     }
+    // Not every run writes these, and an earlier run's must not pass for this one's.
+    if (exists(folder / "summary.json", error)) {
+        for (const char* name : {"arrivals.csv", "events.jsonl", "ledger.bzt", "messages.csv",
+                                 "participants.json", "payments.csv", "votes.csv"})
+            std::filesystem::remove(folder / name, error);
+    }
     return RunOutput{folder};
 }
 

@@ -59,9 +59,10 @@ void warn_of_idle_verbose(const sim::Scenario& scenario) {
         print_warning(
             "--verbose changes nothing: with model = \"relay\" there are no keys and no hashes");
     } else if (scenario.workload.kind != sim::WorkloadKind::rounds) {
-        print_warning(
+        print_warning(fmt::format(
             "--verbose shows blocks only in rounds, and this workload has none; 'bezant show' "
-            "reads the ledger that --pow real and --out write");
+            "reads the ledger that {}",
+            scenario.network.signers > 0 ? "--out writes" : "--pow real and --out write"));
     }
 }
 

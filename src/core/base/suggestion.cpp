@@ -46,6 +46,15 @@ std::size_t edit_distance(std::string_view left, std::string_view right) {
 std::optional<std::string_view> nearest(std::string_view word,
                                         std::span<const std::string_view> candidates) {
     if (word.empty() || word.size() > suggestion_word_max) return std::nullopt;
+    // A key without its table, or a measure without its unit, is no typing error.
+    const auto whole = std::ranges::find_if(candidates, [&](std::string_view candidate) {
+        const std::size_t rest = candidate.size() - std::min(candidate.size(), word.size());
+        return rest > 0 && word.size() > prefix_letters_min &&
+               ((candidate.ends_with(word) && candidate[rest - 1] == '.') ||
+                (word.contains('.') && candidate.starts_with(word) &&
+                 candidate[word.size()] == '_'));
+    });
+    if (whole != candidates.end()) return *whole;
     std::optional<std::string_view> best;
     std::size_t best_distance = std::max<std::size_t>(1, word.size() / 3) + 1;
     for (const std::string_view candidate : candidates) {

@@ -4,7 +4,7 @@
 //                                          after an orderly stop    after a crash
 //   blocks                                 all                      those that were synced
 //   a signer's files (Effects::keep)       all                      all
-//   pending payments of and to its wallet  all                      all
+//   its wallet's pending payments, parents all                      all
 //   the rest of the mempool                all                      as at the last saving
 //   the address book                       all                      the same; all of a small one
 #pragma once

@@ -58,10 +58,11 @@ std::optional<Deviation> FaultCensus::wrong_parts() const {
         .kind = DeviationKind::partition,
         .asked = 1,
         .happened = static_cast<double>(parts_max_),
-        .warning = sentence("churn split the network into up to {} parts, after {} of {} that were "
-                            "checked: the participants that stayed had no path between them; "
-                            "choose a network with more links, or discovery",
-                            parts_max_, splits_, counted(departures_, "departure"))};
+        .warning = sentence(
+            "churn split the network into up to {} parts, after {} of {} that were "
+            "checked: the participants that stayed had no path between them; "
+            "choose a network with more links, or set discovery.on and participant.outbound_slots",
+            parts_max_, splits_, counted(departures_, "departure"))};
 }
 
 }  // namespace bezant::sim

@@ -15,6 +15,32 @@ constexpr Duration signers_patience = seconds(60);
 /// A few times the longest latency that a link may have.
 constexpr Duration unrest_max = seconds(std::int64_t{6} * 3'600);
 
+/// Who signs, and what the honest ones among them will do without any news.
+struct Prospects {
+    std::uint32_t all = 0;
+    std::uint32_t running = 0;
+    std::uint32_t honest = 0;
+    RoundNumber round = 0;  ///< the highest that one of them is in
+    bool are_timing = false;
+    bool hold_back = false;  ///< a payment that the flood gate will pass
+};
+
+Prospects prospects_in(const Engine& engine) {
+    Prospects found{.all = engine.scenario().network.signers};
+    for (ParticipantId who = 0; who < found.all; ++who) {
+        found.running += engine.is_running(who) ? 1U : 0U;
+        if (!engine.is_honest(who)) continue;
+        ++found.honest;
+        const SignedChain& chain = *engine.participant(who)->signed_chain();
+        found.hold_back = found.hold_back || chain.floods().will_pass_more();
+        if (!chain.consensus().is_timing()) continue;
+        found.are_timing = true;
+        if (const HeightRounds* const rounds = chain.consensus().rounds())
+            found.round = std::max(found.round, rounds->round(std::nullopt));
+    }
+    return found;
+}
+
 }  // namespace
 
 void Convergence::mine_above(Height height) {
@@ -56,7 +82,7 @@ bool Convergence::is_reached(bool is_fault_to_come) {
 }
 
 /// Signers make no block without a payment, and have no tie to break. The run goes on while a
-/// quorum of honest signers runs, and one of them still plans a vote or holds a payment back.
+/// quorum of signers runs, and one of them still plans a vote or holds a payment back.
 /// Otherwise, payments that they have not signed after every repeated announcement stay. So do
 /// different tips after two blocks of one height were certified.
 bool Convergence::has_signed_all() {
@@ -72,21 +98,21 @@ bool Convergence::has_signed_all() {
         return is_split && engine_.has_conflict() && (unchanged >= signers_patience || is_over) &&
                engine_.is_quiet();
     }
-    std::size_t honest = 0;
-    bool has_plans = false;
-    const std::uint32_t signers = engine_.scenario().network.signers;
-    for (ParticipantId who = 0; who < signers; ++who) {
-        if (!engine_.is_honest(who)) continue;
-        const SignedChain& chain = *engine_.participant(who)->signed_chain();
-        ++honest;
-        has_plans = has_plans || chain.floods().will_pass_more() ||
-                    (chain.consensus().is_timing() && !is_hopeless);
-    }
-    const bool has_quorum = honest >= quorum_of(signers) && !engine_.has_conflict();
-    if (has_quorum && has_plans && !is_over) return false;
+    const Prospects signers = prospects_in(engine_);
+    // Dishonest signers may refuse a payment in every round, so each signer gets one more turn.
+    const Duration turns = options.round_timeout * (std::int64_t{signers.round + 1} * signers.all);
+    const bool has_quorum = signers.running >= quorum_of(signers.all) && !engine_.has_conflict();
+    const bool is_futile = signers.honest < quorum_of(signers.all)
+                               ? unchanged > signers_patience + turns
+                               : is_hopeless;
+    if (has_quorum && !is_over && (signers.hold_back || (signers.are_timing && !is_futile)))
+        return false;
     const Duration repeating =
         std::min(std::max(options.ping_interval * 2, options.request_timeout), unrest_max);
-    if (is_over || unchanged >= signers_patience + (has_quorum ? repeating : Duration{}))
+    if (is_over ||
+        unchanged >=
+            signers_patience +
+                (has_quorum && signers.honest >= quorum_of(signers.all) ? repeating : Duration{}))
         return true;
     for (ParticipantId who = 0; who < engine_.size(); ++who) {
         const Participant* const participant = engine_.participant(who);

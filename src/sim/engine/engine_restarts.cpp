@@ -6,6 +6,29 @@
 
 namespace bezant::sim {
 
+namespace {
+
+/// Returns the payments that a real wallet would have stored as pending: those that concern it,
+/// with their pending ancestors. It learns of a block only once that is synced.
+std::vector<TransactionIndex> pending_in_wallet(const Participant& participant,
+                                                const SimulatedDisk& disk, const Archive& archive) {
+    const auto concerns = [&](TransactionIndex payment) {
+        return participant.wallet().is_party_to(archive.transactions()[payment].transaction);
+    };
+    std::vector<TransactionIndex> pending;
+    for (const BlockIndex block : disk.unsynced())
+        if (archive.is_loaded(block))
+            std::ranges::copy_if(archive.body(block).subspan(1), std::back_inserter(pending),
+                                 concerns);
+    for (const TransactionIndex payment : participant.mempool().payments())
+        if (concerns(payment))
+            std::ranges::copy(participant.mempool().ancestors(payment),
+                              std::back_inserter(pending));
+    return pending;
+}
+
+}  // namespace
+
 void Engine::start(ParticipantId who) {
     Machine& machine = machines_[who];
     CHECK(!machine.actor, "a participant that starts was not running");
@@ -113,9 +136,8 @@ void Engine::crash(ParticipantId who) {
     CHECK(machine.actor, "a participant that crashes was running");
     save_when_due(who);
     if (const Participant* const running = participant(who)) {
-        for (const TransactionIndex payment : running->mempool().payments())
-            if (running->wallet().is_party_to(archive_.transactions()[payment].transaction))
-                machine.storage->wallet_payments.push_back(payment);
+        std::ranges::copy(pending_in_wallet(*running, machine.storage->disk, archive_),
+                          std::back_inserter(machine.storage->wallet_payments));
         if (is_saved_as_it_grows(running->addresses())) save_addresses(who, *running);
     }
     machine.state = nullptr;

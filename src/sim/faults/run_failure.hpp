@@ -20,7 +20,7 @@ struct RunFailure {
     /// After a separation: the groups that are still connected, the smallest first.
     std::vector<std::vector<ParticipantId>> parts;
     std::optional<AttackOutcome> attack;  ///< the attack's outcome until then
-    std::string advice{};  ///< which setting to change; only the relay model gives it
+    std::string advice{};                 ///< which setting to change; may be empty
 };
 
 }  // namespace bezant::sim

@@ -19,13 +19,17 @@ Result<void, StorageError> SimulatedDisk::sync(BlockIndex /*tip*/) {
     return {};
 }
 
-Result<std::vector<BlockIndex>, StorageError> SimulatedDisk::load() {
+std::vector<BlockIndex> SimulatedDisk::blocks_between(std::size_t first, std::size_t end) const {
     std::vector<BlockIndex> blocks;
     for (const Run& run : runs_) {
-        while (blocks.size() < std::min<std::size_t>(run.end, synced_))
-            blocks.emplace_back(static_cast<std::uint32_t>(blocks.size()) + run.offset);
+        for (; first < std::min<std::size_t>(run.end, end); ++first)
+            blocks.emplace_back(static_cast<std::uint32_t>(first) + run.offset);
     }
     return blocks;
+}
+
+Result<std::vector<BlockIndex>, StorageError> SimulatedDisk::load() {
+    return blocks_between(0, synced_);
 }
 
 void SimulatedDisk::sync_first(std::size_t count) {

@@ -28,8 +28,14 @@ public:
     /// The number of blocks on the disk, safe or not.
     [[nodiscard]] std::size_t appended() const { return runs_.empty() ? 0 : runs_.back().end; }
     [[nodiscard]] std::size_t synced() const { return synced_; }
+    /// Returns the blocks that a crash would lose.
+    [[nodiscard]] std::vector<BlockIndex> unsynced() const {
+        return blocks_between(synced_, appended());
+    }
 
 private:
+    [[nodiscard]] std::vector<BlockIndex> blocks_between(std::size_t first, std::size_t end) const;
+
     /// Blocks with consecutive indexes, as most are. An entry for each block would be most of the
     /// memory that a long run gains.
     struct Run {

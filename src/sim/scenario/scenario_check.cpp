@@ -146,7 +146,7 @@ void check_relay(Checks& checks, const Scenario& scenario) {
     if (scenario.model != Model::relay) return;
     const auto& relay = scenario.relay;
     checks.need(scenario.workload.kind == WorkloadKind::stream, "workload.kind",
-                "the relay model has no rounds", "write kind = \"stream\"");
+                "the relay model has no rounds", "set workload.kind = \"stream\"");
     checks.need(
         scenario.attack.kind == AttackKind::none || is_mining_strategy(scenario.attack.kind),
         "attack.kind", "the relay model has no attacks but selfish mining and its variants",
@@ -184,7 +184,7 @@ void check_discovery(Checks& checks, const Scenario& scenario) {
     checks.need(
         scenario.attack.kind == AttackKind::none || scenario.attack.kind == AttackKind::eclipse,
         "attack.kind", "this attack does not work with discovery",
-        "remove discovery.on, or write kind = \"eclipse\"");
+        "remove discovery.on, or set attack.kind = \"eclipse\"");
 }
 
 void check_workload(Checks& checks, const Scenario& scenario) {
@@ -329,7 +329,7 @@ void check_changing_rates(Checks& checks, const Scenario& scenario) {
     const bool do_rates_change = !scenario.hash_rate_changes.empty() || !mining.switchers.empty();
     checks.need(!do_rates_change || !searches_nonces(scenario), "network.proof_of_work",
                 "hash rates can change only with sampled proof of work",
-                "write proof_of_work = \"sampled\"");
+                "set network.proof_of_work = \"sampled\"");
 }
 
 void check_money(Checks& checks, const Scenario& scenario) {

@@ -363,6 +363,14 @@ Result<void> check_and_lift(Scenario& scenario, const Source& source, const IsFl
     return checked;
 }
 
+/// Gives a checked scenario the values that follow from its keys.
+void resolve(LoadedScenario& loaded) {
+    loaded.topology = resolved_network(std::move(loaded.topology),
+                                       loaded.regions.value_or(RegionModel{}), loaded.scenario);
+    loaded.scenario.attack.has_its_links = true;
+    suit_currency(loaded.scenario);
+}
+
 }  // namespace
 
 ScenarioChoice without_flags(const ScenarioChoice& choice) {
@@ -426,10 +434,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     doubt_values(loaded, source->is_built_in && !is_flagged("relay.block_bytes"));
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);
-    loaded.topology = resolved_network(std::move(loaded.topology),
-                                       loaded.regions.value_or(RegionModel{}), scenario);
-    scenario.attack.has_its_links = true;
-    suit_currency(scenario);
+    resolve(loaded);
     loaded.source = texts.finish();
     return loaded;
 }

@@ -169,6 +169,7 @@ double expected_blocks(const Scenario& scenario) {
 void suit_currency(Scenario& scenario) {
     if (!scenario.network.currency) return;
     scenario.workload.fee_min = scenario.workload.fee_max = {};
+    scenario.participant.mempool.fee_per_kilobyte_min = {};
     scenario.workload.amount_unit = hundredth;
     for (Action& action : scenario.actions) action.fee = {};
 }

@@ -31,7 +31,9 @@ std::string_view need_for(std::string_view measure, const RunKind& kind) {
                                   report::look_up_measure(measure).is_count;
         return needs_ledger ? "model = \"ledger\"" : "";
     }
-    if (is_compact) return kind.has_compact_blocks ? "" : "participant.block_relay = \"compact\"";
+    if (is_compact)
+        return kind.has_compact_blocks ? ""
+                                       : "participant.block_relay = \"compact\" and no signers";
     return is_fixed_measure(sim::Model::relay, measure) ? "model = \"relay\"" : "";
 }
 
@@ -115,7 +117,8 @@ std::vector<std::string> lower_bounds(const Plan& plan, const Results& results) 
 RunKind run_kind_of(const sim::Scenario& scenario) {
     return {.model = scenario.model,
             .has_attack = scenario.attack.kind != sim::AttackKind::none,
-            .has_compact_blocks = scenario.participant.block_relay == BlockRelay::compact};
+            .has_compact_blocks = scenario.participant.block_relay == BlockRelay::compact &&
+                                  scenario.network.signers == 0};
 }
 
 Result<void> check_measures(const Plan& plan, const std::vector<RunKind>& kinds) {

@@ -34,7 +34,7 @@ public:
     [[nodiscard]] Result<void> accepts(const std::string& written) const {
         if (item_.key == "seed") {
             return error("'seed' cannot be set in a plan: all cells have the same seeds",
-                         "set their number with 'seeds', and the first one with 'first_seed'");
+                         "set their number with --seeds; a plan also has 'seeds' and 'first_seed'");
         }
         sim::Scenario scratch;
         const auto done = sim::set_scenario_key(scratch, item_.key, written);

@@ -406,8 +406,9 @@ private:
             return std::ranges::any_of(dimension->keys, is_it);
         };
         if (key == "seed" || std::ranges::any_of(all_dimensions(), has_it)) {
-            return change_error(where, fmt::format("'{}' differs between runs", key),
-                                "change the plan");
+            return change_error(
+                where, fmt::format("'{}' differs between runs", key),
+                "leave this out, or vary the key neither by --grid nor in the plan");
         }
         std::erase_if(plan_.settings, is_it);
         plan_.settings.push_back({key, value});

@@ -98,10 +98,31 @@ class LawsTest(ProgramTest):
                 self.assertEqual(ended["transactions"]["pending"], 0)
                 self.assertEqual(ended["finality"], kept["finality"])
 
+    def test_a_crash_loses_no_payment_that_a_real_wallet_keeps(self):
+        quiet = {"workload.kind": "stream", "workload.duration": 200, "workload.payments_per_1000_seconds": 0,
+                 "topology.generator": "complete", "participants": 4, "network.allocation_coins": 1}
+        pays = '{{kind="pay", at={}, participant=1, payee={}}}'.format
+        chain = {**quiet, "network.signers": 1, "action": f"[{pays(5, 2)}, {pays(6, 3)}]",
+                 "fault": '[{kind="crash", at=1, participants=[0]}, {kind="crash", at=9, participants=[1, 2, 3]}, '
+                          '{kind="restart", at=20, participants=[0, 3]}]'}
+        self.assertEqual(self.summary("signed", chain)["transactions"]["confirmed"], 2, "the payee keeps a payment's parent")
+        alone = '{kind="partition", at=1, participants=[1]}, {kind="heal", at=150}'
+        mined = {**quiet, "network.proof_of_work": "sampled", "network.block_interval_seconds": 2, "action": f"[{pays(5, 2)}]"}
+        self.summary("classroom", {**mined, "fault": f"[{alone}]"}, "--out", "out")
+        found = next(int(row["found_us"]) for row in self.table("blocks.csv") if row["payments"] == "1")
+        crash = f'{{kind="crash", at="{found + 50}us", participants=[1]}}, {{kind="restart", at=140, participants=[1]}}'
+        self.assertEqual(self.summary("classroom", {**mined, "fault": f"[{alone}, {crash}]"})["transactions"]["confirmed"], 1,
+                         "the payer keeps a payment whose block is not on its disk")
+
+    def test_censors_get_their_turns_before_the_run_ends(self):
+        slow = {"attack.signers": 2, "participant.round_timeout": "2min", "workload.duration": 100}
+        ended, kept = (self.summary("censor", {**slow, "fault": fault}) for fault in ("[]", '[{kind="heal", at="3h"}]'))
+        self.assertEqual(ended["transactions"], kept["transactions"])
+
     def test_a_clubs_money_holds_a_flood_of_small_coins_back(self):
         flood = {"workload.kind": "stream", "workload.duration": 60, "workload.payments_per_1000_seconds": 10_000, "fault": "[]",
                  "network.allocation": 10, "network.allocation_coins": 200, "workload.amount_min": 0.01,
-                 "workload.amount_max": 0.01}
+                 "workload.amount_max": 0.01, "participant.fee_per_kilobyte_min": 0.00001}
         free, gated = (self.summary("signed", {**flood, "network.currency": each}) for each in ("false", "true"))
         self.assertEqual((gated["ledger"]["fees"], gated["transactions"]["pending"]), (0, 0))
         self.assertGreater(gated["finality"]["p90_seconds"], 100 * free["finality"]["p90_seconds"])

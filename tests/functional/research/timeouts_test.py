@@ -47,6 +47,12 @@ class TimeoutsTest(ProgramTest):
                           for each in events if each["event"] == "vote"])
         for each in summary["votes"]:
             self.assertEqual(sum(row["kind"] == each["kind"] for row in votes), each["count"])
+        self.run_good("simulate", "--rounds", 1, "--out", "out")
+        self.assertFalse((self.folder / "out/votes.csv").exists(), "an earlier run's table passes for this one's")
+
+    def test_a_key_or_measure_that_lacks_a_part_is_completed(self):
+        self.assert_refused(USAGE, "participant.round_timeout", "simulate", "signed", "--set", "round_timeout=1s")
+        self.assert_refused(USAGE, "finality.mean_seconds", "sweep", "signed", "--measure", "finality.mean")
 
     def test_the_command_that_a_sweep_advises_prints_a_measure(self):
         printed = self.run_good("sweep", "crashed-proposers", "--grid", "participant.round_timeout=1s,2s", "--out", "my runs")

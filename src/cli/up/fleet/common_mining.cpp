@@ -52,13 +52,15 @@ Result<bool> wait_for_quiet(Fleet& fleet) {
 
 }  // namespace
 
-Result<void> mine_above(Fleet& fleet, Height height, const std::function<bool()>& is_enough) {
+Result<void> mine_above(Fleet& fleet, Height height, const std::function<bool()>& is_enough,
+                        const std::function<Result<void>(const std::function<bool()>&)>& wait) {
     const auto agree = [&] { return is_enough() && fleet.world().all_agree_above(height); };
     if (fleet.world().archive().parameters().is_signed())
         return fleet.wait_until(agree, "all agree", std::nullopt);
     while (true) {
         if (auto begun = fleet.switch_mining(true); !begun) return begun;
-        if (auto agreed = fleet.wait_until(agree, "all agree", std::nullopt); !agreed)
+        if (auto agreed = wait ? wait(agree) : fleet.wait_until(agree, "all agree", std::nullopt);
+            !agreed)
             return agreed;
         if (auto ended = fleet.switch_mining(false); !ended) return ended;
         const auto quiet = wait_for_quiet(fleet);

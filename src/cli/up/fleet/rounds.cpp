@@ -96,17 +96,18 @@ private:
     /// Mines until all running nodes agree above this height, and inflicts the faults meanwhile.
     Result<void> mine(Height above) {
         if (!has_faults()) return mine_above(fleet_, above, [&] { return is_all_confirmed(); });
-        if (auto begun = fleet_.switch_mining(true); !begun) return begun;
         Duration faults_ended = fleet_.elapsed();
         const Duration patience = seconds(60) + sim::stall_min_of(world_.scenario()) * 10;
-        const auto waited = wait_until([&] {
-            if (faults_.any_to_come()) faults_ended = fleet_.elapsed();
-            return world_.all_agree_above(above) || fleet_.elapsed() - faults_ended > patience;
-        });
-        if (!waited) return waited;
-        if (world_.all_agree_above(above)) return mine_above(fleet_, above, [] { return true; });
-        return unexpected{
-            check_error("the nodes do not come to agree on a new block after the last fault")};
+        const auto wait = [&](const std::function<bool()>& agree) -> Result<void> {
+            const auto waited = wait_until([&] {
+                if (faults_.any_to_come()) faults_ended = fleet_.elapsed();
+                return agree() || fleet_.elapsed() - faults_ended > patience;
+            });
+            if (!waited || fleet_.elapsed() - faults_ended <= patience) return waited;
+            return unexpected{
+                check_error("the nodes do not come to agree on a new block after the last fault")};
+        };
+        return mine_above(fleet_, above, [] { return true; }, wait);
     }
 
     /// Gives nodes that a late repair has brought back some time to catch up, and then breaks a
@@ -146,6 +147,8 @@ private:
             if (!fleet_.is_running(payment.payer)) continue;
             auto id = send(fleet_, payment);
             if (!id) return unexpected{id.error()};
+            // At the end, all nodes that have it may be off.
+            if (has_faults()) fleet_.fetch_payment(payment.payer, *id);
             sent.push_back(*std::move(id));
             ++payments_;
         }

@@ -23,7 +23,7 @@ using Cents = std::int64_t;
 
 /// Returns such as "-2.50".
 [[nodiscard]] inline std::string cents_text(Cents cents) {
-    return (cents < 0 ? "-" : "") + to_text(amount_of(std::abs(cents)));
+    return std::string{cents < 0 ? "-" : ""}.append(to_text(amount_of(std::abs(cents))));
 }
 [[nodiscard]] inline json::value cents_in_json(Cents cents) {
     return difference_in_json(amount_of(cents), amount_of(-cents));

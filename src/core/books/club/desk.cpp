@@ -320,11 +320,12 @@ private:
             return refusal(phrase("the bar has no card yet"), phrase("give it one first"));
         const PublicKeyHash bar = book_.bars.empty() ? PublicKeyHash{} : book_.bars.back().owner;
         RegisterChange change;
-        for (const auto& [address, sign] : book_.signs)
+        for (const auto& [address, sign] : book_.signs) {
             if (folded(sign.record.note) == folded(order_.text) &&
                 (amount_ == Amount{} ||
                  address != Address{bar, standing_topic(amount_, order_.text)}))
                 change.add(treasury_.withdraw(address).value());
+        }
         say(amount_ > Amount{}
                 ? phrase("{text} costs {amount} {unit} from now on. Print its new sign.")
                 : phrase("{text} is no longer sold."));

@@ -326,11 +326,12 @@ Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
             voucher.user == payer && person == nullptr && book().is_free(payer)
                 ? members_.holder_of(voucher.coin)
                 : nullptr;
-        if (holder != nullptr && holder->address)
+        if (holder != nullptr && holder->address) {
             return refusal(
                 phrase("the wallet that has paid this has used the voucher of {name}, who now has "
                        "another one",
                        {{"name", holder->shown()}}));
+        }
     }
     return payer;
 }

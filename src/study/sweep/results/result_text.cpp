@@ -236,11 +236,12 @@ std::string result_text(const report::TextStyle& style, const Plan& plan, const 
             text += report::wrapped(style, "  ",
                                     population_note(population, result.results.measures[i].name));
     }
-    if (const std::size_t others = result.results.measures.size() - shown.size(); others > 0)
+    if (const std::size_t others = result.results.measures.size() - shown.size(); others > 0) {
         text += fmt::format(
-            "\nThere are {} more measures, which cells.csv lists. This prints one:\n"
+            "\nThere are {} more measures{}. This prints one:\n"
             "bezant sweep --show {} --measure NAME\n",
-            others, folder);
+            others, result.is_finished ? ", which cells.csv lists" : "", folder);
+    }
     return text + remarks_text(style, plan, result.results.remarks) +
            failed_text(style, result.results.failed);
 }

@@ -76,7 +76,7 @@ Result<std::vector<KnownMeasure>> chosen_of(const std::vector<KnownMeasure>& sto
             return unexpected(
                 usage_error(fmt::format("--measure {}: the sweep has not kept this measure", name),
                             similar ? fmt::format("did you mean {}?", *similar)
-                                    : "cells.csv lists those that it has"));
+                                    : "leave it out and add --json, which prints all that it has"));
         }
         if (std::ranges::count(chosen, name, &KnownMeasure::name) == 0) chosen.push_back(*found);
     }

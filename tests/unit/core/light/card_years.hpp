@@ -184,11 +184,12 @@ private:
     const Treasury& phone_of(const ClubSitting& at) {
         const ClubIdentity club = chain_.identity(at.keys);
         auto& reader = readers_[at.device.wallet];
-        if (!reader || random_.chance(1, 4))
+        if (!reader || random_.chance(1, 4)) {
             reader = std::make_unique<light::ClubReader>(
                 club,
                 reader ? BooksCache::from_bytes(BooksCache{reader->chain()}.bytes(club), club).chain
                        : ClubChain{});
+        }
         server_.follow(chain_);
         server_.serve(*reader);
         expect(reader->is_at(server_.node.tip().name()), "a phone does not reach the tip");

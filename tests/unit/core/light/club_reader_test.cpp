@@ -11,7 +11,7 @@ namespace {
 
 /// Wallet 1 is the bar's, and wallet 2 is Mia's, with 20.00.
 class ClubWithBar : public testing::Test {
-protected:
+public:
     using enum DeskOrder::Kind;
 
     ClubWithBar() {
