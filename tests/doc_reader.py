@@ -57,7 +57,8 @@ def pays(name: str, request: str) -> str:
 # For each page: the beginning of a command, and what happens before the reader types it for the first time. With
 # " again" it is the second time.
 SCENES: dict[str, dict[str, list[str]]] = {
-    "start-network.md": {"bezant wallet send": [f"bezant wallet create mia.bzw --network chess/network.toml {PASSWORD}",
+    "start-network.md": {"bezant status": [until("bezant status")],
+                         "bezant wallet send": [f"bezant wallet create mia.bzw --network chess/network.toml {PASSWORD}",
                                                 "bezant wallet address mia.bzw"]},
     "club-commands.md": {
         "cat members.csv": [CLUB, r"printf 'name,amount\nMia,20\nBen,20\nCy,20\n' > members.csv"],
