@@ -141,7 +141,7 @@ class WrongInputTest(ProgramTest):
                 (HEAD, "no network is given", ["simulate", "pipe", "--seed", 1]),
                 ("0 0\n", "linked to itself", ["simulate", "--topology", "pipe"]),
                 ("foo = 1\n", "unknown key 'foo'", ["simulate", "pipe", "--view"]),
-                (FAULT + 'kind = "crash"\nparticipants = [2]\n', "real nodes cannot run", ["up", "pipe"])):
+                (RING + '[chaos]\nuntil = "5 s"\n', "real nodes cannot run", ["up", "pipe"])):
             with self.subTest(words):
                 threading.Thread(target=pipe.write_text, args=[text], daemon=True).start()
                 self.assert_refused(INPUT, message, *words)

@@ -127,6 +127,19 @@ void test("a club has cards", async (context) => {
     await desk.sees(/The books have changed meanwhile.*within the last hour/s);
   });
 
+  await context.test("four cards fit on a page in the languages with the longest words", async () => {
+    for (const locale of ["de-DE", "es-ES"]) {
+      const { page } = await club.phone(locale, { locale });
+      await page.goto(founder.invitation);
+      await page.waitForSelector("h2");
+      await page.evaluate(() => (history.replaceState({ name: "cards" }, ""), dispatchEvent(new PopStateEvent("popstate", { state: history.state }))));
+      await page.fill("[name=pages]", "2");
+      await page.keyboard.press("Enter");
+      await page.waitForSelector(".printed-card");
+      assert.equal((await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type\s*\/Page\b/g)?.length, 2, locale);
+    }
+  });
+
   await context.test("a sticker with the card of another club does not hide the wallet", async () => {
     const stranger = new Founder();
     context.after(() => stranger.end());

@@ -201,10 +201,10 @@ void print_service(const ClubFlags& flags, const ClubService& service) {
     print_fact("stop", "systemctl --user stop " + service.name());
     if (const std::string key = ask("getsigninginfo", "key"); !key.empty())
         print_fact("signer key", key);
-    if (const std::string link = ask("getinvitation", "invitation"); !link.empty())
-        print_fact("invitation", link);
     if (const std::string link = ask("getinvitation", "desk"); !link.empty())
         print_fact("desk", link);
+    if (const std::string link = ask("getinvitation", "invitation"); !link.empty())
+        print_fact("invitation", link);
 }
 
 bool runs_in_terminal(const ClubFlags& flags, const ClubService& service) {

@@ -114,10 +114,10 @@ void print_facts(const NodeAnswers& answers) {
         print_fact("members have", fmt::format("{} {}", to_text(*others), unit));
     for (const json::value& each : advice_on_conditions(chain, false))
         print_fact("note", each.get_string());
-    if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())
-        print_fact("invitation", link);
     if (const std::string link = text_in(answers.invitation, "desk"); !link.empty())
         print_fact("desk", link);
+    if (const std::string link = text_in(answers.invitation, "invitation"); !link.empty())
+        print_fact("invitation", link);
 }
 
 std::string advice_without_club() {
