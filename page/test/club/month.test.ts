@@ -42,9 +42,9 @@ void test("a club with signers lives a month", async (context) => {
     await payByPasting(mia, code);
     await mia.sees(/exceeds your limit.*\s+Password\s+Pay 1\.50 BZT/);
     await mia.open((await club.print("wallet request --standing", "bar.html"))[0]);
-    await mia.sees(/You have paid this name at another address/, "imitated");
+    await mia.sees(/This wallet knows that name at another address/, "imitated");
     await mia.open(`${founder.invitation}&to=${await founder.address()}&amount=1&name=the%20Bar%20`);
-    await mia.sees(/You have paid this name at another address/);
+    await mia.sees(/This wallet knows that name at another address/);
   });
 
   await context.test("the treasurer sees who has paid her dues, and pays a table", async () => {

@@ -79,7 +79,7 @@ class Quarter {
   async pay(name: string, link: string, amount: number): Promise<void> {
     const phone = this.phone(name);
     await phone.open(link);
-    await phone.sees(/You have (never )?paid this address/);
+    await phone.sees(/(You have (never )?paid this address|✓ Chess Club).*Pay \d/s);
     assert.doesNotMatch(await phone.text(), /another address|Fee/);
     await phone.type("Password", password);
     await phone.press(`Pay ${amount.toFixed(2)} Pawn`);
@@ -207,7 +207,7 @@ void test("a club with its own money lives three months", async (context) => {
   await context.test("a false sticker gets the warning", async () => {
     const { link } = JSON.parse(await club.ada.run([...commandOfManual("wallet request --standing"), "--json"])) as { link: string };
     await club.phone("Mia").open(link);
-    await club.phone("Mia").sees(/You have paid this name at another address/, "imitated");
+    await club.phone("Mia").sees(/This wallet knows that name at another address/, "imitated");
     await club.phone("Mia").press("Close");
   });
 
@@ -223,7 +223,7 @@ void test("a club with its own money lives three months", async (context) => {
     await second.sees(/Scan to pay/);
     await club.pay("Jon", await second.scan(), 0.25);
     await club.count(1, 0.25);
-    await club.phone("Bar").sees(/not a code of this phone: check the amount\s+0\.25/);
+    await club.phone("Bar").sees(/not a code of this till: check the amount\s+0\.25/);
   });
 
   await context.test("the statements equal a recount, and all amounts have two decimals", async () => {

@@ -144,6 +144,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.at.sees(/This card is or was that of Cy/);
     await treasurer.order([], { "The card's public code": cards[5].code }, /on the new card/);
     await bar.open(founder.invitation);
+    await bar.press("Give it back");
     await bar.press("Yes, give", 2);
     await bar.sees(/refunded/, "refunded");
     money.takings -= 1.5;
