@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#pragma once
+
 // What a node keeps when it stops. Both drivers, the real one and the simulated one, follow this:
 //
 //                                          after an orderly stop    after a crash
@@ -7,7 +9,6 @@
 //   its wallet's pending payments, parents all                      all
 //   the rest of the mempool                all                      as at the last saving
 //   the address book                       all                      the same; all of a small one
-#pragma once
 
 #include "core/participant/participant.hpp"
 
