@@ -6,7 +6,7 @@ name: bezant
 x-participant: &participant
   image: bezant
   pull_policy: never
-  # A node cannot start until the names of its peers can be found.
+  # Restarts a node after a crash. A peer that is not up yet is no failure: the node looks its name up at each attempt.
   restart: on-failure
   stop_grace_period: 2m
   read_only: true

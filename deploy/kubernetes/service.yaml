@@ -11,7 +11,7 @@ spec:
   ports:
     - {name: peers, port: 7333, targetPort: peers}
 ---
-# Gives the first pod a fixed address, because a node resolves the names of its peers only once, when it starts.
+# Gives the first pod the name that all nodes dial (`connect` in bezant.toml). Its address stays when the pod is replaced.
 apiVersion: v1
 kind: Service
 metadata:
