@@ -132,7 +132,7 @@ void test("a club has cards", async (context) => {
       const { page } = await club.phone(locale, { locale });
       await page.goto(founder.invitation);
       await page.waitForSelector("h2");
-      await page.evaluate(() => (history.replaceState({ name: "cards" }, ""), dispatchEvent(new PopStateEvent("popstate", { state: history.state }))));
+      await page.evaluate(() => (history.replaceState({ name: "cards" }, ""), dispatchEvent(new PopStateEvent("popstate", { state: { name: "cards" } }))));
       await page.fill("[name=pages]", "2");
       await page.keyboard.press("Enter");
       await page.waitForSelector(".printed-card");
