@@ -6,8 +6,24 @@
 #include <array>
 #include <span>
 #include <string>
+#include <string_view>
 
 namespace bezant {
+
+/// A field of a CSV file as it is written there, with its quotation marks.
+struct CsvField {
+    std::string_view written;
+    bool has_quotes = false;  ///< only spaces come before its first quotation mark
+    bool is_closed = true;    ///< false if the text ends within its quotes
+
+    /// Returns what the field says. Within quotes, two quotation marks stand for one. What follows
+    /// the closing one is kept.
+    [[nodiscard]] std::string text() const;
+};
+
+/// Takes a field off the start of a text (RFC 4180, section 2). It ends before the first of the
+/// characters `ends` that is outside its quotes.
+[[nodiscard]] CsvField take_csv_field(std::string_view& rest, std::string_view ends);
 
 /// Returns a line of a CSV file, which ends with a line feed. A field that has a comma, a quotation
 /// mark or a line break is quoted (RFC 4180, section 2).

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include "core/base/text_encoding.hpp"
+#include "core/text/csv.hpp"
 
 namespace bezant {
 
@@ -54,29 +55,20 @@ struct RowReader {
     std::size_t width = 0;      ///< the cells of the last row, with the empty ones at its end
 
     TableRow next() {
-        TableRow row{line, {""}};
-        bool is_blank = true;
+        TableRow row{line, {}};
         may_hide_row = false;
-        while (!rest.empty()) {
-            const char letter = rest.front();
-            rest.remove_prefix(1);
-            if (letter == '\n') ++line;
-            if (letter == '\n' && !is_quoted) break;
-            if (letter == '"' && is_quoted && rest.starts_with('"')) {
-                row.cells.back() += letter;
-                rest.remove_prefix(1);
-            } else if (letter == '"' && (is_quoted || is_blank)) {
-                is_quoted = !is_quoted;
-            } else if (letter == separator && !is_quoted) {
-                row.cells.emplace_back();
-                is_blank = true;
-            } else {
-                row.cells.back() += letter;
-                may_hide_row = may_hide_row || (letter == separator && line > row.line);
-                is_blank = is_blank && letter == ' ';
-            }
+        const std::string ends{separator, '\n'};
+        for (bool has_more = true; has_more;) {
+            const CsvField field = take_csv_field(rest, ends);
+            const std::size_t below = line > row.line ? 0 : field.written.find('\n');
+            may_hide_row = may_hide_row || field.written.find(separator, below) != rest.npos;
+            line += static_cast<std::size_t>(std::ranges::count(field.written, '\n'));
+            is_quoted = !field.is_closed;
+            row.cells.push_back(with_plain_spaces(field.text()));
+            has_more = rest.starts_with(separator);
+            if (!rest.empty()) rest.remove_prefix(1);
         }
-        for (std::string& cell : row.cells) cell = with_plain_spaces(cell);
+        ++line;
         width = row.cells.size();
         while (!row.cells.empty() && row.cells.back().empty()) row.cells.pop_back();
         return row;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/text/csv.hpp"
 #include "sim/topology/foreign_text.hpp"
 
 namespace bezant::sim {
@@ -65,49 +66,13 @@ void TextRows::split(std::string_view line, TextRow& row) {
     // Some lists have tabs on some lines and blanks on others.
     const bool has_separator =
         *separator_ != ' ' && find_unquoted(line, {&*separator_, 1}) < line.size();
-    if (!has_separator) return split_at_blanks(line, row);
-    while (true) {
-        line = trimmed(line);
-        std::string_view field;
-        if (line.starts_with('"')) field = take_quoted(line);
-        const std::size_t end = std::min(line.find(*separator_), line.size());
-        row.fields.push_back(field.data() != nullptr ? field : trimmed(line.substr(0, end)));
-        if (end == line.size()) break;
-        line.remove_prefix(end + 1);
+    const std::string_view ends = has_separator ? std::string_view{&*separator_, 1} : blanks;
+    for (line = trimmed(line); !line.empty(); line = trimmed(line.substr(line.empty() ? 0 : 1))) {
+        const CsvField field = take_csv_field(line, ends);
+        row.fields.push_back(field.has_quotes ? unquoted_.emplace_back(field.text())
+                                              : trimmed(field.written));
     }
-    while (!row.fields.empty() && row.fields.back().empty()) row.fields.pop_back();
-}
-
-void TextRows::split_at_blanks(std::string_view line, TextRow& row) {
-    for (line = trimmed(line); !line.empty(); line = trimmed(line)) {
-        if (line.starts_with('"')) {
-            row.fields.push_back(take_quoted(line));
-            continue;
-        }
-        const std::size_t end = std::min(line.find_first_of(blanks), line.size());
-        row.fields.push_back(line.substr(0, end));
-        line.remove_prefix(end);
-    }
-}
-
-/// Takes a field in quotes off the start. Two quotes within it stand for one.
-std::string_view TextRows::take_quoted(std::string_view& rest) {
-    std::size_t end = 1;
-    bool has_quotes = false;
-    while (end < rest.size() && (rest[end] != '"' || rest.substr(end + 1).starts_with('"'))) {
-        const bool is_double = rest[end] == '"';
-        has_quotes = has_quotes || is_double;
-        end += is_double ? 2 : 1;
-    }
-    const std::string_view field = rest.substr(1, std::min(end, rest.size()) - 1);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-    if (!has_quotes) return field;
-    std::string& plain = unescaped_.emplace_back();
-    for (std::size_t at = 0; at < field.size(); ++at) {
-        plain += field[at];
-        if (field[at] == '"') ++at;
-    }
-    return plain;
+    while (has_separator && !row.fields.empty() && row.fields.back().empty()) row.fields.pop_back();
 }
 
 }  // namespace bezant::sim

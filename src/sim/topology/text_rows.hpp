@@ -42,13 +42,11 @@ public:
 
 private:
     void split(std::string_view line, TextRow& row);
-    void split_at_blanks(std::string_view line, TextRow& row);
-    std::string_view take_quoted(std::string_view& rest);
 
     std::string_view rest_;
     std::size_t line_ = 0;
-    std::optional<char> separator_;      ///< ' ' for blanks; nothing before the first row
-    std::deque<std::string> unescaped_;  ///< quoted fields with quotes in them
+    std::optional<char> separator_;     ///< ' ' for blanks; nothing before the first row
+    std::deque<std::string> unquoted_;  ///< the texts of the fields in quotes
 };
 
 }  // namespace bezant::sim
