@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 3.25)
-project(bezant VERSION 0.3.0 LANGUAGES CXX)
+project(bezant VERSION 0.4.0 LANGUAGES CXX)
 
 # As a part of another project Bezant is what extensions of the simulator use: layers without the network, the disk and
 # the program. docs/extending.md shows how.
@@ -94,7 +94,8 @@ bezant_layer(cli/view DEPENDS web http)
 # What `wallet`, `verify` and `show` share with a node. It runs on every system.
 bezant_layer(
   node/shared DEPENDS light http sqlite
-  SOURCES node/node_status node/peers/name_lookup node/peers/peer_name node/rpc/client/http_client node/rpc/json/ledger_json
+  SOURCES node/node_status node/peers/name_lookup node/peers/peer_name node/rpc/client/http_client
+          node/rpc/client/http_connection node/rpc/json/ledger_json node/wallet/legacy/light_import
           node/rpc/json/spent_json node/rpc/json/wallet_json node/wallet/light_store node/wallet/shared_wallet_file
           node/wallet/wallet_backup node/wallet/wallet_database node/wallet/wallet_database_file node/signed_status
           node/signed_advice node/server_advice node/conditions node/machine_names)

@@ -4,19 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl.hpp>
-#include <boost/asio/write.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
 #include <map>
 #include <optional>
 
-#include "node/peers/name_lookup.hpp"
-#include "system/http/as_result.hpp"
-#include "system/http/endpoint.hpp"
+#include "node/rpc/client/http_connection.hpp"
 #include "system/os/file.hpp"
 #include "system/os/machine.hpp"
 
@@ -24,13 +15,7 @@ namespace bezant::cli {
 
 namespace web_client {
 
-namespace asio = boost::asio;
-namespace http = boost::beast::http;
 using Clock = std::chrono::steady_clock;
-using Failure = boost::system::error_code;
-using Parser = http::response_parser<http::string_body>;
-template <class Value>
-using Step = asio::awaitable<Result<Value, std::string>>;
 
 struct Url {
     bool has_tls = false;
@@ -54,53 +39,35 @@ Url url_in(const std::string& text) {
     return url;
 }
 
-unexpected<std::string> because_of(const Failure& failure) {
-    if (failure == asio::error::eof || failure == asio::ssl::error::stream_truncated ||
-        failure == http::error::partial_message)
-        return unexpected{std::string{"it closed the connection"}};
-    if (failure == http::error::body_limit) return unexpected{std::string{"its reply is too long"}};
-    if (failure.category() == make_error_code(http::error::bad_version).category())
-        return unexpected{std::string{"its reply is not HTTP"}};
-    std::string text = failure.message();
-    if (text.size() > 1 && std::islower(static_cast<unsigned char>(text[1])) != 0)
-        text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
-    return unexpected{std::move(text)};
-}
-
-/// Gives the parser what it takes of the bytes. Returns an error other than that it needs more.
-Failure feed(Parser& parser, boost::beast::flat_buffer& bytes) {
-    Failure failure;
-    while (!failure && bytes.size() > 0 && !parser.is_done())
-        bytes.consume(parser.put(bytes.data(), failure));
-    return failure == http::error::need_more ? Failure{} : failure;
-}
-
 }  // namespace
 
-/// A connection to one server, for one request at a time.
+/// The requests to one URL, one at a time.
 class Line {
 public:
-    Line(asio::io_context& loop, asio::ssl::context& tls, Url url, std::size_t bytes_max)
-        : loop_(loop), tls_(tls), url_(std::move(url)), bytes_max_(bytes_max) {}
+    Line(boost::asio::io_context& loop, boost::asio::ssl::context& tls, Url url,
+         std::size_t bytes_max)
+        : url_(std::move(url)),
+          connection_(loop, {.host = url_.host,
+                             .tls = url_.has_tls ? &tls : nullptr,
+                             .reply_bytes_max = bytes_max,
+                             .needs_status_200 = true}) {}
 
     void begin(std::uint64_t number, ByteView body) {
         open_ = number;
-        begun_ = heard_ = Clock::now();
-        request_ = fmt::format(
-            "POST {} HTTP/1.1\r\nHost: {}\r\nContent-Type: application/octet-stream\r\n"
-            "Content-Length: {}\r\n\r\n",
-            url_.path, url_.authority, body.size());
-        request_.append(body.begin(), body.end());
+        begun_ = Clock::now();
+        request_ = rpc::post_request(url_.authority, url_.path,
+                                     "Content-Type: application/octet-stream\r\n",
+                                     std::string{body.begin(), body.end()});
     }
 
-    Step<Bytes> exchange() {
-        if (std::exchange(is_kept_, false)) {
-            auto reply = co_await ask();
-            if (reply || heard_ != begun_ || !open_) co_return reply;
+    rpc::HttpConnection::Step<rpc::CallReply> exchange() {
+        if (connection_.is_kept()) {
+            auto reply = co_await connection_.ask(request_);
+            if (reply || connection_.heard() > begun_ || !open_) co_return reply;
         }
-        const auto connected = co_await connect();
+        const auto connected = co_await connection_.connect();
         if (!connected) co_return unexpected{connected.error()};
-        co_return co_await ask();
+        co_return co_await connection_.ask(request_);
     }
 
     /// Returns the number of the open request, which it then forgets.
@@ -110,7 +77,7 @@ public:
     /// Returns why its request has taken too long, or an empty text.
     [[nodiscard]] std::string lateness(WebClient::Patience patience) const {
         if (!open_) return {};
-        if (Clock::now() - heard_ > patience.silence)
+        if (Clock::now() - std::max(begun_, connection_.heard()) > patience.silence)
             return fmt::format("silent for {} s", patience.silence.count());
         if (Clock::now() - begun_ > patience.total)
             return fmt::format("no whole reply in {} s", patience.total.count());
@@ -120,93 +87,15 @@ public:
     /// Ends the request. Nothing else may be called afterwards.
     void cancel() {
         open_.reset();
-        Failure ignored;
-        if (stream_) stream_->next_layer().close(ignored);
+        connection_.cancel();
     }
 
 private:
-    Step<void> connect() {
-        if (!url_.host) co_return unexpected{std::string{"its URL has no valid host and port"}};
-        const auto addresses = co_await node::look_up(*url_.host);
-        if (!addresses) co_return unexpected{std::string{"its name is not known"}};
-        Failure failure = asio::error::operation_aborted;
-        for (std::size_t i = 0; i < addresses->size() && failure && open_; ++i) {
-            stream_.emplace(loop_, tls_);
-            std::tie(failure) = co_await stream_->next_layer().async_connect(
-                system::endpoint_of((*addresses)[i]), system::as_result);
-        }
-        if (failure) co_return because_of(failure);
-        stream_->next_layer().set_option(asio::ip::tcp::no_delay{true}, failure);
-        if (!url_.has_tls) co_return Result<void, std::string>{};
-        co_return co_await shake_hands();
-    }
-
-    /// Tells OpenSSL for which host the certificate must be.
-    [[nodiscard]] bool expect_host() {
-        SSL* const ssl = stream_->native_handle();
-        std::string host = url_.host->host();
-        if (url_.host->address()) {
-            std::erase_if(host, [](char each) { return each == '[' || each == ']'; });
-            return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) == 1;
-        }
-        return SSL_set1_host(ssl, host.c_str()) == 1 &&
-               SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
-                        host.data()) == 1;
-    }
-
-    Step<void> shake_hands() {
-        if (!expect_host()) co_return unexpected{std::string{"TLS cannot check such a host"}};
-        const auto [failure] =
-            co_await stream_->async_handshake(asio::ssl::stream_base::client, system::as_result);
-        if (!failure) co_return Result<void, std::string>{};
-        const long verdict = SSL_get_verify_result(stream_->native_handle());
-        if (verdict == X509_V_OK) co_return unexpected{"TLS fails: " + because_of(failure).error()};
-        co_return unexpected{
-            fmt::format("its certificate is refused: {}", X509_verify_cert_error_string(verdict))};
-    }
-
-    asio::awaitable<std::tuple<Failure, std::size_t>> send() {
-        const auto bytes = asio::buffer(request_);
-        if (url_.has_tls) return asio::async_write(*stream_, bytes, system::as_result);
-        return asio::async_write(stream_->next_layer(), bytes, system::as_result);
-    }
-
-    asio::awaitable<std::tuple<Failure, std::size_t>> receive(asio::mutable_buffer space) {
-        if (url_.has_tls) return stream_->async_read_some(space, system::as_result);
-        return stream_->next_layer().async_read_some(space, system::as_result);
-    }
-
-    Step<Bytes> ask() {
-        constexpr std::size_t piece_bytes = 65'536;
-        Parser parser;
-        parser.body_limit(bytes_max_);
-        boost::beast::flat_buffer unread;
-        Failure failure = std::get<0>(co_await send());
-        while (!failure && !parser.is_done()) {
-            const auto [lost, size] = co_await receive(unread.prepare(piece_bytes));
-            unread.commit(size);
-            if (size > 0) heard_ = Clock::now();
-            failure = lost ? lost : feed(parser, unread);
-            if (unread.size() > bytes_max_) failure = http::error::body_limit;
-            if (lost == asio::error::eof && parser.is_header_done()) parser.put_eof(failure);
-            if (parser.is_header_done() && parser.get().result() != http::status::ok)
-                co_return unexpected{fmt::format("HTTP status {}", parser.get().result_int())};
-        }
-        if (failure) co_return because_of(failure);
-        is_kept_ = parser.keep_alive() && unread.size() == 0;
-        co_return Bytes(parser.get().body().begin(), parser.get().body().end());
-    }
-
-    asio::io_context& loop_;
-    asio::ssl::context& tls_;
     Url url_;
-    std::size_t bytes_max_;
-    std::optional<asio::ssl::stream<asio::ip::tcp::socket>> stream_;
-    bool is_kept_ = false;  ///< the connection has served a request, and may serve another
+    rpc::HttpConnection connection_;
     std::optional<std::uint64_t> open_;
     std::string request_;
     Clock::time_point begun_;
-    Clock::time_point heard_;
 };
 
 }  // namespace web_client
@@ -260,13 +149,16 @@ void WebClient::post(std::uint64_t number, const std::string& url, ByteView body
                                                   web_client::url_in(url), state_->reply_bytes_max);
     }
     line->begin(number, body);
-    boost::asio::co_spawn(state_->loop, line->exchange(),
-                          [state = state_.get(), line](const std::exception_ptr& bug,
-                                                       Result<Bytes, std::string> reply) {
-                              if (bug) std::rethrow_exception(bug);
-                              if (const auto open = line->take_open())
-                                  state->ended.push_back({*open, std::move(reply)});
-                          });
+    boost::asio::co_spawn(
+        state_->loop, line->exchange(),
+        [state = state_.get(), line](const std::exception_ptr& bug,
+                                     const Result<rpc::CallReply, std::string>& reply) {
+            if (bug) std::rethrow_exception(bug);
+            const auto open = line->take_open();
+            if (open && !reply) state->ended.push_back({*open, unexpected{reply.error()}});
+            if (open && reply)
+                state->ended.push_back({*open, Bytes(reply->body.begin(), reply->body.end())});
+        });
 }
 
 std::vector<WebClient::Ended> WebClient::wait(Patience patience,

@@ -3,28 +3,13 @@
 
 #include <fmt/format.h>
 
+#include "node/wallet/legacy/light_import.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::node {
 
 namespace {
-
-/// Returns whether a released item is new to the database, which then remembers it. So the owner
-/// can change it later, while its file stays.
-bool is_new_import(ByteView subject, std::string_view text, const WalletContent& content,
-                   WalletDatabase& database) {
-    const Hash256 hash =
-        tagged_hasher("bezant/light import").update(subject).update(as_bytes(text)).finish();
-    database.put_import(hash);
-    return !content.imports.contains(hash);
-}
-
-/// A node reads blocks itself: a light wallet's may be a liar's.
-PaymentFacts without_blocks(PaymentFacts facts) {
-    facts.sightings.clear();
-    return facts;
-}
 
 /// Whether a block had this whole payment of others to the wallet. If that is undone, the other
 /// source cannot tell it again.
@@ -75,36 +60,6 @@ Result<light::StoredState> read_light_file(const std::string& wallet,
 Result<void> write_light_file(const std::string& wallet, const light::StoredState& stored) {
     return system::write_private_file(system::resolve_links(light_file_of(wallet)), encoded(stored),
                                       system::Existing::replace, wallet);
-}
-
-Result<void> import_light_records(const light::StoredState& stored, WalletDatabase& database) {
-    if (stored.is_cache) return {};
-    auto content = database.read_for(stored.parameters.genesis_hash);
-    if (!content) return unexpected{content.error()};
-    if (auto begun = database.begin(true); !begun) return begun;
-    WalletRecords records{.orders = stored.records.orders, .requests = stored.records.requests};
-    for (const auto& [subject, note] : stored.records.labels) {
-        const std::string label = content->records.label(subject);
-        if (note.empty() || !is_new_import(subject.second, note, *content, database) ||
-            label == note)
-            continue;
-        records.labels[subject] = label.empty() ? note : fmt::format("{} / {}", label, note);
-    }
-    database.put(records);
-    std::set<TransactionId> with_key;
-    for (const auto& [key, record] : records.orders) with_key.insert(record.receipt.payment);
-    for (const auto& [id, payment] : stored.payments) {
-        if (payment.is_excerpt()) continue;
-        if (!payment.sightings.empty() && !payment.is_abandoned && !with_key.contains(id)) continue;
-        if (!is_new_import(id.view(), payment.is_abandoned ? "\nabandoned" : "", *content,
-                           database))
-            continue;
-        if (content->graph.find(id) == nullptr && !with_key.contains(id)) database.put_found(id);
-        if (payment.is_abandoned) content->graph.overrule(without_blocks(payment));
-        content->graph.add(without_blocks(payment));
-        database.put(*content->graph.find(id));
-    }
-    return database.commit();
 }
 
 std::vector<PaymentFacts> received_payments(const light::StoredState& stored,

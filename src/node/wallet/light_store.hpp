@@ -20,13 +20,6 @@ namespace bezant::node {
 [[nodiscard]] Result<void> write_light_file(const std::string& wallet,
                                             const light::StoredState& stored);
 
-/// Release 28a4b0d kept the owner's labels, idempotency keys and unconfirmed payments in the light
-/// file. This copies them from such a file into the wallet's database, in one transaction, and does
-/// nothing for a newer file (StoredState::is_cache). Doing so again changes nothing. If both have a
-/// label for one subject, the two are joined.
-[[nodiscard]] Result<void> import_light_records(const light::StoredState& stored,
-                                                WalletDatabase& database);
-
 /// Returns the payments of others that servers have proved, for a node to offer if they are undone.
 [[nodiscard]] std::vector<PaymentFacts> received_payments(const light::StoredState& stored,
                                                           const keys::Keyring& keyring, Time now);

@@ -7,6 +7,8 @@
 #include <tuple>
 #include "core/books/order_ids.hpp"
 #include "node/spawn.hpp"
+#include "node/wallet/legacy/light_import.hpp"
+#include "node/wallet/legacy/store_import.hpp"
 #include "node/wallet/light_store.hpp"
 #include "node/wallet/random_key.hpp"
 #include "node/wallet/store_records.hpp"

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "node/driver/driver.hpp"
-#include "node/wallet/wallet_database.hpp"
+#include "core/ledger/codec.hpp"
+#include "node/store/database.hpp"
 
 namespace bezant::node {
 
@@ -26,12 +26,13 @@ struct WalletCounts {
 /// Stores them, unless the store has them. `issued` never falls.
 void store_counts(store::Database& store, const PublicKeyHash& wallet, WalletCounts counts);
 
-/// Adds the records of a released program to a wallet's database, unless it has them: unconfirmed
-/// payments, idempotency keys and the number of issued addresses. The wallet then reads the chain
-/// again for the rest. The records stay unchanged, and the database gets all or nothing, so a kill
-/// does no harm. `content` is what the database held; the result says whether that has changed.
-[[nodiscard]] Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet,
-                                                   const WalletContent& content,
-                                                   WalletDatabase& database, Time now);
+/// Decodes a record of the store, and ends the program if it is damaged.
+template <class Value>
+[[nodiscard]] Value stored_value(const store::Database& store, ByteView bytes,
+                                 Value (*decode)(Decoder&)) {
+    auto value = whole(bytes, decode);
+    if (!value) store.fail(to_text(value.error()));
+    return *std::move(value);
+}
 
 }  // namespace bezant::node

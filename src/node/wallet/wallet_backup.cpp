@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/ledger/codec.hpp"
+#include "node/wallet/legacy/light_import.hpp"
 #include "node/wallet/light_store.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
 #include "system/file_lock.hpp"

@@ -119,4 +119,11 @@ private:
     std::map<const char*, sqlite::Statement> statements_;  ///< by their text, which is a literal
 };
 
+/// Returns a light wallet's payment as the database keeps it. A node reads blocks itself, because a
+/// light wallet's may be a liar's.
+[[nodiscard]] inline PaymentFacts without_blocks(PaymentFacts facts) {
+    facts.sightings.clear();
+    return facts;
+}
+
 }  // namespace bezant::node

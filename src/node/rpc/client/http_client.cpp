@@ -3,27 +3,26 @@
 
 #include <fmt/format.h>
 
-#include <boost/asio.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http.hpp>
-#include <chrono>
+#include <boost/asio/io_context.hpp>
 #include <optional>
 #include <utility>
 
-#include "node/rpc/rpc_error.hpp"
+#include "node/rpc/client/http_connection.hpp"
 #include "system/http/access.hpp"
 
 namespace bezant::rpc {
 
 namespace {
 
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-namespace http = beast::http;
-using Tcp = asio::ip::tcp;
-
 /// Large enough for a whole block in JSON.
-constexpr std::uint64_t received_bytes_max = std::uint64_t{1} << 30U;
+constexpr std::size_t received_bytes_max = std::size_t{1} << 30U;
+
+/// An IPv6 address may lack its brackets.
+std::optional<node::PeerName> name_of(const CallTarget& target) {
+    const auto name = node::PeerName::from_text(host_and_port(target));
+    return name ? name
+                : node::PeerName::from_text(fmt::format("[{}]:{}", target.host, target.port));
+}
 
 }  // namespace
 
@@ -34,71 +33,56 @@ std::string host_and_port(const CallTarget& target) {
 struct HttpClient::State {
     State(CallTarget called, Duration wait)
         : target(std::move(called)),
-          wait_max(wait.microseconds),
-          authorization(system::basic_authorization(target.cookie)) {}
+          wait_max(wait),
+          connection(loop, {.host = name_of(target), .reply_bytes_max = received_bytes_max}) {}
 
-    /// Starts an asynchronous operation, and runs the loop until it has ended.
-    template <class Begin>
-    beast::error_code run(Begin begin) {
-        std::optional<beast::error_code> outcome;
-        stream.expires_after(wait_max);
-        begin([&](const beast::error_code& error, auto&&...) { outcome = error; });
+    /// Runs the loop until the step has ended. One that takes too long closes the connection.
+    template <class Value>
+    Result<Value, std::string> run(HttpConnection::Step<Value> step) {
+        std::optional<Result<Value, std::string>> outcome;
+        boost::asio::co_spawn(loop, std::move(step),
+                              [&](const std::exception_ptr& bug, Result<Value, std::string> ended) {
+                                  if (bug) std::rethrow_exception(bug);
+                                  outcome = std::move(ended);
+                              });
         loop.restart();
-        while (!outcome) loop.run_one();
-        return *outcome;
+        loop.run_for(node::real(wait_max));
+        loop.poll();  // a node is not late if its bytes wait here
+        if (outcome) return *std::move(outcome);
+        connection.cancel();
+        loop.run();
+        return unexpected{std::string{"it takes too long"}};
     }
 
-    asio::io_context loop;
-    beast::tcp_stream stream{loop};
-    beast::flat_buffer buffer;
     CallTarget target;
-    std::chrono::microseconds wait_max;
-    std::string authorization;
+    Duration wait_max;
+    boost::asio::io_context loop;
+    HttpConnection connection;
 };
 
 Result<HttpClient> HttpClient::connect(const CallTarget& target, Duration wait_max) {
     auto state = std::make_unique<State>(target, wait_max);
-    beast::error_code error;
-    Tcp::resolver resolver{state->loop};
-    const auto found = resolver.resolve(target.host, std::to_string(target.port), error);
-    if (!error) {
-        error = state->run([&](auto done) { state->stream.async_connect(found, std::move(done)); });
-    }
-    if (error) {
-        return unexpected{environment_error(
-            fmt::format("cannot reach a node at {}: {}", host_and_port(target), error.message()))};
-    }
-    state->stream.socket().set_option(Tcp::no_delay(true), error);
-    return HttpClient{std::move(state)};
+    const auto connected = state->run(state->connection.connect());
+    if (connected) return HttpClient{std::move(state)};
+    return unexpected{environment_error(
+        fmt::format("cannot reach a node at {}: {}", host_and_port(target), connected.error()))};
 }
 
 Result<HttpClient> HttpClient::reconnected() const {
-    return connect(state_->target, microseconds(state_->wait_max.count()));
+    return connect(state_->target, state_->wait_max);
 }
 
 Result<CallReply> HttpClient::post(std::string_view body) {
-    http::request<http::string_body> request{http::verb::post, "/", 11};
-    request.set(http::field::host, host_and_port(state_->target));
-    request.set(http::field::authorization, state_->authorization);
-    request.set(http::field::content_type, "application/json");
-    request.body() = body;
-    request.prepare_payload();
-    http::response_parser<http::string_body> parser;
-    parser.body_limit(received_bytes_max);
-    beast::error_code error = state_->run(
-        [&](auto done) { http::async_write(state_->stream, request, std::move(done)); });
-    if (!error) {
-        error = state_->run([&](auto done) {
-            http::async_read(state_->stream, state_->buffer, parser, std::move(done));
-        });
-    }
-    if (error) {
-        return unexpected{environment_error(fmt::format(
-            "the node at {} does not answer: {}", host_and_port(state_->target), error.message()))};
-    }
-    return CallReply{.status = parser.get().result_int(),
-                     .body = std::move(parser.get().body()),
-                     .warning = std::string{parser.get()[warning_header]}};
+    const std::string name = host_and_port(state_->target);
+    const std::string request =
+        post_request(name, "/",
+                     fmt::format("Authorization: {}\r\nContent-Type: application/json\r\n",
+                                 system::basic_authorization(state_->target.cookie)),
+                     body);
+    auto reply = state_->run(state_->connection.ask(request));
+    if (reply) return *std::move(reply);
+    return unexpected{
+        environment_error(fmt::format("the node at {} does not answer: {}", name, reply.error()))};
 }
 
 HttpClient::HttpClient(std::unique_ptr<State> state) : state_(std::move(state)) {}

@@ -28,7 +28,7 @@ struct CallReply {
 };
 
 /// A connection to a node, for any number of calls. It has its own event loop: each call blocks
-/// until the answer is there.
+/// until the answer is there. A call may move money, so none is ever sent again.
 class HttpClient {
 public:
     /// Connects. No operation waits for longer than `wait_max`. An error is a sentence that names

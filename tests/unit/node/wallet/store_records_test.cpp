@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "node/wallet/legacy/store_import.hpp"
 #include "tests/support/death_in_new_process.hpp"
 #include "tests/support/document_examples.hpp"
 #include "tests/support/example_ledger.hpp"
