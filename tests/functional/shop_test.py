@@ -156,6 +156,31 @@ class ShopTest(WalletNodesTest):
         [entry] = self.call(node, "listtransactions", "*", 1)
         self.assertEqual((entry["amount"], entry["fee"]), (0, Decimal(-2 * 314) / 10**8))
 
+    def test_a_payment_whose_unseen_parent_was_spent_twice_was_pending_for_ever(self):
+        customer, shop = self.start_rich("customer", 1), self.start("shop", "--outbound", 0)
+        shutil.copy(self.folder / "customer.bzw", self.folder / "rival.bzw")
+        rival = self.start("rival", "--outbound", 0)
+        self.copy_chain(customer, rival)
+        self.call(customer, "sendtoaddress", NOBODY, 1)
+        self.mine(customer)
+        self.copy_chain(customer, shop)
+        payment = self.call(customer, "sendtoaddress", self.call(shop, "getnewaddress"), 2)
+        self.call(shop, "sendrawtransaction", self.call(customer, "getrawtransaction", payment))
+        wait_until(lambda: "pending" in self.wallet(shop, "history"), "the shop sees the payment")
+        self.assertFalse(json.loads(self.wallet(shop, "history", "--json"))[0]["stuck"])
+        shop.stop()
+        shutil.rmtree(shop.folder / "data")  # so it cannot read the parent in the block that leaves the chain
+        self.call(rival, "walletpassphrase", "correct horse", 100_000)
+        wait_until(lambda: self.call(rival, "getbalance") > 3, "the copy has read the blocks")
+        self.call(rival, "sendtoaddress", NOBODY, 3)
+        self.mine(rival, 2)
+        shop = self.start("shop", "--outbound", 0)
+        self.copy_chain(rival, shop)
+        wait_until(lambda: "stuck: no mempool has it" in self.wallet(shop, "history"), "the history tells")
+        [listed] = json.loads(self.wallet(shop, "history", "--json"))
+        self.assertEqual((listed["txid"], listed["status"], listed["stuck"], listed["undone"]), (payment, "waiting", True, False))
+        self.assertEqual(self.call(shop, "getbalances")["mine"]["untrusted_pending"], 0)
+
     def test_each_change_of_a_payment_is_an_event(self):
         node = self.start_rich("node")
         where = node.folder / "data"

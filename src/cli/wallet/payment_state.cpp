@@ -32,6 +32,7 @@ std::string progress_text(const std::optional<HistoryItem>& item, bool is_signed
 std::string state_text(const HistoryItem& item) {
     if (item.is_undone)
         return "undone: its block has left the chain, but it may be confirmed again";
+    if (item.is_stuck) return "stuck: no mempool has it, but it may still be confirmed";
     if (item.status == PaymentStatus::waiting) return "pending";
     if (item.status == PaymentStatus::lost) return "LOST: it cannot be confirmed on this chain";
     if (item.status == PaymentStatus::abandoned) return "abandoned";

@@ -164,8 +164,8 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.is_final = are_blocks_final();
     } else {
         item.rivals = verdict_of(payment)->rivals;
-        item.is_undone =
-            is_waiting(payment) && !payment->sightings.empty() && !is_held(payment) && !is_behind_;
+        item.is_stuck = is_waiting(payment) && !is_held(payment) && !is_behind_;
+        item.is_undone = item.is_stuck && !payment->sightings.empty();
         item.is_impossible = verdict_of(payment)->is_impossible;
     }
     return item;

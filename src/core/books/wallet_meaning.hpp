@@ -72,8 +72,11 @@ struct HistoryItem {
     /// Transactions that spend the coins of this payment or of a lost ancestor, and coinbases of
     /// stale blocks that it depends on.
     std::vector<TransactionId> rivals{};
-    bool is_final = false;       ///< its block is signed
-    bool is_undone = false;      ///< it waits again after a block had it, and no mempool holds it
+    bool is_final = false;  ///< its block is signed
+    /// It waits, but no mempool holds it. A wallet cannot tell why: a parent that it never saw may
+    /// have been spent twice, or a mempool may have evicted it. So it may still be confirmed.
+    bool is_stuck = false;
+    bool is_undone = false;      ///< it is stuck, and a block had it
     bool is_impossible = false;  ///< it is lost, or would be if it were not abandoned
 };
 

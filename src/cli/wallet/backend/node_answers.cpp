@@ -60,6 +60,7 @@ std::optional<HistoryItem> state_in(const json::value& answer) {
         .weighed_confirmations = number(is_weighed ? "weighed_confirmations" : "confirmations"),
         .rivals = ids_in(answer, "walletconflicts"),
         .is_final = member_of(answer, "final") == json::value(true),
+        .is_stuck = member_of(answer, "stuck") == json::value(true),
         .is_undone = member_of(answer, "undone") == json::value(true)};
     item.payment.id = *id;
     if (!member_of(answer, "blockheight").is_null())

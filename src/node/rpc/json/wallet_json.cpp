@@ -77,6 +77,7 @@ json::object listed_in_json(const ListedPayment& listed) {
     object["confirmations"] = item.confirmations;
     object["weighed_confirmations"] = item.weighed_confirmations;
     object["final"] = item.is_final;
+    object["stuck"] = item.is_stuck;
     object["undone"] = item.is_undone;
     if (item.block) object["blockheight"] = item.block->height.value;
     object["walletconflicts"] = conflicts_of(item);
