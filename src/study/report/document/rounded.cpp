@@ -12,7 +12,7 @@ namespace {
 /// Whether an interval is wider than the errors of floating-point sums.
 bool has_width(const statistics::Interval& interval) {
     const double half = interval.half_width();
-    return std::isnormal(half) && half > 1e-12 * std::abs(interval.high);
+    return std::isnormal(half) && half > 1e-9 * std::abs(interval.high);
 }
 
 /// Returns the power of ten of a positive number's first digit.

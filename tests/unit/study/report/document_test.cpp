@@ -179,6 +179,7 @@ TEST(RoundedText, KeepsAnExactNumberReadable) {
     EXPECT_EQ(rounded_text(1'234'567), "1234567");
     EXPECT_EQ(rounded_text(10, {{10, 10}}), "10");
     EXPECT_EQ(rounded_text(0.3, {{0.3, 0.1 + 0.2}}), "0.3");
+    EXPECT_EQ(rounded_text(2.4, {{2.4 - 1e-10, 2.4 + 1e-10}}), "2.4");
     EXPECT_EQ(rounded_text(1.0 / 3), "0.33333");
 }
 
