@@ -212,7 +212,7 @@ class SimulateTest(ProgramTest):
         self.assert_refused(USAGE, "there is no flag --sed", "simulate", "--sed", 1)
         self.assert_refused(USAGE, "did you mean --seed?", "simulate", "--sed", 1)
         self.assert_refused(USAGE, "did you mean simulate?", "simulte")
-        self.assert_refused(USAGE, "Teach and learn:\n  simulate")
+        self.assert_refused(USAGE, "Start here:\n  simulate")
         self.assert_refused(USAGE, "--color: wrong value 'red'; write one of: auto always never", "simulate",
                             "--colour", "red")
         self.assert_refused(USAGE, "name of a folder", "simulate", "--out", "")

@@ -248,7 +248,7 @@ class WalletTest(ProgramTest):
         self.refused(USAGE, "--genesis", "create", "new.bzw", "--genesis", "12", "--password-file", "password")
         self.refused(USAGE, "", "create", "new.bzw", "--words", "13", "--password-file", "password")
         self.refused(USAGE, "did you mean create?", "crate", "new.bzw")
-        self.refused(USAGE, "Set up:\n  create")
+        self.refused(USAGE, "Start here:\n  create")
         self.assertFalse((self.folder / "new.bzw").exists())
         whole = path.read_bytes()
         for size in range(0, len(whole), 500):

@@ -7,6 +7,7 @@
 
 #include "cli/client/secret_input.hpp"
 #include "cli/common/fitted_text.hpp"
+#include "cli/common/guessed_commands.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/network/network_command.hpp"
 #include "cli/network/served_network.hpp"
@@ -244,12 +245,9 @@ Result<void> check_folder_name(const ClubOrigin& origin, const std::vector<std::
         name);
     if (std::ranges::count(commands, name) > 0 && origin.join.empty())
         return unexpected{usage_error(what, fmt::format("did you mean 'bezant {}'?", name))};
-    constexpr auto verbs =
-        std::to_array<std::string_view>({"start", "stop", "restart", "join", "invite", "create",
-                                         "new", "list", "settings", "service", "help"});
-    if (std::ranges::count(verbs, name) == 0) return {};
-    return unexpected{usage_error(
-        what, "'bezant club FOLDER' starts a club, and 'bezant club --help' lists its flags")};
+    if (const auto advice = advice_on_guess("club", name))
+        return unexpected{usage_error(what, *advice)};
+    return {};
 }
 
 Result<void> make_club(ClubOrigin origin, ClubSettings& settings,

@@ -8,6 +8,7 @@
 #include "cli/client/node_call.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
+#include "cli/common/flag_values.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/network/signers/signers.hpp"
 #include "cli/wallet/wallet_access.hpp"
@@ -163,12 +164,19 @@ Command add_status(CLI::App& program) {
     const auto location = std::make_shared<NodeLocation>();
     location->answer_wait_max = seconds(patience_seconds);
     const auto is_json = std::make_shared<bool>();
+    const auto folder = std::make_shared<std::string>();
+    app->add_option("FOLDER", *folder, "Folder of the club or node, in place of --data")
+        ->check(allow_name_of("folder"));
     add_json_flag(*app, *is_json);
     add_node_location(*app, *location);
     app->footer(
         "It ends with the exit code 1 if something stops or endangers payments now.\nExample: "
         "bezant status");
-    return {app, [location, is_json] { return show_status(*location, *is_json); }};
+    return {app, [location, folder, is_json] {
+                // --data may come from the environment, so it is no mistake beside the folder.
+                if (!folder->empty()) location->data = *folder;
+                return show_status(*location, *is_json);
+            }};
 }
 
 }  // namespace bezant::cli

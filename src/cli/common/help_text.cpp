@@ -19,25 +19,26 @@ struct CommandGroup {
     const char* names;  ///< separated by spaces
 };
 
-/// The headings under which --help lists commands. The first three are those of the README. A
-/// command that is not named here stands under "Commands". Those with an empty heading are not
-/// listed.
+/// The headings under which --help lists commands. A command that is not named here stands under
+/// "Commands". Those with an empty heading are not listed.
 constexpr auto command_groups = std::to_array<CommandGroup>({
-    {"bezant", "Teach and learn", "simulate site class lab"},
-    {"bezant", "Do research", "sweep verify show bench"},
-    {"bezant", "Run a network", "club status up network node wallet signers rpc config replay"},
+    {"bezant", "Start here", "simulate site sweep club status wallet"},
+    {"bezant", "Teach and learn", "class lab"},
+    {"bezant", "Do research", "verify show bench"},
+    {"bezant", "Run a network", "up network node signers rpc config replay"},
     {"bezant", "Get help", "help man completions"},
-    {"wallet", "Set up", "create restore show servers password gap-limit"},
-    {"wallet", "Receive", "address request requests withdraw redeem"},
-    {"wallet", "Pay", "send refund bump abandon merge"},
+    {"wallet", "Start here", "create balance send request history"},
+    {"wallet", "Set up", "restore show servers password gap-limit"},
+    {"wallet", "Receive", "address requests withdraw redeem"},
+    {"wallet", "Pay", "refund bump abandon merge"},
     {"wallet", "Look after a club", "vouchers take-back members name bar register"},
     {"wallet", "Handle a club's cash", "top-up cash-out cash-box report"},
     {"wallet", "Change the treasurer", "take-over hand-over"},
-    {"wallet", "Keep the books", "balance history statement comment"},
+    {"wallet", "Keep the books", "statement comment"},
     {"wallet", "Back up and repair", "backup recover rescan"},
     {"wallet", "Sign offline", "export prepare sign submit"},
     {"wallet", "Prove an address", "sign-message verify-message"},
-    {"signers", "Look", "show"},
+    {"signers", "Start here", "show"},
     {"signers", "Change the signers", "add replace remove"},
     {"signers", "Say which other machines count", "admit drop"},
     {"signers", "After an accident", "resume force accept return"},
@@ -58,6 +59,7 @@ public:
         text += section("Arguments", app->get_options([](const CLI::Option* option) {
             return !option->nonpositional() && !option->get_group().empty();
         }));
+        text += command_sections(*app);
         for (const std::string& group : app->get_groups()) {
             if (group.empty()) continue;  // hidden options
             text += section(group == "OPTIONS" ? "Options" : group,
@@ -65,7 +67,7 @@ public:
                                 return option->nonpositional() && option->get_group() == group;
                             }));
         }
-        return text + command_sections(*app) + "\n" + footer_of(*app);
+        return text + "\n" + footer_of(*app);
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const std::string& placeholder = option->get_option_text();

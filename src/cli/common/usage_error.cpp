@@ -10,6 +10,7 @@
 #include <cctype>
 #include <iterator>
 #include <optional>
+#include "cli/common/guessed_commands.hpp"
 #include "cli/common/known_words.hpp"
 #include "core/base/suggestion.hpp"
 
@@ -41,6 +42,7 @@ const std::string* unknown_flag(std::span<const std::string> words, const CLI::A
 /// Returns what to try in place of a command that `app` does not have.
 std::string advice_on_command(const std::string& word, const CLI::App& app,
                               const std::string& name) {
+    if (auto advice = advice_on_guess(app.get_name(), word)) return *std::move(advice);
     Words known = command_names(app);
     for (const std::string& command : known) {
         const Words below = command_names(*app.get_subcommand(command));
@@ -125,8 +127,14 @@ Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
     const std::string help =
         fmt::format("{}'{} --help' lists all flags",
                     command_names(*app).empty() ? "" : "put flags after the command; ", called);
-    if (const std::string* flag = unknown_flag(rest, *app))
+    if (const std::string* flag = unknown_flag(rest, *app)) {
+        const std::string name = flag->substr(0, flag->find('='));
+        if (app->get_name() == "club" &&
+            program.get_subcommand("node")->get_option_no_throw(name) != nullptr)
+            return usage_error(name + " is a flag of 'bezant node'",
+                               "write it after two dashes: bezant club FOLDER -- " + name);
         return usage_error("there is no flag " + *flag, suggestion(*flag, flags_of(*app), help));
+    }
     // The text of this error is the name of the flag, and then that of our own check.
     if (dynamic_cast<const CLI::ValidationError*>(&error) != nullptr)
         return usage_error(error.what(), help);
@@ -140,8 +148,12 @@ Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
     Words extra = program.remaining(true);
     std::erase(extra, "--");
     if (extra.empty()) return usage_error(fmt::format("'{}' needs more arguments", called), usage);
+    const std::string what =
+        fmt::format("'{}' is one argument too many for '{}'", extra.front(), called);
+    if (auto advice = advice_on_guess(app->get_name(), extra.front()))
+        return usage_error(what, *std::move(advice));
     return usage_error(
-        fmt::format("'{}' is one argument too many for '{}'", extra.front(), called),
+        what,
         (std::ranges::any_of(rest, [](const std::string& word) { return word.ends_with(".bzw"); })
              ? "put a text with spaces in quotes, and the wallet's file first; "
              : "put a text with spaces in quotes; ") +

@@ -19,8 +19,11 @@
 #include "cli/wallet/wallet_network.hpp"
 #include "core/books/club/dues.hpp"
 #include "core/ledger/address.hpp"
+#include "core/text/shell_word.hpp"
+#include "core/text/table.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
+#include "system/files.hpp"
 #include "system/os/terminal.hpp"
 
 namespace bezant::cli {
@@ -265,7 +268,8 @@ std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
         app.add_option("--amount", flags.amount, "Amount to ask for (default: the payer chooses)")
             ->option_text("AMOUNT")
             ->check(allow_typed_amount()),
-        app.add_option("--note", flags.note, "What the payment is for")->option_text("TEXT"),
+        app.add_option("--note,--comment", flags.note, "What the payment is for")
+            ->option_text("TEXT"),
         app.add_flag("--standing", flags.is_standing,
                      "Ask for any number of payments, as with a code that is printed")};
 }
@@ -309,7 +313,14 @@ Command add_wallet_request(CLI::App& wallet) {
     add_wallet_location(*app, flags->location);
     app->footer(
         "Example: bezant wallet request --wallet my.bzw --amount 20 --note \"dues of Mia\"");
-    return {app, [flags] { return exit_code_of(make_request(*flags)); }};
+    return {app, [flags] {
+                const std::string& file = flags->location.wallet;
+                if (!readings_of(file).empty() && !system::is_taken(file))
+                    return print_failure(
+                        usage_error("there is no wallet file " + file,
+                                    "to ask for this amount, write --amount " + shell_word(file)));
+                return exit_code_of(make_request(*flags));
+            }};
 }
 
 Command add_wallet_withdraw(CLI::App& wallet) {

@@ -190,15 +190,15 @@ Command add_wallet_send(CLI::App& wallet) {
     const auto options = std::make_shared<SendOptions>();
     add_payment_flags(*app, options->payment);
     add_idempotency_flag(*app, options->idempotency_key);
-    app->add_option("--comment", options->comment,
-                    "A text to keep with the payment in the wallet (default: the note of the link)")
+    app->add_option("--note,--comment", options->comment,
+                    "What the payment is for; only your wallet keeps it (default: the link's note)")
         ->option_text("TEXT");
     app->get_option("address")->required(false);
     app->add_option("--table", options->table,
                     "Pay each row of a CSV file once; its columns are address (or a link, or the "
                     "name of a member), amount and note")
         ->option_text("FILE")
-        ->excludes("address", "--idempotency-key", "--comment", "--fee-included");
+        ->excludes("address", "--idempotency-key", "--note", "--fee-included");
     add_run_flag(*app, options->run,
                  "Name of this use of the table, such as June. A repeat pays what is missing, and "
                  "a new name pays all");

@@ -15,7 +15,7 @@ from pathlib import Path
 sys.path += map(str, Path(__file__).resolve().parents[1:3])
 from support.light_wallets import PASSWORD  # noqa: E402
 from support.own_money import OwnMoneyTest  # noqa: E402
-from support.program import GOOD, USAGE, ProgramTest, bezant  # noqa: E402
+from support.program import GOOD, SOURCE, USAGE, ProgramTest, bezant  # noqa: E402
 from terminal import next_output  # noqa: E402
 
 # These run until Ctrl+C, print a document or a node's own JSON, or only write the files that their arguments name.
@@ -131,6 +131,31 @@ class TableTest(ScreenTest):
         self.assertIn("'b' is one argument too many", self.assert_advised("replay", "a", "b"))
         self.assertIn("did you mean wallet balance?", self.assert_advised("balance"))
         self.assertIn("did you mean --version?", self.assert_advised("version"))
+
+    def test_a_guessed_command_names_the_right_one(self):
+        for typed, advice in (("stop", "bezant rpc stop"), ("node stop", "bezant rpc stop"), ("club stop", "bezant rpc stop"),
+                              ("invite", "bezant status"), ("club invite", "bezant status"), ("wallet pay", "bezant wallet send"),
+                              ("pay", "bezant wallet send"), ("signers list", "bezant signers show"),
+                              ("wallet request 12,50", "--amount 12,50"), ("club chess --wallets-url=x", "-- --wallets-url")):
+            with self.subTest(typed):
+                self.assertIn(advice, " ".join(self.assert_advised(*typed.split(), code=USAGE).split()))
+        self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_advice_on_guesses_names_only_commands_and_flags_that_exist(self):
+        advised = re.findall(r"bezant((?: [a-z]+)+)[A-Z ]*(--[a-z]+)?", "".join(
+            re.findall(r'"[^"]*[\':] ?bezant [^"]*"', (SOURCE / "src/cli/common/guessed_commands.cpp").read_text())))
+        self.assertGreater(len(advised), 20)
+        for words, flag in advised:
+            command = tuple(words.removesuffix(" stop").split())
+            self.assertIn(command, commands())
+            self.assertIn(flag, ["", "--help", *flags_of(command)])
+
+    def test_every_command_with_a_note_takes_both_spellings(self):
+        self.assertEqual([command for command in leaves() if "--comment" in flags_of(command)], [])
+        noting = [command for command in leaves() if "--note" in flags_of(command)]
+        self.assertIn(("wallet", "send"), noting)
+        for command in noting:
+            self.assertIn("--comment needs a value", self.assert_advised(*command, "--comment"))
 
     def test_a_missing_or_foreign_file_and_a_missing_node_get_advice(self):
         for command in leaves():

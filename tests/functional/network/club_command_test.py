@@ -41,6 +41,7 @@ class ClubCommand(ClubFolderTest):
         invitation = self.well("ada").split()[-1]
         ben = self.start("ben", "--join", invitation)
         self.assertRegex(self.well("ben"), r"club +Chess Club")
+        self.assertRegex(self.good("ben", "status", "ada/chess"), r"wallet +1000000\.00 Pawn")
 
         ada.terminate()
         ada.wait()

@@ -251,7 +251,7 @@ public:
     Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
                       const PaymentReport& report) override {
         if (auto plain = light::check_note(payee.note); !plain) {
-            plain.error().where = "--comment";
+            plain.error().where = "--note";
             return unexpected{as_kind(ErrorKind::usage, plain.error())};
         }
         auto order = order_of(flags, payee);
