@@ -7,12 +7,14 @@ Environment: BEZANT, the program; BEZANT_RELEASES, a folder with COMMIT/build/be
 import json
 import os
 import shutil
+import socket
 import sys
 import unittest
 from pathlib import Path
 from unittest import mock
 
 sys.path.append(str(Path(__file__).parent / "functional"))
+from support.club_folders import FOUNDING, ClubFolderTest  # noqa: E402
 from support.light_wallets import PASSWORD, url_of  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
 from support.program import INPUT, bezant  # noqa: E402
@@ -226,6 +228,51 @@ class ReleasedSignerTest(ClubTest):
         self.pay(ada, 20, height=1)
         with released("50e74a1"):
             self.assertEqual(self.balance(), 20)
+
+
+class ReleasedClubTest(ClubFolderTest):
+    """Follows docs/upgrade.md."""
+
+    def test_a_club_upgrades_machine_by_machine_while_a_member_pays_and_then_gets_its_register(self):
+        names, nodes = ("ada", "ben", "cy", "dee"), {}
+        sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(2 * len(names))]
+        addresses = [f"127.0.0.1:{each.getsockname()[1]}" for each in sockets]
+        for each in sockets:
+            each.close()
+        places = {name: ("--listen", addresses.pop(), "--serve-wallets", addresses.pop(), "--rpc-listen", "127.0.0.1:0")
+                  for name in names}
+
+        def wallet(user, *words):
+            return json.loads(self.good(user, "wallet", *words, "--json", *PASSWORD))
+
+        def mia_pays():
+            with released("5295e556"):
+                paid = wallet("mia", "send", "mia.bzw", till, 1)["txid"]
+                wait_until(lambda: {each["txid"]: each["final"] for each in wallet("mia", "history", "mia.bzw")}[paid], "final")
+
+        with released("5295e556"):
+            nodes["ada"] = self.running("ada", *FOUNDING, loopback=places["ada"])
+            invitation = self.ask("ada", "getinvitation")["invitation"]
+            for name in names[1:]:
+                peers = [word for other in nodes for word in ("--connect", places[other][1])]
+                nodes[name] = self.running(name, "--join", invitation, loopback=places[name], node=peers)
+            self.good("ada", "signers", "add", *(self.ask(name, "getsigninginfo")["key"] for name in names[1:]), "--yes")
+            wait_until(lambda: self.ask("dee", "getblockchaininfo")["may_fail"] == 1, "four signers take turns")
+            wallet("mia", "create", "mia.bzw", "--server", invitation)
+            address, till = wallet("mia", "address", "mia.bzw")["address"], wallet("ada", "address")["address"]
+            self.good("ada", "wallet", "name", "Mia", address)
+            self.good("ada", "wallet", "send", "Mia", 20, *PASSWORD)
+        for name in names:
+            mia_pays()
+            self.stop(nodes[name])
+            mia_pays()
+            nodes[name] = self.running(name, loopback=places[name])
+            wait_until(lambda: self.ask(name, "getblockchaininfo")["may_fail"] == 1, f"{name} signs again")
+        for name in names:
+            self.well(name)
+        self.good("ada", "wallet", "register", "--cash", 20, "--yes", *PASSWORD)
+        mia_pays()
+        wait_until(lambda: [(each["name"], each["balance"]) for each in wallet("ada", "members")] == [("Mia", 11)], "the register")
 
 
 if __name__ == "__main__":
