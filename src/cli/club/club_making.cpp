@@ -245,8 +245,11 @@ Result<void> check_folder_name(const ClubOrigin& origin, const std::vector<std::
         name);
     if (std::ranges::count(commands, name) > 0 && origin.join.empty())
         return unexpected{usage_error(what, fmt::format("did you mean 'bezant {}'?", name))};
-    if (const auto advice = advice_on_guess("club", name))
-        return unexpected{usage_error(what, *advice)};
+    // A machine that joins may well be called "desk".
+    const bool is_meant =
+        !origin.currency.title.empty() || (!origin.join.empty() && name != "join");
+    const auto advice = advice_on_guess("club", name);
+    if (advice && !is_meant) return unexpected{usage_error(what, *advice)};
     return {};
 }
 

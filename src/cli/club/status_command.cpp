@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <cstdlib>
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/node_call.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/network/signers/signers.hpp"
 #include "cli/wallet/wallet_access.hpp"
@@ -173,7 +175,11 @@ Command add_status(CLI::App& program) {
         "It ends with the exit code 1 if something stops or endangers payments now.\nExample: "
         "bezant status");
     return {app, [location, folder, is_json] {
-                // --data may come from the environment, so it is no mistake beside the folder.
+                const char* const usual = std::getenv(data_variable);
+                if (!folder->empty() && !location->data.empty() && location->data != *folder &&
+                    (usual == nullptr || location->data != usual))
+                    return print_failure(
+                        usage_error("FOLDER cannot be used with --data", "leave one of them out"));
                 if (!folder->empty()) location->data = *folder;
                 return show_status(*location, *is_json);
             }};

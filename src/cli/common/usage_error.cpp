@@ -129,6 +129,9 @@ Error explained_usage(const CLI::App& program, const CLI::ParseError& error,
                     command_names(*app).empty() ? "" : "put flags after the command; ", called);
     if (const std::string* flag = unknown_flag(rest, *app)) {
         const std::string name = flag->substr(0, flag->find('='));
+        if (app->get_name() == "club" && (name == "--data" || name == "--network"))
+            return usage_error("there is no flag " + *flag,
+                               "name only the club's folder: bezant club FOLDER");
         if (app->get_name() == "club" &&
             program.get_subcommand("node")->get_option_no_throw(name) != nullptr)
             return usage_error(name + " is a flag of 'bezant node'",

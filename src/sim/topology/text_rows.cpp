@@ -68,9 +68,10 @@ void TextRows::split(std::string_view line, TextRow& row) {
         *separator_ != ' ' && find_unquoted(line, {&*separator_, 1}) < line.size();
     const std::string_view ends = has_separator ? std::string_view{&*separator_, 1} : blanks;
     for (line = trimmed(line); !line.empty(); line = trimmed(line.substr(line.empty() ? 0 : 1))) {
-        const CsvField field = take_csv_field(line, ends);
+        CsvField field = take_csv_field(line, ends);
+        field.written = trimmed(field.written);
         row.fields.push_back(field.has_quotes ? unquoted_.emplace_back(field.text())
-                                              : trimmed(field.written));
+                                              : field.written);
     }
     while (has_separator && !row.fields.empty() && row.fields.back().empty()) row.fields.pop_back();
 }

@@ -136,7 +136,8 @@ class TableTest(ScreenTest):
         for typed, advice in (("stop", "bezant rpc stop"), ("node stop", "bezant rpc stop"), ("club stop", "bezant rpc stop"),
                               ("invite", "bezant status"), ("club invite", "bezant status"), ("wallet pay", "bezant wallet send"),
                               ("pay", "bezant wallet send"), ("signers list", "bezant signers show"),
-                              ("wallet request 12,50", "--amount 12,50"), ("club chess --wallets-url=x", "-- --wallets-url")):
+                              ("wallet request 12,50", "--amount 12,50"), ("club chess --wallets-url=x", "-- --wallets-url"),
+                              ("club chess --data x", "only the club's folder"), ("status a --data b", "leave one of them out")):
             with self.subTest(typed):
                 self.assertIn(advice, " ".join(self.assert_advised(*typed.split(), code=USAGE).split()))
         self.assertEqual(list(self.folder.iterdir()), [])

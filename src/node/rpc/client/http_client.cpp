@@ -9,6 +9,7 @@
 
 #include "node/rpc/client/http_connection.hpp"
 #include "system/http/access.hpp"
+#include "system/http/endpoint.hpp"
 
 namespace bezant::rpc {
 
@@ -17,11 +18,14 @@ namespace {
 /// Large enough for a whole block in JSON.
 constexpr std::size_t received_bytes_max = std::size_t{1} << 30U;
 
-/// An IPv6 address may lack its brackets.
-std::optional<node::PeerName> name_of(const CallTarget& target) {
-    const auto name = node::PeerName::from_text(host_and_port(target));
-    return name ? name
-                : node::PeerName::from_text(fmt::format("[{}]:{}", target.host, target.port));
+/// The system reads further forms of an address than a PeerName does, such as "::1" and "127.1".
+std::optional<node::PeerName> name_of(const CallTarget& target, boost::asio::io_context& loop) {
+    if (auto name = node::PeerName::from_text(host_and_port(target))) return name;
+    boost::system::error_code failure;
+    const auto found = boost::asio::ip::tcp::resolver{loop}.resolve(
+        target.host, std::to_string(target.port), failure);
+    if (failure || found.empty()) return std::nullopt;
+    return system::address_of(found.begin()->endpoint());
 }
 
 }  // namespace
@@ -34,7 +38,8 @@ struct HttpClient::State {
     State(CallTarget called, Duration wait)
         : target(std::move(called)),
           wait_max(wait),
-          connection(loop, {.host = name_of(target), .reply_bytes_max = received_bytes_max}) {}
+          connection(loop, {.host = name_of(target, loop), .reply_bytes_max = received_bytes_max}) {
+    }
 
     /// Runs the loop until the step has ended. One that takes too long closes the connection.
     template <class Value>

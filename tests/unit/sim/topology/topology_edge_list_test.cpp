@@ -84,6 +84,12 @@ TEST(EdgeList, ReadsNamesAsSpreadsheetsAndOtherProgramsWriteThem) {
     }
 }
 
+TEST(EdgeList, BlanksAroundQuotesMadeAFurtherParticipant) {
+    const auto topology = topology_from_edge_list("\"Ann\" , \"B \"\"o\"\"\"\n\"Cy\",\"Ann\"\n");
+    ASSERT_TRUE(topology) << topology.error().message;
+    EXPECT_THAT(topology->labels, testing::UnorderedElementsAre("Ann", "B \"o\"", "Cy"));
+}
+
 TEST(EdgeList, SkipsTitlesOverNumbers) {
     for (const std::string_view text :
          {"a,b\n0,1\n1,2\n", "Peer A;Peer B;Note\n0;1;x\n1;2;y\n", "0,1\n1,2\n", "0 1 {}\n1 2 {}",
