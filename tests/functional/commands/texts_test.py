@@ -35,11 +35,12 @@ class TextsTest(ProgramTest):
         sections = re.findall(r"^(\S.*):\n(  [a-z].*\n(?:  .*\n)*)", self.run_good(*command, "--help"), re.MULTILINE)
         return {title: re.findall(r"^  (\S+)", lines, re.MULTILINE) for title, lines in sections}
 
-    def test_help_groups_the_commands_as_the_readme_does(self):
+    def test_help_begins_with_a_few_commands_and_groups_the_others_as_the_readme_does(self):
         doors = re.findall(r"^## (.+)", (SOURCE / "README.md").read_text(), re.MULTILINE)[:3]
         groups = self.groups_in_help()
-        self.assertEqual(list(groups), [*doors, "Get help"])
-        for door, command in zip(doors, ("class", "sweep", "node")):
+        self.assertEqual(list(groups), ["Start here", *doors, "Get help"])
+        self.assertEqual(groups["Start here"], ["simulate", "site", "sweep", "club", "status", "wallet"])
+        for door, command in zip(doors, ("class", "verify", "node")):
             self.assertIn(command, groups[door])
 
     def test_help_lists_each_command_once(self):
