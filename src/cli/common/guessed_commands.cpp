@@ -22,6 +22,8 @@ constexpr auto guesses = std::to_array<Guess>({
     {"bezant club node", "restart", "run 'bezant rpc stop', and then start the node as before"},
     {"bezant club node wallet", "invite invitation desk link",
      "'bezant status' shows the invitation, and the link of a club's desk"},
+    {"bezant club wallet", "card cards",
+     "the desk prints cards, and 'bezant status' shows its link"},
     {"bezant club node", "info state health", "did you mean 'bezant status'?"},
     {"node", "status", "did you mean 'bezant status'?"},
     {"bezant club", "join", "write: bezant club FOLDER --join 'INVITATION'"},

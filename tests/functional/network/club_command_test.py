@@ -42,7 +42,7 @@ class ClubCommand(ClubFolderTest):
         ben = self.start("ben", "--join", invitation)
         self.assertRegex(self.well("ben"), r"club +Chess Club")
         self.assertRegex(self.good("ben", "status", "ada/chess"), r"wallet +1000000\.00 Pawn")
-        self.assertIn("HTTP status 403", self.type("ada", "rpc", "--host", "127.1", "uptime").stderr)  # it reaches the node
+        self.assertIn("HTTP status 403", self.type("ada", "rpc", "--data", "ada/chess", "--host", "127.1", "uptime").stderr)
         self.assertNotIn("no command", self.type("cy", "club", "desk", "--join", "missing.toml").stderr)
 
         ada.terminate()

@@ -293,7 +293,8 @@ private:
         return enter(treasury_.charge(open));
     }
 
-    // A new card withdraws the signs of the old one, so the same drinks are listed again.
+    // A till shows only what the bar's present card gets. So all drinks are listed again for a new
+    // card, also those whose signs pay the treasurer. The register withdraws an old card's signs.
     Step name_bar() {
         if (auto plain = check_text(); !plain) return unexpected{plain.error()};
         const bool is_same = !book_.bars.empty() && book_.bars.back().owner == order_.card;
@@ -303,14 +304,22 @@ private:
         say(phrase("This card gets the takings of the bar, which is called {text}."));
         say(phrase(
             "Each phone that scans its secret code shows the till, and can spend the takings."));
-        if (!change || is_same || book_.bars.empty()) return enter(change);
-        for (const auto& [address, sign] : book_.signs)
-            if (!sign.is_withdrawn && book_.is_bar(address.owner))
-                change->records.emplace_back(
-                    SignRecord{order_.card, sign.record.price, sign.record.note});
-        warn(phrase(
-            "All signs stop working, so print them again. The old card keeps its {balance} {unit}.",
-            {{"balance", treasury_.books().balance_of(book_.bars.back().owner)}}));
+        if (!change || is_same) return enter(change);
+        bool has_signs = false;
+        for (const auto& [address, sign] : book_.signs) {
+            if (sign.is_withdrawn) continue;
+            has_signs = true;
+            if (!book_.is_bar(address.owner)) change->add(treasury_.withdraw(address).value());
+            change->records.emplace_back(
+                SignRecord{order_.card, sign.record.price, sign.record.note});
+        }
+        if (!book_.bars.empty())
+            warn(
+                phrase("All signs stop working, so print them again. The old card keeps its "
+                       "{balance} {unit}.",
+                       {{"balance", treasury_.books().balance_of(book_.bars.back().owner)}}));
+        else if (has_signs)
+            warn(phrase("All signs stop working, so print them again."));
         return enter(change);
     }
 

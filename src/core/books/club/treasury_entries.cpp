@@ -200,8 +200,12 @@ void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChan
             change.records.emplace_back(
                 ChargeRecord{title.first, title.second, {part.begin(), part.end()}});
         }
-        describe(change, fmt::format("{}, {} is charged to {} member{}", title.first, title.second,
-                                     lines.size(), lines.size() == 1 ? "" : "s"));
+        const auto [least, most] = std::ranges::minmax(lines, {}, &ChargeRecord::Line::amount);
+        describe(
+            change,
+            fmt::format("{}, {} is charged to {} member{}: {}{} each", title.first, title.second,
+                        lines.size(), lines.size() == 1 ? "" : "s", to_text(least.amount),
+                        least.amount == most.amount ? "" : " to " + to_text(most.amount)));
     }
     std::ranges::move(withdrawals, std::back_inserter(change.records));
 }

@@ -41,6 +41,33 @@ public:
     light::ClubReader reader{club.identity(club_keys(2)), {}};
 };
 
+TEST(ClubWithoutBar, ASignOfTheTreasurerNeverReachedTheTillOfTheFirstCard) {
+    PlainClub club;
+    ClubDevice treasurer{0};
+    const auto sign_of = [](std::uint8_t wallet) {
+        return Address{club_keys(wallet).owner, standing_topic(amount_of(150), "Beer")};
+    };
+    const auto step_of = [](const ClubSitting& at) {
+        return next_desk_step(
+                   {.kind = DeskOrder::Kind::bar, .text = "Bar", .card = club_keys(1).owner},
+                   {*at.treasury, at.statement, at.keys.seed, at.facts()})
+            .value();
+    };
+    {
+        ClubSitting at{club, treasurer};
+        const PublicKeyHash own = club_keys(0).owner;
+        auto listed = at.treasury->name_bar({own, {}}, SignRecord{own, amount_of(150), "Beer"});
+        ASSERT_TRUE(club.confirm(at.sign(at.treasury->entry_of(listed.value().records)).value()));
+    }
+    ClubSitting at{club, treasurer};
+    const DeskStep step = step_of(at);
+    EXPECT_EQ(step.warnings.size(), 1U);
+    ASSERT_TRUE(club.confirm(at.sign(step.payment).value()));
+    const Register book = ClubSitting{club, treasurer}.treasury->book();
+    EXPECT_TRUE(book.signs.at(sign_of(0)).is_withdrawn);
+    EXPECT_FALSE(book.signs.at(sign_of(1)).is_withdrawn);
+}
+
 TEST_F(ClubWithBar, AnEntryThatOneServerHidesComesFromAnother) {
     order({.kind = price, .text = "Beer", .amount = 300});
     ClubServer server{club};
