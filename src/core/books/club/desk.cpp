@@ -313,13 +313,14 @@ private:
             change->records.emplace_back(
                 SignRecord{order_.card, sign.record.price, sign.record.note});
         }
-        if (!book_.bars.empty())
+        if (!book_.bars.empty()) {
             warn(
                 phrase("All signs stop working, so print them again. The old card keeps its "
                        "{balance} {unit}.",
                        {{"balance", treasury_.books().balance_of(book_.bars.back().owner)}}));
-        else if (has_signs)
+        } else if (has_signs) {
             warn(phrase("All signs stop working, so print them again."));
+        }
         return enter(change);
     }
 
