@@ -106,7 +106,8 @@ class WrongInputTest(ProgramTest):
         text = self.run_good("help", *command)
         for flag, placeholder in re.findall(r"^  (--[a-z-]+)(?: (\S+))?", text, re.MULTILINE):
             yield command, flag, placeholder
-        for name in re.findall(r"^  ([a-z][a-z-]*)  ", text.partition("\nOptions:\n")[2], re.MULTILINE):
+        commands = re.sub(r"\nArguments:\n(.+\n)*", "", text.partition("\nOptions:\n")[0])
+        for name in re.findall(r"^  ([a-z][a-z-]*)  ", commands, re.MULTILINE):
             yield from self.flags_in_help(*command, name)
 
     def test_a_wrong_value_of_any_flag_is_a_usage_error_that_says_what_is_allowed(self):

@@ -71,7 +71,7 @@ class WalletAnswers(WalletNodesTest):
             "counterparts": [{"address": STRANGER, "amount": 1, "label": ""}],
             "addresses": [{"address": self.own, "amount": 2, "label": "club"}], "status": "confirmed", "confirmations": 1,
             "blockheight": 11, "walletconflicts": [], "comment": "rent", "to": "", "weighed_confirmations": 1, "undone": False,
-            "final": False})
+            "stuck": False, "final": False})
         for filters, expected in (({"since": time, "until": time}, [paid]), ({"until": time - 1}, [reward]),
                                   ({"since": time + 1}, []), ({"after": self.paid}, [reward]), ({"skip": 1}, [reward])):
             self.assertEqual(self.named("listtransactions", **filters)["result"], expected, filters)
