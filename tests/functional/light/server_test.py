@@ -112,7 +112,7 @@ class ServerTest(WalletNodesTest):
         self.serve("--config", self.folder / "node.toml")
         first = self.node.wait_for(r"Invitation for wallets: (https://pay.example/club/?#\S*block=0\.\S+)\n")[1]
         self.assertNotIn("█", self.node.log())
-        self.assertEqual(self.ask(self.node, "getinvitation"), {"invitation": first, "others": []})
+        self.assertEqual(self.ask(self.node, "getinvitation"), {"invitation": first, "others": [], "desk": ""})
         self.ask(self.node, "generatetoaddress", 103, STRANGER)
         self.assertIn("block=3.", self.ask(self.node, "getinvitation")["invitation"])
 
