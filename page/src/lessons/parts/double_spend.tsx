@@ -29,10 +29,10 @@ const handOver = (answers: Answers): Action[] => sellersOf(answers).map((payee) 
 
 export const doubleSpend = (answers: Answers): Choice => quietClassroom(handOver(answers));
 
-/** The student mines the payment that she voted for. A restart empties her mempool, and her wallet then signs that same payment again. */
+/** The student mines the payment that she voted for. She is cut off while both payments spread, and meanwhile her wallet signs that same payment again. */
 export function minedVote(answers: Answers): Choice {
   const [payee, at, participant] = [votedSeller(answers), slot(0) + 50, you];
-  const swap: Action[] = payee === undefined ? [] : [{ kind: "crash", at, participant }, { kind: "restart", at: at + 1, participant }, { kind: "pay", at: at + 1, participant, payee, amount: price }];
+  const swap: Action[] = payee === undefined ? [] : [{ kind: "partition", at: slot(0) - 1, participants: [you] }, { kind: "pay", at, participant, payee, amount: price }, { kind: "heal", at: at + 1 }];
   return quietClassroom([...handOver(answers), ...swap, { kind: "mine", at: slot(1), participant }]);
 }
 
