@@ -66,6 +66,7 @@ void test("a club has cards", async (context) => {
   });
 
   await context.test("only the treasurer gets the node's conditions, and her desk needs TLS or loopback", async () => {
+    assert.ok((await founder.run(["status"])).includes(founder.desk));
     const status = `${new URL(founder.desk).origin}/status`;
     const challenge = Buffer.from(await (await fetch(status, { method: "POST" })).arrayBuffer());
     assert.equal((await fetch(status, { method: "POST", body: Buffer.concat([Buffer.alloc(96, 1), challenge]) })).status, 403);

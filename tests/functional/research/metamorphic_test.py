@@ -180,6 +180,8 @@ class LengthTest(RunTest):
             workload = scenario.get("workload", {})
             if workload.get("kind") != "stream" or {"attack", "discovery", "chaos"} & set(scenario):
                 continue
+            if scenario.get("network", {}).get("signers"):  # signers make blocks only for payments
+                continue
             # The pace is chosen so that the scenario's own limit comes soon, and the run asks for twice as much.
             small = ["participants=2", "topology.generator=line", "mining.shares=[]", "mining.miners=2", "relay.block_bytes=100",
                      "workload.payments_per_1000_seconds=0", "participant.ping_interval=0", "network.schedule=fixed"]

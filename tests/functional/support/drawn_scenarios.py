@@ -11,7 +11,7 @@ OTHER_ATTACKS = ["double-spend", "race", "finney", "vector76", "majority", "forg
 VALUES = {
     "name": ["drawn"], "description": ["A drawn scenario"], "seed": [1], "participants": [PARTICIPANTS],
     "names": [list("ABCDEFGH")], "model": ["ledger"], "encode_messages": [True], "checkers": [False],
-    "virtual_time_max": ["3650 d"], "accept_deviations": [[]], "network.signers": [0],
+    "virtual_time_max": ["3650 d"], "accept_deviations": [[]], "network.signers": [0], "network.currency": [False],
     "network.rules": ["test", "local"], "network.proof_of_work": ["sampled"], "network.hashes_per_block": [20_000, 200_000],
     "network.schedule": ["fixed", "asert", "retarget", "realtime", "bounded"],
     "network.block_interval_seconds": [20, 60, 600],
@@ -37,6 +37,7 @@ VALUES = {
     "workload.payments_per_1000_seconds": [0, 10, 40], "workload.payments_max": [50], "workload.blocks": [3, 40],
     "workload.duration": ["20 min", "2 h"], "workload.hops_max": [0, 1], "workload.amount_min": [0.01, 2],
     "workload.amount_max": [2, 40], "workload.fee_min": [0], "workload.fee_max": [0.0001, 1],
+    "participant.round_timeout": ["1 s"],
     "participant.announce_interval": ["3 s"], "participant.request_timeout": ["60 s"], "participant.ping_interval": ["1 h"],
     "participant.template_interval": ["1 s"], "participant.mempool_bytes_max": [10_000], "participant.fee_per_kilobyte_min": [0.02],
     "participant.fee_floor_interval": [0], "participant.block_relay": ["compact"], "participant.outbound_slots": [3],
