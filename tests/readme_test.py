@@ -25,7 +25,7 @@ def sections_of(name: str) -> dict[str, list[Command]]:
 
 
 README = sections_of("README.md")
-RUN, RUN_WITH_VIEW, _, SET_PATH = README["Bezant"]
+RUN, RUN_WITH_VIEW, *_, SET_PATH = README["Bezant"]
 PASSWORD = "correct horse"
 
 
