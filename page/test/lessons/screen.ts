@@ -66,7 +66,7 @@ export function look(): Seen {
     bicycles: [...labels(".bicycle[role=img]").map((label) => label.split(": ")[1]), ...all(".bicycles .drawing").map(() => "You")],
     tips: ["first", "second"].map((lane) => Number(texts(`.lane.${lane} :is(.found, .stale) .block-head`).at(-1) ?? 0)),
     isDone: all(".reply").length > 0,
-    summary: all(".three-ways tbody tr").map((row) => Array.from(row.querySelectorAll<HTMLElement>("th, td"), ({ innerText }) => innerText.replace(/\s+/g, " "))),
+    summary: all(".three-ways tbody tr").map((row) => Array.from(row.querySelectorAll<HTMLElement>("th, td"), ({ innerText }) => innerText.replace(/\s+/g, " ").trim())),
     controls: all("a, button:not(.person), input, select").length,
     words,
     hidden: all(".lessons *:not(svg *, option)").filter(isCut).map((element) => `${element.tagName}.${element.className}`),
