@@ -87,10 +87,14 @@ bool makes_payments(const Situation& at) {
                                            : workload.payments_per_round > 0);
 }
 
-/// Whether nobody pays, not even an attacker, a program or the user of an [[action]] table.
+bool has_no_payment_of_workload_or_attack(const Situation& at) {
+    return !makes_payments(at) && !(is_under_attack(at) && attack_row(at).makes_payments);
+}
+
+/// Whether nobody pays, not even a program or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
-    return !makes_payments(at) && at.scenario.actions.empty() && at.runner != Runner::program &&
-           !(is_under_attack(at) && attack_row(at).makes_payments);
+    return has_no_payment_of_workload_or_attack(at) && at.scenario.actions.empty() &&
+           at.runner != Runner::program;
 }
 
 bool has_no_compact_blocks(const Situation& at) { return at.scenario.relay.compact_share == 0; }
@@ -298,6 +302,8 @@ constexpr std::array rules{
     Rule{"workload.amount_max", has_no_payments, no_payments},
     Rule{"workload.fee_min", has_no_payments, no_payments},
     Rule{"workload.fee_max", has_no_payment_at_all, no_payments},
+    Rule{"workload.fee_max", has_no_payment_of_workload_or_attack,
+         "the workload makes no payments, and each other payment has its own fee"},
 
     Rule{"participant.", is_relay, only_ledger},
     Rule{"network.coinbase_maturity", has_no_payment_at_all, no_payments},
