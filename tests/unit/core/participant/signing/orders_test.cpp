@@ -227,9 +227,10 @@ private:
         table.reserve(order.rows.size());
         for (const Output& row : order.rows)
             table.push_back({"", {address_of(row.owner, "tbzt"), row.amount}});
-        const auto plan =
-            plan_table(table, sitting.statement(), {order.name},
-                       {.now = club_.world.now, .currency = club_.world.rules.currency});
+        const auto plan = plan_table(table, sitting.statement(), {order.name},
+                                     {.now = club_.world.now,
+                                      .has_signed_blocks = true,
+                                      .currency = club_.world.rules.currency});
         if (!plan) return std::nullopt;
         // A table may be paid in parts.
         for (std::size_t i = 0; i < plan->rows.size() && (i == 0 || random_.chance(2, 3)); ++i) {
