@@ -15,6 +15,14 @@ namespace bezant::sim {
 /// The kind of workload that `Attack::prepare` leaves in the scenario.
 enum class AttackWorkload : std::uint8_t { unchanged, rounds, stream };
 
+/// The payments that an attack makes even if the workload has none, and the keys that they follow.
+enum class AttackPayments : std::uint8_t {
+    none,
+    own_sums,                ///< no key sets their amounts or fees
+    fee_max,                 ///< they pay `workload.fee_max`
+    amount_min_and_fee_max,  ///< they also have the amount `workload.amount_min`
+};
+
 /// A row of the table of built-in attacks. Help texts, the values of `attack.kind`, warnings about
 /// unused keys and the page's list of attacks follow from it.
 struct AttackHelp {
@@ -25,7 +33,7 @@ struct AttackHelp {
     /// The keys that it reads, apart from those that count for every attack. The rest is empty.
     std::array<std::string_view, 8> keys{};
     AttackWorkload workload = AttackWorkload::unchanged;
-    bool makes_payments = false;  ///< even if the workload has none
+    AttackPayments payments = AttackPayments::none;
     std::unique_ptr<Attack> (*make)(const AttackSettings&) = nullptr;
 
     /// Whether `keys` has this key, such as "attack.victim".

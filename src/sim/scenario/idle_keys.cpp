@@ -87,14 +87,22 @@ bool makes_payments(const Situation& at) {
                                            : workload.payments_per_round > 0);
 }
 
-bool has_no_payment_of_workload_or_attack(const Situation& at) {
-    return !makes_payments(at) && !(is_under_attack(at) && attack_row(at).makes_payments);
+AttackPayments payments_of_attack(const Situation& at) {
+    return is_under_attack(at) ? attack_row(at).payments : AttackPayments::none;
 }
 
 /// Whether nobody pays, not even a program or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
-    return has_no_payment_of_workload_or_attack(at) && at.scenario.actions.empty() &&
-           at.runner != Runner::program;
+    return !makes_payments(at) && payments_of_attack(at) == AttackPayments::none &&
+           at.scenario.actions.empty() && at.runner != Runner::program;
+}
+
+bool is_amount_min_unused(const Situation& at) {
+    return !makes_payments(at) && payments_of_attack(at) != AttackPayments::amount_min_and_fee_max;
+}
+
+bool is_fee_max_unused(const Situation& at) {
+    return is_amount_min_unused(at) && payments_of_attack(at) != AttackPayments::fee_max;
 }
 
 bool has_no_compact_blocks(const Situation& at) { return at.scenario.relay.compact_share == 0; }
@@ -118,6 +126,7 @@ constexpr std::string_view only_simulated = "it counts only in a simulation";
 constexpr std::string_view own_latencies = "every link of this network has its own latency";
 constexpr std::string_view unlimited_links = "no link has a limited bandwidth";
 constexpr std::string_view no_payments = "no payments are made";
+constexpr std::string_view no_workload = "the workload makes no payments";
 constexpr std::string_view no_fees = "network.currency has no fees";
 constexpr std::string_view no_compact_blocks =
     "no compact blocks are sent without relay.compact_share";
@@ -296,14 +305,12 @@ constexpr std::array rules{
          [](const Situation& at) { return at.scenario.workload.blocks == 0; },
          "it counts only with workload.blocks"},
     Rule{"workload.payments_per_1000_seconds", is_relay, only_ledger},
-    Rule{"workload.payments_max", has_no_payments, no_payments},
-    Rule{"workload.hops_max", has_no_payments, no_payments},
-    Rule{"workload.amount_min", has_no_payments, no_payments},
-    Rule{"workload.amount_max", has_no_payments, no_payments},
-    Rule{"workload.fee_min", has_no_payments, no_payments},
-    Rule{"workload.fee_max", has_no_payment_at_all, no_payments},
-    Rule{"workload.fee_max", has_no_payment_of_workload_or_attack,
-         "the workload makes no payments, and each other payment has its own fee"},
+    Rule{"workload.payments_max", has_no_payments, no_workload},
+    Rule{"workload.hops_max", has_no_payments, no_workload},
+    Rule{"workload.amount_min", is_amount_min_unused, no_workload},
+    Rule{"workload.amount_max", has_no_payments, no_workload},
+    Rule{"workload.fee_min", has_no_payments, no_workload},
+    Rule{"workload.fee_max", is_fee_max_unused, no_workload},
 
     Rule{"participant.", is_relay, only_ledger},
     Rule{"network.coinbase_maturity", has_no_payment_at_all, no_payments},

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "sim/attacks/make_attack.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/sim/whole_kinds/trials.hpp"
 
@@ -178,6 +179,25 @@ TEST(EveryKey, ChangesEveryBuiltInScenarioOrGivesAWarning) {
             } else {
                 try_key(scenario.name, base, first, key, checks_warning);
             }
+        }
+    }
+}
+
+/// Some attacks take the amount or the fee of their own payments from the workload's keys.
+TEST(EveryKey, OfAmountsAndFeesIsJudgedRightlyWhereTheWorkloadMakesNoPayment) {
+    std::set<std::string> names{"classroom", "crashed-proposers"};  // the second has actions
+    for (const AttackHelp& attack : attack_help()) names.emplace(attack.name);
+    for (const std::string& name : names) {
+        Settings base{"workload.payments_per_round=0", "workload.payments_per_1000_seconds=0"};
+        const bool is_built_in = load_built_in(name, {}).has_value();
+        if (!is_built_in) base.push_back("attack.kind=" + name);
+        const std::string scenario = is_built_in ? name : "classroom";
+        base = shrunk(load_built_in(scenario, {}).value().scenario) + base;
+        const FirstRun first{scenario, base};
+        SCOPED_TRACE(name);
+        for (const ScenarioKey& key : scenario_keys()) {
+            if (key.path.starts_with("workload.amount_") || key.path.starts_with("workload.fee_"))
+                try_key(scenario, base, first, key, true);
         }
     }
 }
