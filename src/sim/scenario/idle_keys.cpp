@@ -8,6 +8,7 @@
 #include "sim/attacks/support/tie_network.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/scenario/resolved_network.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
@@ -21,19 +22,13 @@ struct Situation {
 
 bool is_under_attack(const Situation& at) { return at.scenario.attack.kind != AttackKind::none; }
 const AttackHelp& attack_row(const Situation& at) { return attack_help(at.scenario.attack.kind); }
-bool does_attack_force(const Situation& at, AttackWorkload workload) {
-    return is_under_attack(at) && attack_row(at).workload == workload;
-}
 
 bool is_relay(const Situation& at) { return at.scenario.model == Model::relay; }
 bool has_signers(const Situation& at) { return at.scenario.network.signers > 0; }
 bool has_currency(const Situation& at) { return at.scenario.network.currency; }
 bool has_real_nodes(const Situation& at) { return at.runner == Runner::real_nodes; }
 bool is_ledger(const Situation& at) { return !is_relay(at); }
-bool is_stream(const Situation& at) {
-    return at.scenario.workload.kind == WorkloadKind::stream &&
-           !does_attack_force(at, AttackWorkload::rounds);
-}
+bool is_stream(const Situation& at) { return runs_as_stream(at.scenario); }
 
 template <class Wanted>
 bool all_links(const Situation& at, Wanted wanted) {
@@ -65,7 +60,8 @@ bool is_strategy(const Situation& at) { return is_mining_strategy(at.scenario.at
 
 /// Whether the attack turns rounds into a stream with as many payments.
 bool are_rounds_replaced(const Situation& at) {
-    return !is_stream(at) && does_attack_force(at, AttackWorkload::stream);
+    return !is_stream(at) && is_under_attack(at) &&
+           attack_row(at).workload == AttackWorkload::stream;
 }
 
 bool has_tie_network(const Situation& at) {

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include <set>
+#include "sim/attacks/make_attack.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/scenario_file.hpp"
@@ -130,7 +131,7 @@ double payers_of(const Scenario& scenario) {
 double coins_needed(const Scenario& scenario) {
     const WorkloadSettings& workload = scenario.workload;
     const Parameters parameters = parameters_of(scenario, {});
-    const WaitingPayments waiting = workload.kind == WorkloadKind::stream
+    const WaitingPayments waiting = runs_as_stream(scenario)
                                         ? waiting_in_stream(scenario, parameters)
                                         : waiting_in_rounds(workload, parameters);
     if (waiting.often == 0) return 0;
@@ -142,12 +143,18 @@ double coins_needed(const Scenario& scenario) {
 }
 
 /// Returns the amount of a coin that is enough for any payment.
-double coin_for_payment(const WorkloadSettings& workload) {
-    return static_cast<double>(workload.amount_max.value) +
-           static_cast<double>(workload.fee_max.value);
+double coin_for_payment(const Scenario& scenario) {
+    const Amount fee = scenario.network.currency ? Amount{} : scenario.workload.fee_max;
+    return static_cast<double>(scenario.workload.amount_max.value) + static_cast<double>(fee.value);
 }
 
 }  // namespace
+
+bool runs_as_stream(const Scenario& scenario) {
+    const AttackKind attack = scenario.attack.kind;
+    return scenario.workload.kind == WorkloadKind::stream &&
+           (attack == AttackKind::none || attack_help(attack).workload != AttackWorkload::rounds);
+}
 
 Duration expected_block_interval(const Scenario& scenario) {
     const Parameters parameters = parameters_of(scenario, {});
@@ -188,8 +195,8 @@ Amount allocation_for_workload(const Scenario& scenario) {
         checked_maximum_supply(parameters_of(scenario, {})).value_or(Amount{UINT64_MAX});
     // Half of the room that mining leaves, so that no rounding can exceed it.
     const std::uint64_t most = (UINT64_MAX - mined.value) / scenario.participants / 2;
-    const double needed = std::min(coins_needed(scenario) * coin_for_payment(scenario.workload),
-                                   static_cast<double>(most));
+    const double needed =
+        std::min(coins_needed(scenario) * coin_for_payment(scenario), static_cast<double>(most));
     return std::max(scenario.network.allocation, Amount{static_cast<std::uint64_t>(needed)});
 }
 
@@ -198,8 +205,8 @@ void allocate_for_workload(Scenario& scenario) {
     if (!is_key_set(scenario, "network.allocation"))
         network.allocation = allocation_for_workload(scenario);
     if (is_key_set(scenario, "network.allocation_coins")) return;
-    const double affordable = std::floor(static_cast<double>(network.allocation.value) /
-                                         coin_for_payment(scenario.workload));
+    const double affordable =
+        std::floor(static_cast<double>(network.allocation.value) / coin_for_payment(scenario));
     network.allocation_coins =
         static_cast<std::uint32_t>(std::max(1.0, std::min(coins_needed(scenario), affordable)));
 }

@@ -5,6 +5,9 @@
 
 namespace bezant::sim {
 
+/// Whether the scenario asks for a stream, and its attack does not turn that into rounds.
+[[nodiscard]] bool runs_as_stream(const Scenario& scenario);
+
 /// Returns the mean time between blocks at the first target, or the schedule's if that is longer.
 [[nodiscard]] Duration expected_block_interval(const Scenario& scenario);
 

@@ -202,5 +202,21 @@ TEST(EveryKey, OfAmountsAndFeesIsJudgedRightlyWhereTheWorkloadMakesNoPayment) {
     }
 }
 
+/// The default allocation follows the workload, but must not follow its unused keys.
+TEST(EveryKey, WithAWarningLeavesTheAllocationAlone) {
+    const auto expect_no_change = [](const std::string& name, const Settings& base,
+                                     const std::string& setting) {
+        const LoadedScenario changed = load_built_in(name, base + Settings{setting}).value();
+        EXPECT_TRUE(std::ranges::any_of(changed.idle, [&](const IdleSetting& idle) {
+            return setting.starts_with(idle.what.key);
+        })) << setting;
+        EXPECT_FALSE(FirstRun(name, base).differs_from(changed)) << setting;
+    };
+    expect_no_change("signed", {"network.currency=true"}, "workload.fee_max=5");
+    expect_no_change("classroom",
+                     {"attack.kind=tamper", "workload.kind=stream", "workload.blocks=8"},
+                     "workload.payments_per_1000_seconds=20000");
+}
+
 }  // namespace
 }  // namespace bezant::sim::test
