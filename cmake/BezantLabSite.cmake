@@ -35,6 +35,6 @@ bezant_page(
   COMMAND node ${lab_work}/write_handout.cjs ${PROJECT_SOURCE_DIR}/lab/handout.md ${lab_work}/handout.html
   COMMAND ${lab_bundler} main=${lab_page}/src/main.tsx worker=${lab_page}/src/worker/worker.ts --outdir=${lab_folder}
           --external:node:* --external:ws --define:import.meta.url=location.href
-  COMMAND ${GZIP} --no-name --stdout ${lab_packages}/pyodide/pyodide.asm.wasm > ${lab_folder}/python.wasm.gz
+  COMMAND libdeflate-gzip -c ${lab_packages}/pyodide/pyodide.asm.wasm > ${lab_folder}/python.wasm.gz
   COMMAND ${CMAKE_COMMAND} -E copy ${lab_page}/index.html ${lab_work}/licences.txt ${lab_packages}/pyodide/python_stdlib.zip
           ${lab_folder})

@@ -6,15 +6,8 @@ set(folder ${PROJECT_SOURCE_DIR}/src/wasm)
 foreach(layer base crypto chain participant)
   target_compile_options(bezant_${layer} PRIVATE -O2)
 endforeach()
-# These layers are the largest part of the site, so they give up some speed. The same option would slow the wallet's layers.
-if(NOT BEZANT_QUICK)
-  foreach(layer sim report web)
-    target_compile_options(bezant_${layer} PRIVATE -Oz)
-  endforeach()
-endif()
 set(exports request_buffer answer reply_data reply_bytes reply_type advance)
 list(TRANSFORM exports PREPEND LINKER:--export=)
-find_program(GZIP gzip REQUIRED)
 
 # bezant_module(NAME LAYER MEMORY source...)
 function(bezant_module name layer memory)
@@ -24,8 +17,8 @@ function(bezant_module name layer memory)
   target_link_libraries(${name}.wasm PRIVATE bezant_${layer})
   # The stack comes first, so that its overflow stops the module.
   target_link_options(${name}.wasm PRIVATE -mexec-model=reactor ${exports}
-                      LINKER:--strip-all,--stack-first,-z,stack-size=4194304,--max-memory=${memory})
-  add_custom_command(TARGET ${name}.wasm POST_BUILD COMMAND ${GZIP} --best --no-name --keep --force ${name}.wasm VERBATIM)
+                      LINKER:--strip-all,--compress-relocations,--stack-first,-z,stack-size=4194304,--max-memory=${memory})
+  add_custom_command(TARGET ${name}.wasm POST_BUILD COMMAND libdeflate-gzip -12 -k -f ${name}.wasm VERBATIM)
 endfunction()
 
 # A run has as much memory as it has natively.
@@ -38,3 +31,13 @@ target_link_libraries(wallet.wasm PRIVATE bezant_api)
 # The lab's judge imports the functions that lab_host.cpp declares.
 bezant_module(lab lab 1999962112 lab.cpp lab_host.cpp)
 target_link_options(lab.wasm PRIVATE LINKER:--import-undefined)
+
+# These targets are the largest parts of the site and of the wallet, so they give up some speed. `./check site` checks the sizes.
+if(NOT BEZANT_QUICK)
+  foreach(target bezant_sim bezant_report bezant_web)
+    target_compile_options(${target} PRIVATE -Oz)
+  endforeach()
+  foreach(target bezant_keys bezant_books bezant_light wallet.wasm)
+    target_compile_options(${target} PRIVATE -Oz -flto)
+  endforeach()
+endif()

@@ -12,7 +12,8 @@ file(MAKE_DIRECTORY ${libraries}/include)
 foreach(folder boost toml++)
   file(CREATE_LINK /usr/include/${folder} ${libraries}/include/${folder} SYMBOLIC)
 endforeach()
-add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/wasm/libraries/compiled_parts.cpp)
+add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/wasm/libraries/compiled_parts.cpp
+                                    ${PROJECT_SOURCE_DIR}/src/wasm/libraries/toml.cpp)
 target_include_directories(module_libraries SYSTEM PUBLIC ${libraries}/include)
 target_compile_definitions(module_libraries PUBLIC TOML_HEADER_ONLY=0 BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS
                                                     BOOST_MATH_DISABLE_THREADS)
@@ -24,6 +25,8 @@ endforeach()
 
 add_library(module_fmt STATIC ${libraries}/fmtlib/src/format.cc)
 target_include_directories(module_fmt SYSTEM PUBLIC ${libraries}/fmtlib/include)
+# With a fixed separator fmt links no locales, which take 38 kB. No format of ours asks for a separator.
+target_compile_definitions(module_fmt PRIVATE "FMT_STATIC_THOUSANDS_SEPARATOR=','")
 add_library(fmt::fmt ALIAS module_fmt)
 
 set(sodium ${libraries}/libsodium/src/libsodium)

@@ -3,7 +3,6 @@
 # `bezant node --serve-wallets` (wallet_site) serve. They are pages and WebAssembly modules, which a second build of this project
 # makes in the folder `module`. Only who asks for one of these targets needs npm, and the group `site` of tools/packages.txt.
 # Once a page is built, it is installed with the program.
-find_program(GZIP gzip REQUIRED)
 set(site_folder ${PROJECT_BINARY_DIR}/site_files)
 set(class_sources ${PROJECT_SOURCE_DIR}/page/src/class)
 set(wallet_sources ${PROJECT_SOURCE_DIR}/page/src/wallet)
@@ -93,7 +92,7 @@ bezant_page(
           rooms=${class_sources}/rooms/main.tsx --outdir=${site_folder}/class --inject:${page_folder}/class_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/phone.html ${PROJECT_SOURCE_DIR}/page/wall.html
           ${PROJECT_SOURCE_DIR}/page/rooms.html ${site_folder}/class
-  COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class ${GZIP} --best --no-name --force phone.html phone.js phone.css
+  COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class libdeflate-gzip -12 -f phone.html phone.js phone.css
           wall.html wall.js wall.css rooms.html rooms.js rooms.css)
 add_dependencies(class_site lessons_site)  # a class serves the lessons, too
 
@@ -106,7 +105,7 @@ bezant_page(
           --outdir=${site_folder}/wallet
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/wallet.html ${wallet_sources}/wallet.webmanifest
           ${wallet_sources}/icon.svg ${site_folder}/wallet
-  COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet ${GZIP} --best --no-name --force wallet.html wallet.js wallet.css
+  COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet libdeflate-gzip -12 -f wallet.html wallet.js wallet.css
           worker.js offline.js wallet.webmanifest icon.svg)
 
 add_custom_target(site)

@@ -12,7 +12,7 @@ namespace bezant::system {
 /// Whether that value names Brotli. Browsers do that only over TLS, and for their own machine.
 [[nodiscard]] bool asks_for_brotli(std::string_view accepted);
 
-/// Unpacks one of our own files, which `gzip --no-name` has packed.
+/// Unpacks one of our own files, in the format gzip and without a name in its header.
 [[nodiscard]] std::string unpacked(std::string_view file);
 
 }  // namespace bezant::system

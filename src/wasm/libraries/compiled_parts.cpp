@@ -1,22 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The parts of Boost.JSON and toml++ that are shared libraries in a native build.
+// The part of Boost.JSON that is a shared library in a native build, and what the toolchain lacks.
 #include <boost/json/src.hpp>
 #include <cstdlib>
-#include <fstream>
-#include <sstream>
-
-// libc++ for WebAssembly declares file streams and does not define them. toml++ names one, in a
-// function that the module does not call.
-template <>
-class std::basic_ifstream<char> : public std::istringstream {
-public:
-    basic_ifstream() = default;
-    void open(const std::string& /*path*/, openmode /*mode*/) {}
-    [[nodiscard]] bool is_open() const { return false; }
-};
-
-#define TOML_IMPLEMENTATION
-#include <toml++/toml.h>
 
 // Without exceptions, Boost leaves it to the program what a failure does.
 void boost::throw_exception(const std::exception& /*error*/) { std::abort(); }
