@@ -202,6 +202,23 @@ TEST(EveryKey, OfAmountsAndFeesIsJudgedRightlyWhereTheWorkloadMakesNoPayment) {
     }
 }
 
+/// The user must set such a key to move the other one past it, so the warning gives that reason.
+TEST(EveryKey, ThatOnlyBoundsAUsedOneIsNotCalledNeedless) {
+    const auto reasons = [](const std::string& name, const Settings& settings) {
+        const Settings base{"workload.payments_per_round=0",
+                            "workload.payments_per_1000_seconds=0"};
+        std::string all;
+        const LoadedScenario loaded = load_built_in(name, base + settings).value();
+        for (const IdleSetting& idle : loaded.idle) all += idle.what.reason;
+        return all;
+    };
+    const Settings amounts{"workload.amount_min=5", "workload.amount_max=5"};
+    const Settings fees{"workload.fee_min=0", "workload.fee_max=0"};
+    EXPECT_TRUE(reasons("censor", amounts).contains("only bounds workload.amount_min"));
+    EXPECT_TRUE(reasons("double-spend", fees).contains("only bounds workload.fee_max"));
+    EXPECT_FALSE(reasons("classroom", amounts + fees).contains("only bounds"));
+}
+
 /// The default allocation follows the workload, but must not follow its unused keys.
 TEST(EveryKey, WithAWarningLeavesTheAllocationAlone) {
     const auto expect_no_change = [](const std::string& name, const Settings& base,
