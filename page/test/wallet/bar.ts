@@ -13,7 +13,10 @@ import { ChromiumPhone, password, phoneSize, type Phone } from "./phone";
 
 /** Gives the words after `bezant` of the command in the manual that begins so. */
 export function commandOfManual(beginning: string, page = "club-commands"): string[] {
-  const line = readFileSync(`../docs/${page}.md`, "utf8").replaceAll("\\\n", "").split("\n").map((each) => each.replace(/^ *(\$ )?/, "")).find((each) => each.startsWith(`bezant ${beginning}`));
+  const text = readFileSync(`../docs/${page}.md`, "utf8").replaceAll("\\\n", "");
+  const inBlocks = text.split("\n").map((each) => each.replace(/^ *(\$ )?/, ""));
+  const inSentences = text.match(/(?<=`)bezant [^`\n]+/g) ?? [];
+  const line = [...inBlocks, ...inSentences].find((each) => each.startsWith(`bezant ${beginning}`));
   assert.ok(line, beginning);
   return Array.from(line.split(" > ")[0].matchAll(/["'](.*?)["']|\S+/g), ([word, quoted]) => quoted ?? word).slice(1);
 }
