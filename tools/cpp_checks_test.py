@@ -137,7 +137,7 @@ class Project(unittest.TestCase):
         read = {source for unit in tidy.units_of(Path(os.environ["BEZANT"]).parent) for source in cpp_units.sources_of(unit.path)}
         sources = {file for file in cpp_units.files_in("src") | tidy.later_files() if file.suffix == ".cpp"}
         # These only instantiate libraries, and compile only with the standard library for WebAssembly.
-        self.assertEqual(sources - read, cpp_units.files_in("src/wasm/libraries"))
+        self.assertEqual(sources - read, {tidy.ROOT / "src/wasm/libraries" / name for name in ("compiled_parts.cpp", "toml.cpp")})
 
 
 if __name__ == "__main__":
