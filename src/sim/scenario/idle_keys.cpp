@@ -139,6 +139,12 @@ bool has_no_discovery(const Situation& at) { return !at.scenario.discovery.on; }
 bool has_rounds(const Situation& at) { return !is_stream(at); }
 bool has_no_payments(const Situation& at) { return !makes_payments(at); }
 
+/// A mining attack that turns rounds into a stream chooses the number of blocks, and keeps the
+/// limits in time. An attack of signers chooses the duration, too.
+bool are_durations_unused(const Situation& at) {
+    return has_rounds(at) && (!are_rounds_replaced(at) || has_signers(at));
+}
+
 // The first rule that holds gives the reason.
 constexpr std::array rules{
     Rule{"link.", has_real_nodes, only_simulated},
@@ -284,7 +290,11 @@ constexpr std::array rules{
 
     Rule{"workload.rounds", is_stream, only_rounds},
     Rule{"workload.payments_per_round", is_stream, only_rounds},
-    Rule{"workload.spread_time", is_stream, only_rounds},
+    Rule{"workload.spread_time",
+         [](const Situation& at) {
+             return is_stream(at) && at.scenario.attack.kind != AttackKind::double_spend;
+         },
+         only_rounds},
     Rule{"workload.spread_time", are_rounds_replaced, "this attack turns the rounds into a stream"},
     Rule{"workload.kind",
          [](const Situation& at) {
@@ -294,11 +304,11 @@ constexpr std::array rules{
     Rule{"workload.payments_per_1000_seconds", has_rounds, only_stream},
     Rule{"workload.payments_max", has_rounds, only_stream},
     Rule{"workload.blocks", has_rounds, only_stream},
-    Rule{"workload.duration", has_rounds, only_stream},
-    Rule{"workload.duration_min", has_rounds, only_stream},
+    Rule{"workload.duration", are_durations_unused, only_stream},
+    Rule{"workload.duration_min", are_durations_unused, only_stream},
     Rule{"workload.duration_min", is_relay, only_ledger},
     Rule{"workload.duration_min",
-         [](const Situation& at) { return at.scenario.workload.blocks == 0; },
+         [](const Situation& at) { return is_stream(at) && at.scenario.workload.blocks == 0; },
          "it counts only with workload.blocks"},
     Rule{"workload.payments_per_1000_seconds", is_relay, only_ledger},
     Rule{"workload.payments_max", has_no_payments, no_workload},

@@ -85,7 +85,7 @@ void lift_time_limit(Scenario& scenario) {
 std::vector<std::string> doubts_about_limits(const Scenario& scenario,
                                              const IsFlagged& is_flagged) {
     const WorkloadSettings& workload = scenario.workload;
-    if (workload.kind != WorkloadKind::stream) return {};
+    if (!runs_as_stream(scenario)) return {};
     std::vector<std::string> doubts;
     const auto doubt = [&](std::string_view limit, std::string_view what) {
         doubts.push_back(

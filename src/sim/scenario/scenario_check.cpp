@@ -14,6 +14,7 @@
 #include "sim/mining/mining.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario_file.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
@@ -194,8 +195,8 @@ void check_workload(Checks& checks, const Scenario& scenario) {
                 "make it more than 0 and at most amount_max");
     checks.need(workload.fee_min <= workload.fee_max, "workload.fee_min", "it is above fee_max",
                 "make it at most fee_max");
-    const bool ends = workload.kind == WorkloadKind::rounds || workload.blocks > 0 ||
-                      workload.duration > Duration{};
+    const bool ends =
+        !runs_as_stream(scenario) || workload.blocks > 0 || workload.duration > Duration{};
     checks.need(ends, "workload.kind", "the stream has no end",
                 "set workload.blocks or workload.duration");
 }

@@ -148,6 +148,16 @@ double coin_for_payment(const Scenario& scenario) {
     return static_cast<double>(scenario.workload.amount_max.value) + static_cast<double>(fee.value);
 }
 
+/// Returns what the payment of an attack costs, if the workload's keys set its amount; otherwise 0.
+double cost_of_attacks_payment(const Scenario& scenario) {
+    const AttackKind attack = scenario.attack.kind;
+    if (attack == AttackKind::none ||
+        attack_help(attack).payments != AttackPayments::amount_min_and_fee_max)
+        return 0;
+    return static_cast<double>(scenario.workload.amount_min.value) +
+           static_cast<double>(scenario.workload.fee_max.value);
+}
+
 }  // namespace
 
 bool runs_as_stream(const Scenario& scenario) {
@@ -195,8 +205,9 @@ Amount allocation_for_workload(const Scenario& scenario) {
         checked_maximum_supply(parameters_of(scenario, {})).value_or(Amount{UINT64_MAX});
     // Half of the room that mining leaves, so that no rounding can exceed it.
     const std::uint64_t most = (UINT64_MAX - mined.value) / scenario.participants / 2;
-    const double needed =
-        std::min(coins_needed(scenario) * coin_for_payment(scenario), static_cast<double>(most));
+    const double wanted = std::max(coins_needed(scenario) * coin_for_payment(scenario),
+                                   cost_of_attacks_payment(scenario));
+    const double needed = std::min(wanted, static_cast<double>(most));
     return std::max(scenario.network.allocation, Amount{static_cast<std::uint64_t>(needed)});
 }
 

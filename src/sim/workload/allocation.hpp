@@ -20,7 +20,7 @@ void suit_currency(Scenario& scenario);
 /// Returns `finality.stall_min`, or its default: a time that a healthy network seldom needs.
 [[nodiscard]] Duration stall_min_of(const Scenario& scenario);
 
-/// Returns `network.allocation`, or more if the workload needs that.
+/// Returns `network.allocation`, or more if the workload or the attack needs that.
 [[nodiscard]] Amount allocation_for_workload(const Scenario& scenario);
 
 /// Raises `network.allocation` and `network.allocation_coins` to what the workload needs, except

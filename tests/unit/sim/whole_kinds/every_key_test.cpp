@@ -219,14 +219,81 @@ TEST(EveryKey, ThatOnlyBoundsAUsedOneIsNotCalledNeedless) {
     EXPECT_FALSE(reasons("classroom", amounts + fees).contains("only bounds"));
 }
 
+/// Whether a warning says that the key of this setting changes nothing.
+bool is_called_idle(const LoadedScenario& loaded, const std::string& setting) {
+    const std::string key = setting.substr(0, setting.find('='));
+    return std::ranges::any_of(loaded.idle,
+                               [&](const IdleSetting& idle) { return idle.what.key == key; });
+}
+
+/// Attacks change the workload, and so does one key for another. Whatever the combination, a user
+/// may remove all keys that have a warning, and gets the same run.
+TEST(EveryKey, OfTheWorkloadWithAWarningCanBeRemovedUnderEveryAttack) {
+    const Settings choices{"workload.kind=stream",
+                           "workload.rounds=2",
+                           "workload.payments_per_round=0",
+                           "workload.spread_time=1s",
+                           "workload.payments_per_1000_seconds=200",
+                           "workload.payments_max=3",
+                           "workload.blocks=6",
+                           "workload.duration=30s",
+                           "workload.duration_min=3min",
+                           "workload.hops_max=1",
+                           "workload.amount_min=0.2",
+                           "workload.amount_max=2",
+                           "workload.fee_min=0.001",
+                           "workload.fee_max=0.02"};
+    int compared = 0;
+    int refused = 0;
+    for (const AttackHelp& attack : attack_help()) {
+        const bool is_built_in = load_built_in(std::string{attack.name}, {}).has_value();
+        const std::string name{is_built_in ? attack.name : "classroom"};
+        const Settings base =
+            shrunk(load_built_in(name, {}).value().scenario) +
+            Settings{fmt::format("attack.kind={}", attack.name), "workload.kind=rounds"};
+        Random random{static_cast<std::uint64_t>(attack.kind)};
+        for (std::uint64_t left = bezant::test::seeds_to_try(10); left > 0; --left) {
+            Settings all;
+            for (const std::string& setting : choices)
+                if (random.below(3) > 0) all.push_back(setting);
+            const auto loaded = load_built_in(name, base + all);
+            ++(loaded ? compared : refused);
+            if (!loaded) continue;  // a stream may have no end
+            Settings used = all;
+            std::erase_if(used,
+                          [&](const std::string& one) { return is_called_idle(*loaded, one); });
+            SCOPED_TRACE(fmt::format("{}: {}\nwithout a warning: {}", attack.name, all, used));
+            ASSERT_TRUE(load_built_in(name, base + used).has_value());
+            EXPECT_FALSE(FirstRun(name, base + used).differs_from(*loaded));
+        }
+    }
+    EXPECT_GT(compared, 4 * refused);
+}
+
+TEST(EveryKey, OfAStreamGetsNoAdviceWhereTheAttackRunsInRounds) {
+    const Settings stream{"attack.kind=tamper", "workload.kind=stream"};
+    EXPECT_TRUE(load_built_in("classroom", stream).has_value());
+    const LoadedScenario loaded =
+        load_built_in("classroom", stream + Settings{"workload.blocks=8", "workload.duration=1h"})
+            .value();
+    for (const std::string& warning : warnings_of(loaded))
+        EXPECT_TRUE(warning.contains("changes nothing")) << warning;
+}
+
+TEST(EveryKey, OfTheAmountGivesTheCensorsVictimEnoughToPay) {
+    const auto loaded =
+        load_built_in("censor", {"workload.payments_per_1000_seconds=0", "attack.signers=2",
+                                 "workload.amount_min=20", "workload.amount_max=20"});
+    // Censors succeed only against a payment that was made.
+    EXPECT_TRUE(try_out(loaded.value(), UINT64_MAX).attack.value().succeeded);
+}
+
 /// The default allocation follows the workload, but must not follow its unused keys.
 TEST(EveryKey, WithAWarningLeavesTheAllocationAlone) {
     const auto expect_no_change = [](const std::string& name, const Settings& base,
                                      const std::string& setting) {
         const LoadedScenario changed = load_built_in(name, base + Settings{setting}).value();
-        EXPECT_TRUE(std::ranges::any_of(changed.idle, [&](const IdleSetting& idle) {
-            return setting.starts_with(idle.what.key);
-        })) << setting;
+        EXPECT_TRUE(is_called_idle(changed, setting)) << setting;
         EXPECT_FALSE(FirstRun(name, base).differs_from(changed)) << setting;
     };
     expect_no_change("signed", {"network.currency=true"}, "workload.fee_max=5");
