@@ -11,7 +11,7 @@ cd_root
 step=$1 log=$2 junit=$3 cache=$4 groups=$5 preset=${6%% *} targets=${6#* } tests=$7 left_out=$8
 jobs=$(nproc)
 # The last release has passed `./check all`. So the gate gives clang-tidy and GCC only the files that differ from this commit.
-readonly last_release=5295e556
+readonly last_release=61000c81
 readonly with_python=(-DBEZANT_PYTHON=ON -DPython_EXECUTABLE=/usr/bin/python3)  # Debian's packages are for this one
 
 logged() { "$@" >>"$log" 2>&1; }
