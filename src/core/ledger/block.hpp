@@ -17,16 +17,17 @@ inline constexpr std::size_t header_bytes = 80;
 /// hash is the proof of work.
 struct BlockHeader {
     std::uint32_t version = 1;
-    BlockHash previous;
+    BlockHash previous;  ///< the hash pointer: the hash of the parent's header
     MerkleRoot merkle_root;
     std::uint32_t time = 0;  ///< seconds since 1970
     CompactTarget target;
-    std::uint32_t nonce = 0;
+    std::uint32_t nonce = 0;  ///< changed by the miner until the hash meets the target
 
     friend bool operator==(const BlockHeader&, const BlockHeader&) = default;
 };
 
-/// A header and its transactions. The first transaction is the coinbase.
+/// A header and its transactions. The first is the coinbase, and the others are the payments. The
+/// miner's public key is in the coinbase's input: `transactions[0].inputs[0].public_key`.
 struct Block {
     BlockHeader header;
     std::vector<Transaction> transactions;

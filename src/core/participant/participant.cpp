@@ -44,7 +44,7 @@ void Participant::handle(const Event& event, Time now, Effects& effects) {
         visit_inline([&](const auto& kind) { on_event(turn, kind); }, event);
     }
     if (state_->peers_dropped) remove_dropped_peers(turn);
-    if (state_->tip_held_back) announce_held_tip(turn);
+    if (state_->tip_held_back) broadcast_held_tip(turn);
 }
 
 Amount Participant::spendable(Amount enough) const {

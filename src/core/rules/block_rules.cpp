@@ -129,7 +129,7 @@ Result<BlockMoney, Rejection> check_block(BlockView& block, const ParentContext&
     if (auto frame = check_frame(block, parent, rules); !frame)
         return unexpected{std::move(frame).error()};
     const SoundFees sound = block.sound_fees();
-    CHECK(sound.size() == block.transaction_count(), "a view speaks of each transaction");
+    CHECK(sound.size() == block.transaction_count(), "there is one fee entry for each transaction");
     if (auto formats = check_formats(block, sound, rules); !formats)
         return unexpected{std::move(formats).error()};
     const Height height = next(parent.height);

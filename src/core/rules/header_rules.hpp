@@ -52,9 +52,9 @@ inline constexpr std::size_t median_time_blocks = 11;
 /// must be at least one. Of an even number, the later of the middle two is taken.
 [[nodiscard]] std::uint32_t median_time(std::span<const std::uint32_t> times);
 
-/// Checks the rules that need only the header: version, form of the target, and work. The target
-/// may not be easier than the network's limit (wrong_target), so that a header with an unknown
-/// parent costs work, too.
+/// Checks the rules that need only the header: version, form of the target, and the proof of work.
+/// The target may not be easier than the network's limit (wrong_target), so that a header with an
+/// unknown parent costs work, too.
 [[nodiscard]] Result<void, Rejection> check_header_work(const BlockHeader& header,
                                                         const Parameters& parameters);
 

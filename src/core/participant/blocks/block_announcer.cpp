@@ -83,12 +83,12 @@ void send_tip(Turn& turn) {
 
 }  // namespace
 
-void announce_tip(Turn& turn) {
+void broadcast_tip(Turn& turn) {
     turn.self.tip_held_back = is_far_behind(turn);
     if (!turn.self.tip_held_back) send_tip(turn);
 }
 
-void announce_held_tip(Turn& turn) {
+void broadcast_held_tip(Turn& turn) {
     ParticipantState& self = turn.self;
     if (!self.tip_held_back || (self.block_requests.is_asking() && is_far_behind(turn))) return;
     self.tip_held_back = false;

@@ -25,7 +25,7 @@ void report_invalid_descendants(Turn& turn, const TipChange& change) {
 }
 
 /// Handles the changes that a new body has caused.
-void process_new_body(Turn& turn, const TipChange& change) {
+void process_tip_change(Turn& turn, const TipChange& change) {
     report_invalid_descendants(turn, change);
     if (change.moved()) follow_tip(turn, change);
     for (const BlockIndex rival : change.left_stale)
@@ -51,7 +51,7 @@ void report_refused_block(Turn& turn, std::optional<PeerId> from, BlockIndex blo
     turn.effects.notice(BlockRefused{.from = from, .block = block, .rejection = rejection});
 }
 
-bool take_header(Turn& turn, Peer& from, BlockIndex block) {
+bool process_header(Turn& turn, Peer& from, BlockIndex block) {
     ParticipantState& self = turn.self;
     const BlockTree& blocks = self.archive.blocks();
     const BlockIndex best = self.chain.best_header();
@@ -72,7 +72,7 @@ bool take_header(Turn& turn, Peer& from, BlockIndex block) {
     return false;
 }
 
-void take_body(Turn& turn, Peer& from, BlockIndex block) {
+void process_block(Turn& turn, Peer& from, BlockIndex block) {
     ParticipantState& self = turn.self;
     // If another peer was asked, too, its copy is accepted and ignored.
     self.block_requests.release(block);
@@ -89,7 +89,7 @@ void take_body(Turn& turn, Peer& from, BlockIndex block) {
     } else {
         self.block_requests.remember_sender(block, from.id);
     }
-    process_new_body(turn, *change);
+    process_tip_change(turn, *change);
     if (change->moved() && block == self.chain.best_header()) prefer_sender(turn, from);
 }
 
@@ -98,7 +98,7 @@ void refuse_body(Turn& turn, Peer& from, BlockIndex block, Rejection rejection) 
                  "block " + shown(turn.self.archive.blocks()[block].hash), std::move(rejection));
 }
 
-std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block) {
+std::optional<Rejection> process_own_block(Turn& turn, BlockIndex block) {
     ParticipantState& self = turn.self;
     if (auto taken = self.chain.accept_header(block, self.ledger_time(turn.now)); !taken)
         return std::move(taken).error();
@@ -107,7 +107,7 @@ std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block) {
     auto change = self.chain.accept_body(block);
     if (!change) return std::move(change).error();
     turn.effects.notice(BlockMined{.block = block});
-    process_new_body(turn, *change);
+    process_tip_change(turn, *change);
     return std::nullopt;
 }
 

@@ -24,7 +24,7 @@ Result<BlockIndex, Rejection> kept_block(ParticipantState& self, const Block& bl
 /// Adds the block to the chain. Returns the reason if it is refused.
 std::optional<Rejection> take(Turn& turn, const Block& block) {
     const auto kept = kept_block(turn.self, block);
-    return kept ? take_own_block(turn, *kept) : kept.error();
+    return kept ? process_own_block(turn, *kept) : kept.error();
 }
 
 }  // namespace

@@ -70,7 +70,7 @@ void follow_tip(Turn& turn, const TipChange& change) {
     for (const BlockIndex block : change.connected) forget_confirmed(self, block);
     turn.effects.notice(TipMoved{.change = change, .pool = pool});
     follow_pool(turn, pool);
-    if (!self.is_signed) announce_tip(turn);
+    if (!self.is_signed) broadcast_tip(turn);
     self.miner.replace_job(turn);
 }
 

@@ -54,7 +54,7 @@ void handle_wrong_body(Turn& turn, Peer& peer, const PartialBlock& partial, Reje
 void finish_body(Turn& turn, Peer& peer, const PartialBlock& partial) {
     if (auto added = turn.self.archive.add_body(partial.block(), partial.parts()); !added)
         return handle_wrong_body(turn, peer, partial, std::move(added).error());
-    take_body(turn, peer, partial.block());
+    process_block(turn, peer, partial.block());
 }
 
 }  // namespace

@@ -113,12 +113,12 @@ bool continues_presync(const Peer& peer, const BlockHash& previous) {
 }
 
 /// Adds headers, up to the first that is refused. Returns the last one added.
-std::optional<BlockIndex> take_headers(Turn& turn, Peer& peer,
-                                       std::span<const BlockIndex> headers) {
+std::optional<BlockIndex> process_each_header(Turn& turn, Peer& peer,
+                                              std::span<const BlockIndex> headers) {
     std::optional<BlockIndex> last;
     for (const BlockIndex header : headers) {
         if (peer.headers_asked && turn.self.chain.has_header(header)) ++peer.headers_not_kept;
-        if (!take_header(turn, peer, header)) break;
+        if (!process_header(turn, peer, header)) break;
         last = header;
     }
     return last;
@@ -126,7 +126,7 @@ std::optional<BlockIndex> take_headers(Turn& turn, Peer& peer,
 
 void keep(Turn& turn, Peer& peer, std::span<const BlockIndex> headers) {
     if (turn.self.chain.has_header(headers.back())) charge_useless_message(turn, peer);
-    const auto last = take_headers(turn, peer, headers);
+    const auto last = process_each_header(turn, peer, headers);
     if (peer.dropped) return;
     const BlockTree& blocks = turn.self.archive.blocks();
     compare_clocks(turn, peer, blocks[headers.back()].header.time, !peer.headers_asked);
@@ -156,7 +156,7 @@ void refuse_early(Turn& turn, Peer& peer, const BlockHeader& header) {
 /// Keeps the headers that a message has before an early one.
 void keep_until_early(Turn& turn, Peer& peer, std::span<const BlockIndex> timely,
                       std::span<const BlockHeader> rest) {
-    if (const auto last = take_headers(turn, peer, timely))
+    if (const auto last = process_each_header(turn, peer, timely))
         peer.known_branches.add(*last, turn.self.archive.blocks());
     if (!peer.dropped) refuse_early(turn, peer, rest.front());
     if (peer.dropped) return;
@@ -173,7 +173,7 @@ void keep(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
             return keep_until_early(turn, peer, added, headers.subspan(added.size()));
         const auto block = turn.self.archive.add_valid_header(header);
         if (!block) {
-            take_headers(turn, peer, added);
+            process_each_header(turn, peer, added);
             return penalise_for(turn, peer, Misconduct::invalid_header, header_text(header),
                                 block.error());
         }
@@ -251,9 +251,9 @@ void process_weak_headers(Turn& turn, Peer& peer, std::span<const BlockHeader> h
 }
 
 /// Adds a header that arrived with its block. A new one counts as announced.
-bool take_header_of_block(Turn& turn, Peer& peer, BlockIndex block) {
+bool process_header_of_block(Turn& turn, Peer& peer, BlockIndex block) {
     const bool is_new = !turn.self.chain.has_header(block);
-    const bool taken = take_header(turn, peer, block);
+    const bool taken = process_header(turn, peer, block);
     if (is_new && !peer.dropped)
         compare_clocks(turn, peer, turn.self.archive.blocks()[block].header.time, true);
     return taken;
@@ -303,7 +303,7 @@ void process_headers(Turn& turn, Peer& peer, std::span<const BlockHeader> header
 
 bool keep_header(Turn& turn, Peer& peer, BlockIndex block) {
     const Standing standing = standing_of(turn, std::span{&block, 1});
-    if (standing == Standing::strong) return take_header_of_block(turn, peer, block);
+    if (standing == Standing::strong) return process_header_of_block(turn, peer, block);
     const BlockHeader& header = turn.self.archive.blocks()[block].header;
     if (standing == Standing::unconnected) process_unconnected_headers(turn, peer, header, header);
     return false;
@@ -325,7 +325,8 @@ std::optional<BlockIndex> keep_header(Turn& turn, Peer& peer, const BlockHeader&
     const auto block = turn.self.archive.add_valid_header(header);
     if (!block)
         penalise_for(turn, peer, Misconduct::invalid_header, header_text(header), block.error());
-    return block && take_header_of_block(turn, peer, *block) ? std::optional{*block} : std::nullopt;
+    return block && process_header_of_block(turn, peer, *block) ? std::optional{*block}
+                                                                : std::nullopt;
 }
 
 }  // namespace bezant

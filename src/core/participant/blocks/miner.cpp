@@ -110,7 +110,7 @@ void Miner::mine_granted_block(Turn& turn) {
 void Miner::publish(Turn& turn, const Block& block) {
     const auto added = turn.self.archive.add_block(block);
     CHECK(added, "a template has the right merkle root, and the tip as its parent");
-    if (const auto refused = take_own_block(turn, *added))
+    if (const auto refused = process_own_block(turn, *added))
         report_refused_block(turn, std::nullopt, *added, *refused);
 }
 

@@ -70,7 +70,7 @@ void on_message(Turn& turn, Peer& peer, const BlockMessage& message) {
     if (!turn.self.chain.has_header(block) && !keep_header(turn, peer, block))
         return refuse_unrequested_block(turn, peer);
     if (!is_wanted(turn, peer, block)) return;
-    if (fits(turn, block, turn.self.archive.body_bytes(block))) take_body(turn, peer, block);
+    if (fits(turn, block, turn.self.archive.body_bytes(block))) process_block(turn, peer, block);
 }
 
 void on_message(Turn& turn, Peer& peer, const NewBlock& message) {
@@ -80,7 +80,7 @@ void on_message(Turn& turn, Peer& peer, const NewBlock& message) {
     if (!fits(turn, *block, body_bytes(*message.block))) return;
     if (auto added = turn.self.archive.add_block(*message.block, message.found.get()); !added)
         return refuse_body(turn, peer, *block, std::move(added).error());
-    take_body(turn, peer, *block);
+    process_block(turn, peer, *block);
 }
 
 }  // namespace bezant

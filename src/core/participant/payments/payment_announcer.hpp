@@ -7,7 +7,7 @@ namespace bezant {
 
 class Turn;
 
-// Announces payments to peers. They are gathered for a while and sent to each peer at random
+// The broadcast of payments. Their ids are gathered for a while and sent to each peer at random
 // moments, so that messages are few and nobody can tell from the timing who paid. On a signed
 // network a payment is final within milliseconds, so it leaves at once unless others have just
 // left.
