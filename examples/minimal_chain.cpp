@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A whole blockchain in one file, to be read from top to bottom. Ten participants sign payments,
-// mine, gossip, validate, and follow the longest chain. Blocks and rules are Bezant's real ones, so
-// `bezant verify` accepts the ledger. docs/read-the-code.md leads from here to the real
-// participant.
+// mine, broadcast, validate, and follow the longest chain. Blocks and rules are Bezant's real ones,
+// so `bezant verify` accepts the ledger. docs/read-the-code.md leads from here to the real code.
 //
 // Usage: example_minimal_chain [LEDGER_FILE]
 #include <fmt/format.h>
@@ -12,6 +11,7 @@
 #include <fstream>
 #include <map>
 #include <variant>
+#include <vector>
 
 #include "core/base/hex.hpp"
 #include "core/crypto/hash.hpp"
@@ -97,11 +97,12 @@ struct Participant {
         CHECK(false, "the payer has a coin that is large enough");
     }
 
-    // 3. Gossip. All sit in a ring, and pass on to both neighbours what is new and valid.
+    // 3. Broadcast. Each passes on what is new and valid to the neighbours in its adjacency list.
 
-    void tell_neighbours(const Message& message) const {
-        in_transit.emplace_back((number + 1) % participant_count, message);
-        in_transit.emplace_back((number + participant_count - 1) % participant_count, message);
+    void broadcast(const Message& message) const {
+        static const std::vector<std::vector<std::size_t>> adjacency_lists{
+            {1, 6, 7}, {0, 2}, {1, 3}, {2, 4, 9}, {3, 5, 8}, {4}, {0}, {0}, {4}, {3}};
+        for (const auto peer : adjacency_lists[number]) in_transit.emplace_back(peer, message);
     }
 
     // 4. The mempool. Of two payments of one coin, a participant keeps the first that it sees.
@@ -114,16 +115,16 @@ struct Participant {
                 fmt::print("  {} refuses a payment: a double spend\n", number);
             return;
         }
-        // A coin that the chain has spent is not found, so this refuses a double spend too.
+        // A coin that the chain has spent is found in the state `spent`, and refused here.
         const CoinLookup coin = blocks[tip].find(name);
         if (!check_payment(payment, std::span{&coin, 1}, next(blocks[tip].height), {}, network(),
                            signatures))
             return;
         mempool[name] = payment;
-        tell_neighbours(payment);
+        broadcast(payment);
     }
 
-    // 5. Mining. A block names its parent, and its first transaction, the coinbase, pays its miner.
+    // 5. Mining. A block has a hash pointer to its parent. Its coinbase has the miner's key.
 
     Block mine() {
         const ChainState& parent = blocks[tip];
@@ -149,7 +150,7 @@ struct Participant {
         return block;
     }
 
-    // 6. Validation. Nobody trusts a miner: each checks work, signatures, coins and sums.
+    // 6. Validation. Nobody trusts a miner: each validates a block before it passes it on.
 
     void receive(const Block& block) {
         const BlockHash hash = block_hash(block.header);
@@ -171,7 +172,7 @@ struct Participant {
         for (const auto& [name, coin] : effect->created)
             state.coins[name] = {CoinState::unspent, coin};
         for (const auto& [name, coin] : effect->spent) state.coins[name].state = CoinState::spent;
-        tell_neighbours(block);
+        broadcast(block);
 
         // 7. The longest chain wins. All blocks here have one target, so it has the most work.
         if (state.height <= blocks[tip].height) return;
@@ -238,10 +239,10 @@ int main(int count, char** arguments) {
         all[round].receive(all[round].sign_payment(round + 1, bezants(5)));
         if (round == 2) cheat.receive(first);
         deliver_all(all);
-        if (round == 2) cheat.tell_neighbours(second);
+        if (round == 2) cheat.broadcast(second);
         if (round == 3) {  // The cheat mines the second payment itself.
             cheat.mempool[second.inputs[0].previous] = second;
-            cheat.tell_neighbours(cheat.mine());
+            cheat.broadcast(cheat.mine());
             cheat.mempool.erase(second.inputs[0].previous);
         }
         deliver_all(all);
