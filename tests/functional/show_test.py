@@ -44,6 +44,23 @@ class ShowTest(ProgramTest):
                 self.assertEqual(sum(coin["value"] for coin in balance["coins"]), balance["balance"])
                 self.assertEqual(sum(entry["amount"] for entry in balance["history"]), balance["balance"])
 
+    def test_all_blocks_are_printed_whole(self):
+        self.simulate()
+        self.assertIn("--blocks", self.run_good("show", "run"))
+        blocks = [self.show(height) for height in range(len(self.chain))]
+        self.assertEqual(self.show("--blocks"), {"kind": "blocks", "blocks": blocks})
+        for words in ([], ["--verbose"]):
+            texts = re.split(r"^Block \d+ ", self.run_good("show", "run", "--blocks", *words), flags=re.MULTILINE)[1:]
+            self.assertEqual(len(texts), len(self.chain))
+            for text, parent, block, named in zip(texts[1:], self.chain, self.chain[1:], blocks[1:]):
+                nonce = int.from_bytes(block.header[76:], "little")
+                key = self.show(named["miner_name"])["publickey"]
+                payments = [each.id if words else each.id[:12] for each in block.transactions[1:]]
+                for expected in (block.hash, parent.hash, f" {nonce:,}\n", named["miner_name"], key, *payments):
+                    self.assertIn(expected, text)
+        for word in ("1", "--bytes", "--balances"):
+            self.assert_refused(USAGE, "--blocks", "show", "run", "--blocks", word)
+
     def test_the_bytes_give_the_hashes(self):
         self.simulate("--rounds", 2)
         for height, block in enumerate(self.chain):

@@ -29,6 +29,7 @@ struct ShowFlags {
     std::optional<std::string> word;
     bool json = false;
     bool bytes = false;
+    bool blocks = false;
     bool balances = false;
     bool rounds_up = false;
     bool verbose = false;
@@ -108,8 +109,9 @@ ExitCode show_ledger(const ShowFlags& flags) {
     show::Names names{ledger.parameters().address_prefix, style};
     if (auto read = names.read_beside(path, ledger.parameters().genesis_hash); !read)
         print_warning(read.error().message() + "; addresses are shown instead of names");
-    auto subject = flags.word ? find_subject(sim::trimmed(*flags.word), ledger, names)
-                              : show::Subject{show::WholeChain{}};
+    Result<show::Subject> subject = show::WholeChain{};
+    if (flags.blocks) subject = show::AllBlocks{};
+    if (flags.word) subject = find_subject(sim::trimmed(*flags.word), ledger, names);
     if (!subject) {
         subject.error().where = path.string();
         return print_failure(subject.error());
@@ -142,16 +144,20 @@ Command add_show(CLI::App& program) {
     CLI::Option* const verbose =
         app->add_flag(
                "--verbose", flags->verbose,
-               "Print a block with all its payments in full, and the chain with all balances")
+               "Print blocks with all their payments in full, and the chain with all balances")
             ->excludes(json);
     app->add_flag("--bytes", flags->bytes,
                   "Write only the bytes whose double SHA-256 is the hash of the block, or the full "
                   "hash of the payment; a terminal gets them in hexadecimal digits")
         ->excludes(json)
         ->excludes(verbose);
+    app->add_flag(
+           "--blocks", flags->blocks,
+           "Print every block whole: its hash, hash pointer, nonce, miner's key and payments")
+        ->excludes("what", "--bytes");
     app->add_flag("--balances", flags->balances,
                   "Print each address's balance, as a table for 'bezant wallet send --table'")
-        ->excludes("what", "--json", "--verbose", "--bytes");
+        ->excludes("what", "--json", "--verbose", "--bytes", "--blocks");
     app->add_flag("--round-up", flags->rounds_up,
                   "Round those balances up to two decimals, for a network with a unit of its own")
         ->needs("--balances");

@@ -10,9 +10,11 @@
 namespace bezant::show {
 
 struct WholeChain {};
+struct AllBlocks {};
 
-/// What is to be shown: the chain, a block, a transaction, or a balance.
-using Subject = std::variant<WholeChain, Height, Place, Holder>;
+/// What is to be shown: an overview of the chain, all its blocks, a block, a transaction, or a
+/// balance.
+using Subject = std::variant<WholeChain, AllBlocks, Height, Place, Holder>;
 
 /// Finds what a word of the user means. The first of these that fits counts: a height, a name, "#"
 /// and a participant's number, an address or its beginning, and the beginning of a hash or of a

@@ -37,6 +37,13 @@ public:
                 {"balances", std::move(balances)}};
     }
 
+    json::object operator()(AllBlocks) const {
+        json::array blocks;
+        for (Height height; height.value < ledger_.blocks().size(); height = next(height))
+            blocks.emplace_back((*this)(height));
+        return {{"kind", "blocks"}, {"blocks", std::move(blocks)}};
+    }
+
     json::object operator()(Height height) const {
         const Block& block = ledger_.blocks()[height.value];
         json::array transactions;

@@ -55,23 +55,23 @@ public:
                 "Network {}: {} after genesis, {} in {}. All checks passed.",
                 title_of(account.parameters), counted(account.height.value, "block", "blocks"),
                 money_text(account.supply, currency()), counted(account.coins, "coin", "coins")));
-        print_blocks();
+        print_block_table();
         print_balances();
     }
 
-    void operator()(Height height) const {
-        const report::ShownBlock block = ledger_.shown_block(height);
-        out_ << report::heading(style_, fmt::format("Block {}", height.value));
-        print_block_header(fields_, block, ledger_.parameters(), report::Detail::full);
-        if (height != Height{})
-            print_block_body(fields_, block, name_of_, report::Detail::full, currency());
-        print_depth(height);
-        print_header_bytes(block.header);
-        if (detail_ == report::Detail::usual && height != Height{}) return;
-        for (std::uint32_t position = 0; position < block.transactions.size(); ++position) {
-            out_ << '\n';
-            print_transaction_at({height, position});
+    void operator()(AllBlocks) const {
+        for (Height height; height.value < ledger_.blocks().size(); height = next(height)) {
+            if (height != Height{}) out_ << '\n';
+            print_block(height);
+            print_transactions(height);
         }
+    }
+
+    void operator()(Height height) const {
+        print_block(height);
+        print_depth(height);
+        print_header_bytes(ledger_.blocks()[height.value].header);
+        print_transactions(height);
     }
 
     void operator()(Place place) const {
@@ -114,7 +114,25 @@ private:
         return table_name(public_key_hash(block.transactions.front().inputs.front().public_key));
     }
 
-    void print_blocks() const {
+    void print_block(Height height) const {
+        const report::ShownBlock block = ledger_.shown_block(height);
+        out_ << report::heading(style_, fmt::format("Block {}", height.value));
+        print_block_header(fields_, block, ledger_.parameters(), report::Detail::full);
+        if (height != Height{})
+            print_block_body(fields_, block, name_of_, report::Detail::full, currency());
+    }
+
+    /// Prints a block's transactions in full detail, and always that of the genesis block.
+    void print_transactions(Height height) const {
+        if (detail_ == report::Detail::usual && height != Height{}) return;
+        const std::size_t count = ledger_.blocks()[height.value].transactions.size();
+        for (Place place{height, 0}; place.position < count; ++place.position) {
+            out_ << '\n';
+            print_transaction_at(place);
+        }
+    }
+
+    void print_block_table() const {
         const std::vector<Block>& blocks = ledger_.blocks();
         std::size_t width = std::string_view{"genesis"}.size();
         for (const Block& block : std::span{blocks}.subspan(1))
@@ -130,6 +148,7 @@ private:
                 payments == 0 ? "no payments" : counted(payments, "payment", "payments"),
                 ledger_.parameters().is_signed() && hands_over(block.header) ? ", a handover" : "");
         }
+        out_ << "  --blocks prints every block whole.\n";
     }
 
     void print_balances() const {
