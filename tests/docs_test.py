@@ -119,7 +119,8 @@ class Documents(unittest.TestCase):
 
     def test_the_glossary_has_the_words_that_people_search_for(self):
         glossary = (ROOT / "docs/glossary.md").read_text()
-        for word in ("mnemonic", "seed phrase", "watch-only wallet", "UTXO", "mempool"):
+        for word in ("mnemonic", "seed phrase", "watch-only wallet", "UTXO", "mempool", "adjacency list", "broadcast",
+                     "hash pointer", "validate", "leading zeros"):
             self.assertIn(f"**{word}**", glossary)
 
 
