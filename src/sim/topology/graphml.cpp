@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "core/base/text_encoding.hpp"
-#include "sim/topology/graphml_reader.hpp"
+#include "sim/topology/text/graphml_reader.hpp"
 
 namespace bezant::sim {
 

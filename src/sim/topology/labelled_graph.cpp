@@ -108,7 +108,7 @@ LabelledGraph::Status LabelledGraph::declare(std::string_view id, std::size_t li
     const auto node = number_of(id, line);
     if (!node) return unexpected(node.error());
     std::size_t& declared_line = nodes_[*node].declared_line;
-    if (declared_line != 0) {
+    if (std::exchange(nodes_[*node].is_declared, true)) {
         return refuse(TopologyErrorKind::duplicate_node, line,
                       fmt::format("the node {} was declared on line {}; give each an id of its own",
                                   in_quotes(id), declared_line));
@@ -142,7 +142,10 @@ LabelledGraph::Status LabelledGraph::link_new(std::string_view from, std::string
     if (from == to) return drop_loop(from, line);
     const std::size_t known = nodes_.size();
     const auto linked = link(from, to, line, traits, true);
-    for (Node& node : std::span{nodes_}.subspan(known)) node.declared_line = line;
+    for (Node& node : std::span{nodes_}.subspan(known)) {
+        node.declared_line = line;
+        node.is_declared = true;
+    }
     return linked;
 }
 
@@ -184,7 +187,7 @@ LabelledGraph::Status LabelledGraph::check_nodes() const {
                                   in_quotes(first_loop_id_)));
     }
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
-        if (nodes_[node].declared_line != 0) continue;
+        if (nodes_[node].is_declared) continue;
         return refuse(TopologyErrorKind::unknown_node, nodes_[node].first_line,
                       fmt::format("the edge names a node {} that is not declared; declare it or "
                                   "correct the name",

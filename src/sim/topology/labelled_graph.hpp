@@ -79,7 +79,8 @@ public:
 private:
     struct Node {
         std::size_t first_line = 0;
-        std::size_t declared_line = 0;  // 0 if not declared
+        std::size_t declared_line = 0;
+        bool is_declared = false;
         NodeFacts facts;
     };
     /// The nodes that take part, by the participants' numbers.

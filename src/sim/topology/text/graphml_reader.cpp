@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sim/topology/graphml_reader.hpp"
+#include "sim/topology/text/graphml_reader.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
