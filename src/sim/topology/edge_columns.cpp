@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/topology/edge_columns.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -33,6 +35,24 @@ std::string_view bare(std::string_view text) {
     const std::size_t first = text.find_first_not_of(around);
     if (first == text.npos) return {};
     return text.substr(first, text.find_last_not_of(around) - first + 1);
+}
+
+/// Returns the size of a number such as "500.000" or "1,500" with which a text begins, or 0.
+std::size_t grouped_number_size(std::string_view text) {
+    constexpr std::string_view digits = "0123456789";
+    const std::size_t point = text.find_first_not_of(digits);
+    if (point == 0 || point > 3 || text.starts_with('0')) return 0;
+    if (text[point] != '.' && text[point] != ',') return 0;
+    const std::size_t end = std::min(text.find_first_not_of(digits, point + 1), text.size());
+    return end == point + 4 ? end : 0;
+}
+
+/// Whether a value may have thousands. Nobody writes bits a second with three decimals.
+bool may_have_thousands(std::string_view value, LinkAttributes::Meaning meaning, bool uses_commas) {
+    const std::size_t size = grouped_number_size(value);
+    if (size == 0 || meaning == LinkAttributes::Meaning::nothing) return false;
+    if (uses_commas && value.contains('.')) return true;
+    return meaning != LinkAttributes::Meaning::latency && size == value.size();
 }
 
 }  // namespace
@@ -100,6 +120,20 @@ LinkTexts texts_in_braces(const TextRow& row, LinkAttributes& attributes) {
             texts.set(attribute.meaning, std::string{value}, row.line);
     }
     return texts;
+}
+
+Result<void, TopologyError> EdgeColumns::check_thousands(const TextRow& row,
+                                                         bool uses_commas) const {
+    for (std::size_t i = 0; i < std::min(attributes_.size(), row.fields.size()); ++i) {
+        const auto& attribute = attributes_[i];
+        if (!attribute || !may_have_thousands(row.fields[i], attribute->meaning, uses_commas))
+            continue;
+        return refuse(TopologyErrorKind::not_a_number, row.line,
+                      fmt::format("{} may have thousands or decimals; write numbers without a "
+                                  "separator of thousands, and all decimals with the same sign",
+                                  in_quotes(row.fields[i])));
+    }
+    return {};
 }
 
 LinkTexts EdgeColumns::texts(const TextRow& row, bool has_decimal_commas,

@@ -39,6 +39,14 @@ public:
     /// that are not read, and empty cells, are noted in `attributes`.
     [[nodiscard]] LinkTexts texts(const TextRow& row, bool has_decimal_commas,
                                   LinkAttributes& attributes) const;
+    /// Refuses a value between semicolons whose point or comma may separate thousands, as in
+    /// "500.000". `uses_commas` says that some number of the table has a decimal comma.
+    [[nodiscard]] Result<void, TopologyError> check_thousands(const TextRow& row,
+                                                              bool uses_commas) const;
+    /// Whether a row has more fields than the header has titles.
+    [[nodiscard]] bool has_untitled_fields(const TextRow& row) const {
+        return row.fields.size() > attributes_.size();
+    }
 
 private:
     std::size_t from_ = 0;

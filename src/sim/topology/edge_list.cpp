@@ -91,6 +91,18 @@ bool are_titles_over_names(const TextRow& row, const TextRow& next) {
            !link_latency_from_text(next.field(2), next.line);
 }
 
+/// Whether a table with semicolons has a number with a decimal comma.
+bool uses_decimal_commas(TextRow row, TextRows below) {
+    if (!below.has_decimal_commas()) return false;
+    const auto has_comma = [](std::string_view field) {
+        return looks_numbered(field) && field.contains(',');
+    };
+    do {
+        if (std::ranges::any_of(row.fields, has_comma)) return true;
+    } while (below.next(row));
+    return false;
+}
+
 /// Reads the rows of an edge list.
 class EdgeListReader {
 public:
@@ -106,11 +118,11 @@ public:
         }
         has_names_ = (!looks_numbered(row.field(0)) && !looks_numbered(row.field(1))) ||
                      has_mostly_names(row);
+        uses_commas_ = uses_decimal_commas(row, rows_);
         do {
             if (auto added = add(row); !added) return unexpected(added.error());
         } while (rows_.next(row));
-        return network_.finish(has_names_ ? NodeOrder::by_appearance : NodeOrder::by_number,
-                               attributes_, options_);
+        return finish();
     }
 
     /// Returns the line of titles whose first column may be an index or an end; else 0.
@@ -123,6 +135,18 @@ public:
     }
 
 private:
+    [[nodiscard]] Result<Topology, TopologyError> finish() const {
+        auto topology = network_.finish(
+            has_names_ ? NodeOrder::by_appearance : NodeOrder::by_number, attributes_, options_);
+        if (topology && untitled_line_ != 0) {
+            topology->notes.push_back(
+                {untitled_line_,
+                 "fields without a title in the header are not read; give them titles, or "
+                 "use the header 'node neighbours' for an adjacency list"});
+        }
+        return topology;
+    }
+
     /// Reads up to the first edge. Skips a title of the table, and reads the titles of its columns.
     bool find_first_edge(TextRow& row) {
         if (!rows_.next(row)) return false;
@@ -183,6 +207,19 @@ private:
                         in_quotes(field)));
     }
 
+    Result<LinkTraits, TopologyError> traits_of(const TextRow& row) {
+        if (row.fields.size() <= 2 && row.braces.size() <= 2) return LinkTraits{};
+        const bool has_semicolons = rows_.has_decimal_commas();
+        if (has_semicolons)
+            if (auto checked = columns_.check_thousands(row, uses_commas_); !checked)
+                return unexpected(checked.error());
+        LinkTexts texts = columns_.texts(row, has_semicolons, attributes_);
+        texts.complete(texts_in_braces(row, attributes_));
+        auto traits = texts.traits();
+        if (!traits && row_count_ == 0) traits.error().message += advice_of_titles;
+        return traits;
+    }
+
     Status add(const TextRow& row) {
         const std::size_t count = row.fields.size();
         if (count < 2 || count > columns_.count_max()) {
@@ -193,21 +230,15 @@ private:
                                       expected_line) +
                               std::string{row_count_ == 0 && count > 2 ? advice_of_titles : ""});
         }
-        LinkTraits traits;
-        if (count > 2 || row.braces.size() > 2) {
-            LinkTexts texts = columns_.texts(row, rows_.has_decimal_commas(), attributes_);
-            texts.complete(texts_in_braces(row, attributes_));
-            auto read = texts.traits();
-            if (!read && row_count_ == 0) read.error().message += advice_of_titles;
-            if (!read) return unexpected(read.error());
-            traits = *read;
-        }
+        if (untitled_line_ == 0 && columns_.has_untitled_fields(row)) untitled_line_ = row.line;
+        const auto traits = traits_of(row);
+        if (!traits) return unexpected(traits.error());
         const auto from = id_of(columns_.from(row), row.line);
         if (!from) return unexpected(from.error());
         const auto to = id_of(columns_.to(row), row.line);
         if (!to) return unexpected(to.error());
         ++row_count_;
-        return network_.link_new(*from, *to, row.line, traits);
+        return network_.link_new(*from, *to, row.line, *traits);
     }
 
     TextRows rows_;
@@ -217,7 +248,9 @@ private:
     EdgeColumns columns_;
     LabelledGraph network_;
     bool has_names_ = false;
+    bool uses_commas_ = false;
     std::size_t row_count_ = 0;
+    std::size_t untitled_line_ = 0;  // of the first row with more fields than titles
     std::size_t line_of_doubt_ = 0;
 };
 

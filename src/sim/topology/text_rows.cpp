@@ -5,6 +5,7 @@
 
 #include "core/text/csv.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "sim/topology/text/text_lines.hpp"
 
 namespace bezant::sim {
 
@@ -27,7 +28,7 @@ std::string_view without_comment(std::string_view line) {
     if (line.starts_with('%') || line.starts_with('#')) return {};
     // In a table of a spreadsheet "#N/A" is a value.
     if (!line.contains('#') || find_unquoted(line, ";,\t") < line.size()) return line;
-    return trimmed(line.substr(0, find_unquoted(line, "#")));
+    return before_comment(line);
 }
 
 char separator_of(std::string_view line) {

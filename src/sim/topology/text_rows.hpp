@@ -25,8 +25,8 @@ struct TextRow {
 
 /// Reads a table as spreadsheets and other programs write it: with fields separated by semicolons,
 /// tabs, commas or blanks, whichever the first row has, and perhaps in quotes (RFC 4180). Skips
-/// empty lines, and comments, which begin with '#' or '%' at the start of a line, or between blanks
-/// with '#' anywhere.
+/// empty lines, and comments, which begin with '#' or '%' at the start of a line. In a row whose
+/// fields are separated by blanks, before_comment finds a comment too.
 class TextRows {
 public:
     /// The text must outlive the rows.
