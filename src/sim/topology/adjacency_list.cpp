@@ -102,17 +102,41 @@ private:
     [[nodiscard]] bool may_be_last(std::string_view name) const {
         if (is_mostly_mutual()) return false;
         if (!is_whole_number(name)) return !similar_name(name);
-        return name == std::to_string(rows_.size()) || name == std::to_string(rows_.size() + 1);
+        const std::string highest = std::to_string(rows_.size() + 1);
+        return std::pair{name.size(), name} <= std::pair{highest.size(), std::string_view{highest}};
     }
 
-    /// Refuses a neighbour without a row if every participant is meant to have one. An empty row
-    /// shows that too.
+    /// Whether every participant is meant to have a row. If no named neighbour has one, rows and
+    /// neighbours are probably spelt differently, as in "Node A: B, C".
+    [[nodiscard]] bool needs_all_rows() const {
+        const auto is_empty = [](const AdjacencyRow& row) { return row.neighbours.empty(); };
+        if (std::ranges::any_of(rows_, is_empty)) return true;
+        const std::string_view first = rowless_.front().neighbour;
+        if (rowless_.size() == 1) return !may_be_last(first);
+        if (rows_.size() == 1 || is_whole_number(rows_.front().name)) return false;
+        return !has_listed_row() || similar_name(first);
+    }
+
+    [[nodiscard]] bool has_listed_row() const {
+        boost::unordered_flat_set<std::string_view> neighbours;
+        for (const auto& link : listed_) neighbours.insert(link.second);
+        return neighbours.size() > rowless_.size();
+    }
+
+    /// Finds a neighbour without a row that is probably a mistake. So is a number among names, and
+    /// a name among numbers, such as a weight or a bracket.
+    [[nodiscard]] std::optional<Entry> suspect_neighbour() const {
+        if (!rowless_.empty() && needs_all_rows()) return rowless_.front();
+        const auto numbers = std::ranges::count_if(rows_, is_whole_number, &AdjacencyRow::name);
+        for (const Entry entry : rowless_)
+            if (numbers == (is_whole_number(entry.neighbour) ? 0 : std::ssize(rows_))) return entry;
+        return std::nullopt;
+    }
+
     [[nodiscard]] Status check_rowless() const {
-        if (rowless_.empty()) return {};
-        const auto [row, name] = rowless_.front();
-        const bool has_empty_row = std::ranges::any_of(
-            rows_, [](const AdjacencyRow& any) { return any.neighbours.empty(); });
-        if (!has_empty_row && (rowless_.size() > 1 || may_be_last(name))) return {};
+        const auto suspect = suspect_neighbour();
+        if (!suspect) return {};
+        const auto [row, name] = *suspect;
         const auto similar = similar_name(name);
         return refuse(
             TopologyErrorKind::unknown_node, row->line,

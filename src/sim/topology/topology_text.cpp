@@ -11,6 +11,8 @@
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/graphml.hpp"
+#include "sim/topology/text/adjacency_document.hpp"
+#include "sim/topology/text/counts_line.hpp"
 
 namespace bezant::sim {
 
@@ -41,8 +43,7 @@ std::optional<OtherFormat> other_format(std::string_view text) {
     const auto begins = [text](std::string_view word) { return text.starts_with(word); };
     if (begins("<") && opening.contains("<gexf")) return OtherFormat{"GEXF", "read_gexf"};
     if (begins("*")) return OtherFormat{"Pajek", "read_pajek"};
-    if (begins("{") || (begins("[") && !begins_with_ipv6(text)))
-        return OtherFormat{"JSON", "node_link_graph"};
+    if (begins("[") && !begins_with_ipv6(text)) return OtherFormat{"JSON", "node_link_graph"};
     if (!begins("graph") && !begins("digraph") && !begins("strict") && !begins("Creator"))
         return std::nullopt;
     const std::size_t bracket = opening.find_first_of("[{");
@@ -55,12 +56,21 @@ std::optional<TopologyError> refusal_of(std::string_view text) {
     if (text.starts_with("PK\x03\x04"))
         return TopologyError{TopologyErrorKind::unsupported, 1,
                              "this is a spreadsheet or an archive; save the table as CSV"};
-    const auto format = other_format(text);
+    const auto format = is_adjacency_document(text) ? std::nullopt : other_format(text);
     if (!format) return std::nullopt;
     return TopologyError{TopologyErrorKind::unsupported, 1,
                          fmt::format("this is {}, which is not read; convert it to GraphML, for "
                                      "example with {} and write_graphml of NetworkX",
                                      format->name, format->reader)};
+}
+
+/// Reads an edge list or an adjacency list. The reader of edge lists refuses a text that is too
+/// long.
+Result<Topology, TopologyError> topology_from_list(std::string_view text,
+                                                   const ReadingOptions& options) {
+    if (text.size() > edge_list_bytes_max) return topology_from_edge_list(text, options);
+    if (is_adjacency_document(text)) return topology_from_adjacency_document(text, options);
+    return topology_from_counted_rows(text, options);
 }
 
 }  // namespace
@@ -76,7 +86,7 @@ Result<Topology, TopologyError> topology_from_text(std::string_view text,
                                         "this text is neither UTF-8 nor UTF-16; save it as UTF-8"});
     }
     const bool is_converted = encoding_of(as_bytes(text)) != Encoding::utf8;
-    auto topology = !is_xml        ? topology_from_edge_list(plain, options)
+    auto topology = !is_xml        ? topology_from_list(plain, options)
                     : is_converted ? topology_from_graphml(plain, options, "UTF-8")
                                    : topology_from_graphml(text, options);
     if (!topology) return topology;

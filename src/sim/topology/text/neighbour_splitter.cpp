@@ -13,18 +13,11 @@ namespace {
 
 using NameTexts = std::vector<std::string_view>;
 
-constexpr std::array<std::string_view, 6> name_separators{",", ";", "\t", "-->", "->", "→"};
+constexpr std::array<std::string_view, 7> name_separators{",", ";", "\t", "<->", "-->", "->", "→"};
 constexpr std::array<std::string_view, 1> word_separators{" "};
-/// Textbooks end a linked list with one of these.
-constexpr std::array<std::string_view, 8> list_ends{"NULL", "null", "nullptr", "None",
-                                                    "nil",  "NIL",  "/",       "∅"};
-
-/// Returns the size of the quoted name with which a text begins, or 0.
-std::size_t quoted_name_size(std::string_view text) {
-    if (!text.starts_with('"') && !text.starts_with('\'')) return 0;
-    const std::size_t closing = text.find(text.front(), 1);
-    return closing == text.npos ? 0 : closing + 1;
-}
+/// These end a linked list in textbooks, or stand for no neighbours.
+constexpr std::array<std::string_view, 10> list_ends{"NULL", "null", "nullptr", "None", "none",
+                                                     "-",    "nil",  "NIL",     "/",    "∅"};
 
 /// Takes the text before the next separator, and that separator, off a text.
 std::string_view take_item(std::string_view& text, std::span<const std::string_view> separators) {
@@ -59,6 +52,12 @@ std::string_view without_brackets(std::string_view text) {
 
 }  // namespace
 
+std::size_t quoted_name_size(std::string_view text) {
+    if (!text.starts_with('"') && !text.starts_with('\'')) return 0;
+    const std::size_t closing = text.find(text.front(), 1);
+    return closing == text.npos ? 0 : closing + 1;
+}
+
 std::string unquoted_name(std::string_view text) {
     text = trimmed(text);
     const bool is_quoted = !text.empty() && quoted_name_size(text) == text.size();
@@ -71,6 +70,11 @@ void NeighbourSplitter::learn(std::string_view name, std::string_view neighbours
                        items_between(neighbours, name_separators).size() > 1;
 }
 
+void NeighbourSplitter::learn(std::string_view name, std::span<const std::string> cells) {
+    learn(name, cells.empty() ? std::string_view{} : cells.front());
+    may_have_blanks_ = may_have_blanks_ || cells.size() > 1;
+}
+
 bool NeighbourSplitter::is_one_name(std::string_view item) const {
     if (names_.contains(std::string{item})) return true;
     const auto is_known = [this](std::string_view word) {
@@ -81,6 +85,7 @@ bool NeighbourSplitter::is_one_name(std::string_view item) const {
 }
 
 std::vector<std::string> NeighbourSplitter::split(std::string_view neighbours) const {
+    if (const std::string whole{trimmed(neighbours)}; names_.contains(whole)) return {whole};
     std::vector<std::string> names;
     for (const auto item : items_between(without_brackets(neighbours), name_separators)) {
         const auto words =

@@ -2,11 +2,16 @@
 #pragma once
 
 #include <boost/unordered/unordered_flat_set.hpp>
+#include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace bezant::sim {
+
+/// Returns the size of the name in single or double quotes with which a text begins, or 0.
+[[nodiscard]] std::size_t quoted_name_size(std::string_view text);
 
 /// Returns a name without the blanks, and the single or double quotes, around it.
 [[nodiscard]] std::string unquoted_name(std::string_view text);
@@ -18,6 +23,8 @@ class NeighbourSplitter {
 public:
     /// Learns the name of a row, and the text of its neighbours.
     void learn(std::string_view name, std::string_view neighbours);
+    /// Learns a row whose neighbours are in the cells of a table.
+    void learn(std::string_view name, std::span<const std::string> cells);
 
     /// Returns the names in a text. Takes time in proportion to it.
     [[nodiscard]] std::vector<std::string> split(std::string_view neighbours) const;
