@@ -7,7 +7,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/edge_list.hpp"
+#include "sim/topology/topology_text.hpp"
 
 namespace bezant::bench {
 
@@ -21,7 +21,7 @@ struct TenNodes {
 /// The ten participants of the classroom. Only the first one mines, at this many hashes per second.
 inline TenNodes ten_nodes(double hash_rate) {
     auto scenario = sim::scenario_from_toml(*sim::built_in_file("classroom.toml"), "classroom");
-    auto topology = sim::topology_from_edge_list(*sim::built_in_file("ten_participants.edges"));
+    auto topology = sim::topology_from_text(*sim::built_in_file("ten_participants.edges"));
     CHECK(scenario && topology, "what is built in is valid");
     scenario->mining.miners = 1;
     scenario->mining.hash_rate = static_cast<std::uint64_t>(hash_rate);

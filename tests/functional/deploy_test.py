@@ -97,8 +97,9 @@ class ComposeTest(ProgramTest):
         return [words[i + 1] for i, word in enumerate(words) if word == "--connect"]
 
     def test_they_are_connected_as_the_classroom_is(self):
-        edges = {tuple(map(int, line.split())) for line in
-                 (SOURCE / "data/ten_participants.edges").read_text().splitlines() if line[:1].isdigit()}
+        rows = [list(map(int, line.replace(":", ",").split(","))) for line in
+                (SOURCE / "data/ten_participants.edges").read_text().splitlines() if line[:1].isdigit()]
+        edges = {(low, high) for low, *neighbours in rows for high in neighbours if low < high}
         names = list(self.services)
         found = {(names.index(peer.split(":")[0]), names.index(name)) for name in names for peer in self.peers_of(name)}
         self.assertEqual(found, edges)

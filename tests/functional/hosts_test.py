@@ -25,7 +25,8 @@ HASH_RATE = 250
 
 def edges():
     text = (SOURCE / "data" / "ten_participants.edges").read_text()
-    return [tuple(map(int, line.split())) for line in text.splitlines() if line and not line.startswith("#")]
+    rows = [list(map(int, line.replace(":", ",").split(","))) for line in text.splitlines() if line[:1].isdigit()]
+    return [(low, high) for low, *neighbours in rows for high in neighbours if low < high]
 
 
 @unittest.skipUnless(hosts.can_be_made(), "we may not create network namespaces on this machine")

@@ -8,8 +8,8 @@
 
 #include "core/base/check.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology.hpp"
+#include "sim/topology/topology_text.hpp"
 
 namespace bezant::web {
 
@@ -84,7 +84,7 @@ sim::Graph class_graph(Seat first, Seat all) {
     Seat next = 1;
     if (first == seats_of_run) {
         const auto ten =
-            sim::topology_from_edge_list(sim::built_in_file("ten_participants.edges").value_or(""));
+            sim::topology_from_text(sim::built_in_file("ten_participants.edges").value_or(""));
         CHECK(ten, "the network of ./run is built in");
         edges.assign(ten->graph.edges().begin(), ten->graph.edges().end());
         next = first;

@@ -8,6 +8,7 @@
 
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/graph_distance.hpp"
+#include "sim/topology/topology_text.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace bezant::sim {
@@ -24,7 +25,7 @@ struct Refusal {
 };
 
 TEST(EdgeList, ReadsTheTenParticipants) {
-    const auto topology = topology_from_edge_list(project_file("data/ten_participants.edges"));
+    const auto topology = topology_from_text(project_file("data/ten_participants.edges"));
     ASSERT_TRUE(topology) << topology.error().message;
     const Graph& graph = topology->graph;
     EXPECT_EQ(graph.node_count(), 10U);
@@ -35,6 +36,7 @@ TEST(EdgeList, ReadsTheTenParticipants) {
     EXPECT_EQ(diameter(graph), 6U);       // 6-0-1-2-3-4-5
     EXPECT_EQ(center(graph), 2U);
     EXPECT_TRUE(topology->labels.empty());
+    EXPECT_TRUE(topology->notes.empty());
 }
 
 TEST(EdgeList, SkipsCommentsAndBlanksAndAcceptsAnyLineEnd) {
