@@ -6,6 +6,7 @@
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/forged_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/links/link.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -21,8 +22,7 @@ constexpr Duration first_try = milliseconds(1'200);
 void Forge::prepare(Scenario& scenario, Graph& graph) {
     victim_ = victim_of(settings_, graph);
     constexpr std::int64_t crossings = 8;
-    pace_ = reconnect_delay + seconds(1) +
-            (scenario.link.latency_max + scenario.link.jitter) * crossings;
+    pace_ = reconnect_delay + seconds(1) + longest_delay(graph, scenario.link) * crossings;
 }
 
 std::unique_ptr<Actor> Forge::take(Seat& seat, AttackControl& /*control*/) {

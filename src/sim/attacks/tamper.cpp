@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/links/link.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -22,7 +23,7 @@ void Tamper::prepare(Scenario& scenario, Graph& graph) {
     // The greeting, the headers, the request for a block and the block cross the link one after the
     // other.
     constexpr std::int64_t crossings = 6;
-    pace_ = milliseconds(50) + (scenario.link.latency_max + scenario.link.jitter) * crossings;
+    pace_ = milliseconds(50) + longest_delay(graph, scenario.link) * crossings;
 }
 
 std::unique_ptr<Actor> Tamper::take(Seat& seat, AttackControl& /*control*/) {

@@ -28,6 +28,13 @@ std::array<LinkQuality, 2> qualities_of(const LinkTraits& traits, const LinkSett
     return {from_low, from_high};
 }
 
+Duration longest_delay(const Graph& graph, const LinkSettings& settings) {
+    Duration longest{};
+    for (std::size_t edge = 0; edge < graph.edges().size(); ++edge)
+        longest = std::max(longest, graph.traits(edge).latency.value_or(settings.latency_max));
+    return longest + settings.jitter;
+}
+
 Duration draw_disturbance(const LinkQuality& quality, Random& random) {
     Duration longer;
     if (quality.jitter > Duration{})

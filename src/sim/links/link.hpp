@@ -30,6 +30,9 @@ struct LinkQuality {
 [[nodiscard]] std::array<LinkQuality, 2> qualities_of(const LinkTraits& traits,
                                                       const LinkSettings& settings, Random& random);
 
+/// Returns the longest time that an empty message takes on a link of `graph`, if it is not lost.
+[[nodiscard]] Duration longest_delay(const Graph& graph, const LinkSettings& settings);
+
 /// Draws how much longer a message takes because of jitter and losses. Draws nothing if the link
 /// has neither.
 [[nodiscard]] Duration draw_disturbance(const LinkQuality& quality, Random& random);

@@ -7,6 +7,7 @@
 #include "sim/attacks/support/altered_block.hpp"
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/links/link.hpp"
 #include "sim/results/rule_words.hpp"
 #include "sim/topology/graph_distance.hpp"
 
@@ -87,10 +88,9 @@ private:
     }
     bool let_news_spread() {
         constexpr std::int64_t messages_per_hop = 6;
-        const sim::LinkSettings& link = world_.scenario().link;
+        const Duration delay = sim::longest_delay(world_.graph(), world_.scenario().link);
         const auto crossings = messages_per_hop * static_cast<std::int64_t>(world_.size());
-        return world_.run_for(seconds(10) + (link.latency_max + link.jitter) * crossings)
-            .has_value();
+        return world_.run_for(seconds(10) + delay * crossings).has_value();
     }
 
     /// Lets the cheat announce a block, and then reconnects it with those who have dropped it.
