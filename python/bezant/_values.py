@@ -175,7 +175,7 @@ def _fitted(key: str, value: Any) -> Any:
     number = without_noise(value, 8 if kind == "amount in BZT" else 0)
     if not is_number(number) or not 0 < number < 2**53:
         return number
-    if kind == "whole number" and _RATE_OR_SIZE.search(key):
+    if kind.startswith("whole number") and _RATE_OR_SIZE.search(key):
         used = fitted = round(number)
     elif kind == "duration":
         used = fitted = round(number, 6)

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "class/room/class_report.hpp"
-#include "study/report/people.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "study/report/run_ledger.hpp"
 #include "web/api/target.hpp"
 #include "web/recording.hpp"
@@ -29,7 +29,7 @@ ClassHost::Simulated::Simulated(const ClassState& state, std::uint32_t number)
     : random(DigestHasher{}(sha256(simulated_seed(state, number).view()))),
       phone(SecretSeed{simulated_seed(state, number).bytes}, Random{random.next()}, {}),
       until_payment(random.exponential(simulated_payment_interval)) {
-    phone.introduce(state.code, report::labels_of(simulated_max, {}).at(number) + " (sim)", true);
+    phone.introduce(state.code, sim::labels_of(simulated_max, {}).at(number) + " (sim)", true);
 }
 
 void ClassHost::let_act(Simulated& student, Duration passed) {

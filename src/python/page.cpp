@@ -11,7 +11,7 @@
 #include "cli/view/simulation_site.hpp"
 #include "python/behaviour.hpp"
 #include "python/setup.hpp"
-#include "study/report/people.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "system/files.hpp"
 #include "system/http/http_server.hpp"
 #include "system/os/machine.hpp"
@@ -31,7 +31,7 @@ web::Loader with_behaviour(web::Loader loader, std::string scenario, Shared call
         const Locked lock;
         const py::object callbacks =
             (*callbacks_of)(choice.settings, setup->scenario.seed,
-                            report::labels_of(setup->scenario.participants, setup->labels));
+                            sim::labels_of(setup->scenario.participants, setup->labels));
         if (callbacks.is_none()) return setup;
         setup->scenario.own = behaviour_of(callbacks, std::make_shared<Control>());
         setup->source.command = "# This run needs its functions in Python.";

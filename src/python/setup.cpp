@@ -8,8 +8,8 @@
 
 #include "python/interpreter.hpp"
 #include "sim/attacks/strategies/strategists.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/scenario/scenario_keys.hpp"
-#include "study/report/people.hpp"
 #include "system/files.hpp"
 #include "web/run_loader.hpp"
 
@@ -60,8 +60,8 @@ void bind_setup(py::module_& module) {
         .def("seed", [](const Setup& self) { return self.loaded.scenario.seed; })
         .def("names",
              [](const Setup& self) {
-                 return report::labels_of(self.loaded.scenario.participants,
-                                          self.loaded.topology.labels);
+                 return sim::labels_of(self.loaded.scenario.participants,
+                                       self.loaded.topology.labels);
              })
         .def("is_relay",
              [](const Setup& self) { return self.loaded.scenario.model == sim::Model::relay; })

@@ -11,6 +11,7 @@
 namespace bezant::sim {
 
 class ObservedWorld;
+struct OrderResult;
 
 /// The number of a participant in the world, and of its node in the topology.
 using ParticipantId = std::uint32_t;
@@ -59,6 +60,9 @@ public:
     virtual void voted(const ObservedWorld&, ParticipantId /*who*/, const CastVote&) {}
     /// A fault began or ended.
     virtual void fault(const ObservedWorld&, const FaultEvent&) {}
+    /// One of the user's orders was carried out or refused (workload/order.hpp).
+    virtual void order_result(const ObservedWorld&, const OrderResult&) {}
+
     /// The run is over, whether it succeeded or failed.
     virtual void finished(const ObservedWorld&) {}
 };

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include <map>
 #include <numeric>
 #include "core/base/amount.hpp"
 #include "core/base/time.hpp"
@@ -16,6 +17,7 @@
 #include "sim/links/latency_law.hpp"
 #include "sim/mining/hash_rate_law.hpp"
 #include "sim/own_behaviour.hpp"
+#include "sim/topology/adjacency_list.hpp"
 
 namespace bezant::sim {
 
@@ -48,12 +50,16 @@ struct NetworkSettings {
     std::optional<std::uint32_t> halving_blocks{};
     std::uint32_t signers = 0;  ///< so many of the first participants sign blocks; 0: all mine
     bool currency = false;      ///< the signed network has the rules of a club's own money
+    /// The leading zeros that the key `difficulty` has asked for. That key sets `hashes_per_block`.
+    std::optional<std::uint32_t> difficulty{};
+    /// What the genesis block gives to single participants, in place of `allocation`.
+    std::map<std::uint32_t, Amount> balances{};
 };
 
 /// Who is connected to whom. Key prefix: topology.
 struct TopologySettings {
     std::string generator;  ///< "ring", "regular:8", …; empty if a file is named
-    std::string file;       ///< edge list or GraphML, relative to the scenario's folder
+    std::string file;       ///< a network, relative to the scenario's folder
     /// The attributes of the file's links that have their latency and bandwidth, if they are not
     /// called so (LinkAttributes).
     std::string latency_attribute{};
@@ -62,6 +68,7 @@ struct TopologySettings {
     std::string hash_rate_attribute{};
     bool largest_part = false;  ///< of a file's network that is not connected, keep only that
     std::string regions = "internet_2019.toml";  ///< a RegionModel; its path is like that of `file`
+    std::vector<AdjacencyRow> neighbours{};  ///< the network itself, in place of a rule or a file
 };
 
 /// Whether participants find their peers themselves. Key prefix: discovery.
@@ -134,6 +141,9 @@ struct MiningSettings {
     std::vector<std::uint32_t> switchers{};
     PartsPerMillion switch_off_above = 1'200'000;
     PartsPerMillion switch_on_below = one_million;
+    /// If `miners` is set, these are the miners, in place of those with the lowest numbers.
+    std::vector<std::uint32_t> named_miners{};
+    bool is_rate_automatic = false;  ///< `hash_rate` follows the first target (follow_target)
 };
 
 /// A change of hash rates at a given moment. One [[hash_rate]] table each.
@@ -209,6 +219,20 @@ struct Action {
     Amount fee{100'000};
     /// hand: whose coin is spent, if not the participant's own.
     std::optional<std::uint32_t> owner{};
+};
+
+/// A payment that a scenario lists for one of its rounds.
+struct ListedPayment {
+    std::uint32_t payer = 0;
+    std::uint32_t payee = 0;
+    Amount amount{};
+    Amount fee{};
+};
+
+/// Who pays and who mines in a round. One [[round]] table each. What is not set is drawn.
+struct Round {
+    std::optional<std::vector<ListedPayment>> payments{};
+    std::optional<std::uint32_t> miner{};
 };
 
 /// Random faults until some moment, at which all are repaired. Key prefix: chaos.
@@ -370,6 +394,16 @@ struct Scenario {
     OwnBehaviour own{};                              ///< has no keys
     std::vector<DeviationKind> accept_deviations{};  ///< the kinds that give no warning
     FinalitySettings finality{};
+    std::vector<Round> rounds{};  ///< the first rounds of the workload
+    std::string payments_file{};  ///< a table of payments, which the loader moves into `rounds`
+    /// Texts by their file names. The keys of `topology` find these before any other file.
+    std::map<std::string, std::string> files{};
 };
+
+/// Whether a scenario lists its neighbours, balances or rounds, as a student's own exercise does.
+[[nodiscard]] inline bool is_exercise(const sim::Scenario& scenario) {
+    return !scenario.topology.neighbours.empty() || !scenario.rounds.empty() ||
+           !scenario.network.balances.empty();
+}
 
 }  // namespace bezant::sim

@@ -9,6 +9,8 @@
 
 #include "core/base/check.hpp"
 #include "core/text/toml_reader.hpp"
+#include "sim/scenario/exercise/difficulty.hpp"
+#include "sim/scenario/exercise/key_guesses.hpp"
 #include "sim/scenario/scenario_keys.hpp"
 #include "sim/topology/foreign_text.hpp"
 
@@ -23,7 +25,8 @@ std::string join(std::string_view prefix, std::string_view key) {
 /// Reads a text into a scenario, key by key. Stops at the first error.
 class Reader {
 public:
-    explicit Reader(Scenario& scenario) : scenario_(scenario) {}
+    Reader(Scenario& scenario, const ParticipantLookup& names)
+        : scenario_(scenario), names_(names) {}
 
     Result<void> read(const toml::table& table, std::string_view prefix = {}) {
         for (const auto& [key, node] : table) {
@@ -41,16 +44,20 @@ private:
             tables = read_tables(node, path, entries, items);
         });
         if (tables) return *tables;
+        for (const KeyEntry& entry : section_entries())
+            if (entry.path == path) return read_key(entry, node);
         for (const KeyEntry& entry : key_entries()) {
-            if (entry.path == path) {
-                scenario_.keys_given.push_back(entry.path);
-                return take(entry.read(scenario_, node), path, node);
-            }
+            if (entry.path == path) return read_key(entry, node);
             if (node.is_table() && entry.path.starts_with(path + ".")) {
                 return read(*node.as_table(), path);
             }
         }
         return unknown(path, node);
+    }
+
+    Result<void> read_key(const KeyEntry& entry, const toml::node& node) {
+        scenario_.keys_given.push_back(entry.path);
+        return take(entry.read(scenario_, node, names_), entry.path, node);
     }
 
     template <class Item>
@@ -85,7 +92,7 @@ private:
             const std::string path = join(name, key.str());
             const auto entry = std::ranges::find(entries, key.str(), &TableKeyEntry<Item>::path);
             if (entry == entries.end()) return unknown(path, node);
-            if (auto done = take(entry->read(item, node), path, node); !done) return done;
+            if (auto done = take(entry->read(item, node, names_), path, node); !done) return done;
         }
         return {};
     }
@@ -93,32 +100,44 @@ private:
     static Result<void> take(const Result<void>& outcome, std::string_view path,
                              const toml::node& node) {
         if (outcome) return {};
-        return wrong_value_at(node, path, outcome.error().advice);
+        Error error = wrong_value_at(node, path, outcome.error().advice).error();
+        if (outcome.error().line > 0) error.line = outcome.error().line;
+        return unexpected(std::move(error));
     }
 
     Result<void> unknown(std::string_view path, const toml::node& node) const {
         std::vector<std::string> names;
         for (const KeyEntry& entry : key_entries()) names.emplace_back(entry.path);
+        for (const KeyEntry& entry : section_entries()) names.emplace_back(entry.path);
         for_each_table(scenario_, [&](std::string_view name, const auto& entries, auto& /*items*/) {
             for (const auto& entry : entries) names.push_back(join(name, entry.path));
         });
-        return unknown_key_at(node, path, names,
-                              "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'");
+        const std::string meant =
+            path == "rounds" && node.is_array() ? "[[round]]" : guessed_key(path, names);
+        const bool is_misplaced = path.contains('.') && !meant.contains('.');
+        return error_at(
+            node, fmt::format("unknown key '{}'", path),
+            meant.empty()
+                ? "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'"
+                : fmt::format("did you mean '{}'?{}", meant,
+                              is_misplaced ? " In a file, it stands above the first [table]" : ""));
     }
 
     Scenario& scenario_;
+    const ParticipantLookup& names_;
 };
 
 template <class Item>
 std::string tables_to_toml(std::string_view name, const std::vector<TableKeyEntry<Item>>& entries,
-                           std::vector<Item>& items) {
+                           std::vector<Item>& items, const ParticipantLookup& names) {
     std::string text;
     Item defaults;
     for (Item& item : items) {
         text += fmt::format("\n[[{}]]\n", name);
         for (const TableKeyEntry<Item>& entry : entries) {
-            const std::string value = entry.write(item);
-            if (entry.is_needed || (!value.empty() && value != entry.write(defaults)))
+            const std::string value = entry.write(item, names);
+            const bool is_default = value.empty() || value == entry.write(defaults, names);
+            if (entry.is_needed || !is_default || (!value.empty() && entry.path == "participant"))
                 text += fmt::format("{} = {}\n", entry.path, value);
         }
     }
@@ -138,10 +157,19 @@ std::span<const ScenarioKey> scenario_keys() {
     return keys;
 }
 
-Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source) {
+Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source,
+                                    const ParticipantLookup& names) {
     Scenario scenario;
-    const auto read = [&](const toml::table& table) { return Reader{scenario}.read(table); };
-    if (auto done = read_toml(text, source, read); !done) return unexpected(done.error());
+    const auto read = [&](const toml::table& table) { return Reader{scenario, names}.read(table); };
+    if (auto done = read_toml(text, source, read); !done) {
+        if (const auto parsed = parse_toml(text);
+            !parsed && parsed.error().kind == ErrorKind::input)
+            done.error().advice.insert(
+                0, R"(put each name in straight quotes, as in "Zoë Li" = ["Tom"], )"
+                   "and write [[round]] with two brackets; ");
+        return unexpected(done.error());
+    }
+    follow_target(scenario);
     return scenario;
 }
 
@@ -151,25 +179,34 @@ bool is_key_set(const Scenario& scenario, std::string_view key) {
     const auto entry = std::ranges::find(key_entries(), key, &KeyEntry::path);
     CHECK(entry != key_entries().end(), "there is such a key");
     Scenario copy = scenario;
-    const std::string value = entry->write(copy);
+    const std::string value = entry->write(copy, ParticipantLookup{});
     return !value.empty() && value != entry->default_text;
 }
 
-std::string scenario_to_toml(Scenario scenario) {
+std::string scenario_to_toml(Scenario scenario, const ParticipantLookup& names,
+                             std::span<const std::string_view> left_out) {
+    const std::string_view overridden =
+        does_difficulty_count(scenario.network) ? "network.hashes_per_block" : "difficulty";
     std::string text;
     for (const KeyEntry& entry : key_entries()) {
-        const std::string value = entry.write(scenario);
-        if (!value.empty() && is_key_set(scenario, entry.path))
-            text += fmt::format("{} = {}\n", entry.path, value);
+        if (entry.path == overridden || std::ranges::count(left_out, entry.path) > 0) continue;
+        const std::string value = entry.write(scenario, names);
+        const bool is_set = entry.write(scenario, ParticipantLookup{}) != entry.default_text ||
+                            std::ranges::count(scenario.keys_given, entry.path) > 0;
+        if (!value.empty() && is_set) text += fmt::format("{} = {}\n", entry.path, value);
+    }
+    for (const KeyEntry& entry : section_entries()) {
+        if (const std::string lines = entry.write(scenario, names); !lines.empty())
+            text += fmt::format("\n[{}]\n{}", entry.path, lines);
     }
     for_each_table(scenario, [&](std::string_view name, const auto& entries, auto& items) {
-        text += tables_to_toml(name, entries, items);
+        text += tables_to_toml(name, entries, items, names);
     });
     return text;
 }
 
 Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::string_view value,
-                              std::string_view source) {
+                              std::string_view source, const ParticipantLookup& names) {
     const std::string where =
         source.empty() ? fmt::format("--set {}={}", key, value) : std::string{source};
     auto table = parse_toml(fmt::format("{} = {}", key, value));
@@ -184,8 +221,9 @@ Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::str
                         .what = "this is not KEY=VALUE",
                         .advice = "write for example --set link.loss=0.01"});
     }
-    auto done = Reader{scenario}.read(*table);
+    auto done = Reader{scenario, names}.read(*table);
     if (!done) done.error().where = where;
+    follow_target(scenario);
     return done;
 }
 

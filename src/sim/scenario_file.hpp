@@ -9,6 +9,7 @@
 
 #include "core/base/result.hpp"
 #include "sim/scenario.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 
 namespace bezant::sim {
 
@@ -28,20 +29,27 @@ struct ScenarioKey {
 [[nodiscard]] std::span<const ScenarioKey> scenario_keys();
 
 /// Reads a scenario. `source` is its name in errors, such as the name of a file. Does not check
-/// whether the values fit each other; check_scenario does.
-[[nodiscard]] Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source);
+/// whether the values fit each other; check_scenario does. Keys may call participants by
+/// the `names`; load_scenario takes those from the network.
+[[nodiscard]] Result<Scenario> scenario_from_toml(
+    std::string_view text, std::string_view source,
+    const ParticipantLookup& names = ParticipantLookup{});
 
 /// Returns whether this key of a scenario was given a value, or has one that is not its default.
 /// There must be such a key.
 [[nodiscard]] bool is_key_set(const Scenario& scenario, std::string_view key);
 
-/// Returns the text of a scenario file with the faults and all keys that are set.
-[[nodiscard]] std::string scenario_to_toml(Scenario scenario);
+/// Returns the text of a scenario file with all tables, and all keys that are set but not
+/// `left_out`.
+[[nodiscard]] std::string scenario_to_toml(Scenario scenario,
+                                           const ParticipantLookup& names = ParticipantLookup{},
+                                           std::span<const std::string_view> left_out = {});
 
 /// Changes one key of a scenario, as `--set KEY=VALUE` does. The value is written as in TOML, but
 /// quotes may be left out. `source` is its name in errors; without one that is "--set KEY=VALUE".
 [[nodiscard]] Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
-                                            std::string_view value, std::string_view source = {});
+                                            std::string_view value, std::string_view source = {},
+                                            const ParticipantLookup& names = ParticipantLookup{});
 
 /// Returns the line on which a scenario's text sets a key; nothing if it does not.
 [[nodiscard]] std::optional<std::size_t> line_of_key(std::string_view text, std::string_view key);

@@ -15,6 +15,7 @@
 #include "sim/deviations/deviation.hpp"
 #include "sim/results/chain_figures.hpp"
 #include "sim/results/sentence.hpp"
+#include "sim/workload/order.hpp"
 
 namespace bezant::sim {
 
@@ -215,6 +216,7 @@ struct Summary {
     std::vector<Deviation> deviations;  ///< from what was asked for, those of the attack included
     /// Whether all miners had their first hash rates all the time, and no link failed.
     bool was_undisturbed = true;
+    std::vector<OrderResult> refused_orders{};  ///< in the order of their results
 };
 
 }  // namespace bezant::sim

@@ -106,10 +106,15 @@ Result<void, RunFailure> World::run_for(Duration span) {
 }
 
 std::uint64_t World::pay(ParticipantId payer, ParticipantId payee, Amount amount, Amount fee) {
-    const std::uint64_t order = parts_->order(payer, parts_->owners[payee], amount, fee, {});
     // Any other caller sees the answer for itself.
-    if (parts_->is_in_own_workload) parts_->census.load.ordered(PaymentSource::user, order);
-    return order;
+    if (!parts_->is_in_own_workload) return parts_->pay(payer, payee, {amount, fee}, {});
+    const Action action{.kind = ActionKind::pay,
+                        .at = elapsed(),
+                        .participant = payer,
+                        .payee = payee,
+                        .amount = amount,
+                        .fee = fee};
+    return parts_->actions.pay({.source = OrderSource::program, .what = action}, {});
 }
 
 bool World::mine(ParticipantId who) { return parts_->actions.mine(who); }
@@ -125,7 +130,9 @@ bool World::has_link(Edge pair) const {
     return parts_->engine.has_discovery() || !parts_->engine.links().links_between(pair).empty();
 }
 
-bool World::is_partitioned(Edge pair) const { return parts_->engine.is_partitioned(pair); }
+bool World::is_partitioned(Edge pair) const {
+    return parts_->engine.obstacles().is_partitioned(pair);
+}
 
 void World::add_link(Edge pair, const LinkTraits& traits) {
     parts_->engine.add_link(pair, traits);
@@ -203,6 +210,8 @@ ChainFigures World::chain_figures() const {
 const Census& World::census() const { return parts_->census; }
 
 std::uint64_t World::events() const { return parts_->engine.events(); }
+
+std::uint64_t World::hashes_tried() const { return parts_->engine.hashes_tried(); }
 
 double World::progress() const { return parts_->workload->progress(); }
 

@@ -121,6 +121,9 @@ public:
     [[nodiscard]] const Census& census() const;
     /// The number of events that participants have handled so far.
     [[nodiscard]] std::uint64_t events() const;
+    /// The number of nonces that miners have really tried so far.
+    [[nodiscard]] std::uint64_t hashes_tried() const;
+
     /// The share of the scenario's rounds, blocks or time that is done, from 0 to 1.
     [[nodiscard]] double progress() const;
 

@@ -59,7 +59,11 @@ struct World::Parts::Reaction {
 
     void operator()(const FaultDue& due) const {
         parts.fault_source = parts.fault_sources[due.fault];
-        parts.faults.strike(due.fault);
+        // The user's faults are the first that were scheduled.
+        if (due.fault >= parts.wishes.faults) return parts.faults.strike(due.fault);
+        const auto refusal = parts.faults.strike_if_it_counts(due.fault);
+        parts.report({.order = {OrderSource::fault, due.fault, parts.scenario.faults.at(due.fault)},
+                      .refusal = refusal});
     }
     void operator()(const ChaosDue&) const {
         parts.fault_source = FaultSource::chaos;
@@ -93,7 +97,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       faults(engine, [this](const FaultEvent& what) { report_fault(what); }),
       chaos(scenario.chaos, engine, graph, faults, Random{scenario.seed}.stream("chaos")),
       workload(make_workload(scenario, graph, engine, *this)),
-      actions(scenario, engine, *this) {
+      actions(scenario, engine, rates, *this) {
     for (ParticipantId who = 0; who < owners.size(); ++who) participants[owners[who]] = who;
     if (!scenario.checkers) return;
     checkers.emplace(facts, facts.signatures(), scenario.participants);
@@ -272,10 +276,10 @@ void World::Parts::noticed(ParticipantId who, const Notice& notice, Time at) {
     } else if (std::holds_alternative<BlockMined>(notice)) {
         unseen_blocks = faults_to_come() ? 0 : unseen_blocks + 1;
         if (engine.is_mining()) census.hash_rates.count_block(who);
-        actions.mined(who);
     }
     if (attack) attack->noticed(*this, who, notice);
     for (Observer* observer : observers) observer->noticed(self, who, notice);
+    actions.noticed(who, notice);
 }
 
 void World::Parts::voted(ParticipantId who, const CastVote& vote) {
@@ -301,9 +305,14 @@ void World::Parts::workload_ended() {
     census.have_rates_changed = rates.have_changed();
 }
 
-void World::Parts::pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
-                       PaymentPlanner::Sum sum, Time at) {
-    census.load.ordered(source, order(payer, owners[payee], sum.amount, sum.fee, at - self.now()));
+std::uint64_t World::Parts::pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum,
+                                Duration after) {
+    return order(payer, owners[payee], sum.amount, sum.fee, after);
+}
+
+void World::Parts::report(const OrderResult& result) {
+    census.orders.add(result);
+    for (Observer* observer : observers) observer->order_result(self, result);
 }
 
 std::optional<Duration> World::Parts::run_own_workload() {

@@ -80,14 +80,17 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void mining_stopped(ParticipantId who) override;
     void noticed(ParticipantId who, const Notice& notice, Time at) override;
     void voted(ParticipantId who, const CastVote& vote) override;
+    void order_ended(std::uint64_t number) override { actions.order_ended(number); }
     void happened(const WorldEvent& event) override;
 
     // WorkloadHost
     void round_started(std::uint32_t round) override;
     void round_ended(std::uint32_t round) override;
     void workload_ended() override;
-    void pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
-             PaymentPlanner::Sum sum, Time at) override;
+    std::uint64_t pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum,
+                      Duration after) override;
+    [[nodiscard]] UserActions& user() override { return actions; }
+    void report(const OrderResult& result) override;
     [[nodiscard]] LoadCensus& load() override { return census.load; }
     [[nodiscard]] std::optional<Duration> run_own_workload() override;
     [[nodiscard]] bool wants_more() const override;

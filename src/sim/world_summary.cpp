@@ -46,6 +46,7 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
     if (attack) summary.attack = attack->outcome(self);
     summary.deviations = deviations_of(
         {wishes, scenario, census, summary.blocks.main_chain, summary.stalls}, summary.attack);
+    summary.refused_orders = census.orders.refused();
     summary.was_undisturbed =
         !census.have_rates_changed && census.faults.first_disturbance().empty();
     return summary;

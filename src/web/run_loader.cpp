@@ -71,6 +71,7 @@ Choice choice_of(const sim::ScenarioChoice& flags) {
     for (const SpecialFlag& special : special_flags) add(special.prefix, flags.*special.flag);
     add("workload.rounds=", flags.rounds);
     add("network.proof_of_work=", flags.proof_of_work);
+    add("difficulty=", flags.difficulty);
     add("attack.kind=", flags.attack);
     choice.settings.insert(choice.settings.end(), flags.settings.begin(), flags.settings.end());
     return choice;

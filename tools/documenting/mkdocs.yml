@@ -12,6 +12,7 @@ nav:
   - Teach and learn:
       - Teach in five minutes: start-teaching.md
       - tour.md
+      - exercise.md
       - lessons.md
       - view.md
       - class.md

@@ -42,12 +42,12 @@ function isEdgeList(text: string): boolean {
 function guessRole(name: string, text: string): Role {
   if (/\.toml(\.txt)?$/i.test(name)) return /^[ \t]*region_share[ \t]*=/m.test(text) ? "regions" : "scenario";
   // The simulator says how to convert the formats of networks that it does not read.
-  if (/\.(graphml|edges|edgelist|gexf|gml|dot|net|json)$/i.test(name) || text.trimStart().startsWith("<")) return "network";
-  return isEdgeList(text) ? "network" : "names";
+  if (/\.(graphml|edges|edgelist|adjlist|gexf|gml|dot|net|json)$/i.test(name) || text.trimStart().startsWith("<")) return "network";
+  return isEdgeList(text) || /^[^#\n]+?(: |->|→)/m.test(text) ? "network" : "names";
 }
 
 function mentionsIn(text: string): string[] {
-  const values = text.replace(/^[ \t]*#.*/gm, "").matchAll(/\b(?:file|names|regions)[ \t]*=[ \t]*(["'])(.{1,1000}?)\1/g);
+  const values = text.replace(/^[ \t]*#.*/gm, "").matchAll(/\b(?:file|names|regions|payments)[ \t]*=[ \t]*(["'])(.{1,1000}?)\1/g);
   return Array.from(values, (value) => withoutFolder(value[2]));
 }
 

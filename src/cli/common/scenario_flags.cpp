@@ -24,6 +24,8 @@ void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice) {
                   "Network that connects them: a file, or a generator such as ring or regular:8");
     add_text_flag(app, "--rounds", choice.rounds, "NUMBER",
                   "Number of rounds of payments and mining");
+    add_text_flag(app, "--difficulty", choice.difficulty, "NUMBER",
+                  "Number of zeros with which a block's hash must begin");
     app.add_option("--set", choice.settings, "Set any key of the scenario; may be repeated")
         ->option_text("KEY=VALUE")
         ->allow_extra_args(false);

@@ -9,9 +9,12 @@
 #include "cli/common/participants_file.hpp"
 #include "cli/common/run_opening.hpp"
 #include "cli/common/signature_workers.hpp"
-#include "cli/common/status_line.hpp"
 #include "cli/simulate/run_output.hpp"
+#include "cli/simulate/run_progress.hpp"
+#include "cli/simulate/scenario_saving.hpp"
+#include "core/text/shell_word.hpp"
 #include "core/version/version.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/workload/keys.hpp"
 #include "study/report/blocks/introduction.hpp"
 #include "study/report/document/run_charts.hpp"
@@ -22,19 +25,11 @@
 #include "study/report/run_ledger.hpp"
 #include "study/report/run_source.hpp"
 #include "study/report/story/story.hpp"
+#include "study/report/wrapped_text.hpp"
 
 namespace bezant::cli {
 
 namespace {
-
-std::string progress_text(const report::RunProgress& progress, double seconds) {
-    const auto [share, elapsed, events] = progress;
-    const std::string left =
-        share > 0.01 ? fmt::format(", {:.0f} s left", seconds * (1.0 - share) / share) : "";
-    return fmt::format("{:3.0f} %  {:.0f} s of virtual time, {:.0f} thousand events a second{}",
-                       share * 100.0, static_cast<double>(elapsed.microseconds) / 1e6,
-                       static_cast<double>(events) / seconds / 1e3, left);
-}
 
 /// In a story and under an attack, the mined blocks are only the background, and so are brief.
 report::ReportChoice choice_for(const sim::Scenario& scenario, std::span<const std::string> labels,
@@ -70,15 +65,17 @@ public:
             });
         if (auto good = check_figures(options_.figures, chart_names); !good)
             return print_failure(good.error());
+        if (!options_.save.empty()) {
+            if (auto saved = save_scenario(loaded_, options_.save); !saved)
+                return print_failure(saved.error());
+        }
         if (auto made = make_run(); !made) return cannot_write(made.error());
         if (!options_.json) introduce();
         std::cout.flush();
-        StatusLine line{errors_go_to_terminal()};
-        const report::RunOutcome outcome = run_->finish([&] {
-            if (line.is_due()) line.show(progress_text(run_->progress(), line.seconds()));
-        });
-        const double seconds = line.seconds();
-        line.clear();
+        announce_long_search(run_->scenario());
+        const report::RunOutcome outcome = run_->finish([&] { progress_.update(*run_); });
+        const double seconds = progress_.end();
+
         const std::string json =
             run_->summary_json(program_version(), seconds, sim::warnings_of(loaded_));
         if (auto done = write_files(json); !done) return cannot_write(done.error());
@@ -110,6 +107,7 @@ private:
             auto opened = RunOutput::open(options_.out);
             if (!opened) return unexpected{opened.error()};
             output_.emplace(*std::move(opened));
+            save_beside_results();
             const auto arrivals =
                 options_.arrivals ? output_->open_file("arrivals.csv") : report::LineSink{};
             if (!arrivals) return unexpected{arrivals.error()};
@@ -119,12 +117,26 @@ private:
         return run_->world() != nullptr ? observe(*run_->world()) : Result<void>{};
     }
 
+    /// The run goes on if its scenario cannot be saved.
+    void save_beside_results() {
+        const std::filesystem::path path = std::filesystem::path{options_.out} / "scenario.toml";
+        const auto saved = save_scenario(loaded_, path);
+        if (saved) return output_->add_name("scenario.toml");
+        std::error_code ignored;
+        if (!equivalent(path, options_.choice.scenario, ignored))
+            print_warning(saved.error().message());
+    }
+
     /// Only full nodes have events and rounds.
     Result<void> observe(sim::World& world) {
         people_.emplace(world, loaded_.topology.labels);
         choice_ = choice_for(world.scenario(), loaded_.topology.labels, options_.report);
-        if (!options_.json && world.scenario().workload.kind == sim::WorkloadKind::rounds)
+        world.add_observer(progress_);
+        if (!options_.json && (world.scenario().workload.kind == sim::WorkloadKind::rounds ||
+                               choice_.detail == report::Detail::full)) {
+            world.keep_history();
             world.add_observer(rounds_.emplace(std::cout, style_, *people_, choice_));
+        }
         if (!output_) return {};
         const auto events = output_->open_file("events.jsonl");
         if (!events) return unexpected{events.error()};
@@ -143,14 +155,26 @@ private:
         };
     }
 
+    [[nodiscard]] bool has_own_description() const {
+        return !loaded_.scenario.description.empty() && loaded_.scenario.name != "classroom";
+    }
+
+    [[nodiscard]] bool are_all_running() const {
+        for (sim::ParticipantId who = 0; who < loaded_.scenario.participants; ++who)
+            if (!people_->world().tip_of(who)) return false;
+        return true;
+    }
+
     void introduce() const {
         if (!people_)
             return print_opening(
                 style_, loaded_, loaded_.topology.graph,
-                report::labels_of(loaded_.scenario.participants, loaded_.topology.labels));
+                sim::labels_of(loaded_.scenario.participants, loaded_.topology.labels));
         const sim::Graph& graph = run_->world()->graph();
         print_opening(style_, loaded_, graph, people_->all_numbered(),
-                      choice_.is_story ? report::question_of(loaded_.scenario) : "");
+                      choice_.is_story && !has_own_description()
+                          ? report::question_of(loaded_.scenario)
+                          : "");
         report::print_introduction(std::cout, style_, *people_, graph, identities(), choice_);
     }
 
@@ -178,13 +202,18 @@ private:
     /// Prints the attack also after a failure, which it may explain.
     void print(const report::RunOutcome& outcome, double seconds) {
         if (!outcome.failure) {
-            if (choice_.is_story && outcome.error.empty()) {
+            if (choice_.is_story && outcome.error.empty() && are_all_running()) {
                 end_story();
             } else {
                 run_->print(std::cout, style_, choice_.detail);
                 std::cout << fmt::format("  took {:.2f} s\n", seconds);
             }
             if (output_) std::cout << output_->listing(style_, people_ ? "participants.json" : "");
+            if (!options_.save.empty())
+                std::cout << report::wrapped(
+                    style_, "  ",
+                    fmt::format("The scenario is saved. Edit {0}, and run: {1} {0}",
+                                shell_word(options_.save), simulate_command()));
             if (!options_.figures.report.empty())
                 std::cout << fmt::format("  report written to {}\n", options_.figures.report);
         }
@@ -195,9 +224,16 @@ private:
     }
 
     void end_story() {
-        report::print_ending(std::cout, style_, *people_, *run_->ledger_summary(),
-                             report::try_cheats(*run_->world()), simulate_command());
-        if (output_ || !options_.figures.report.empty()) std::cout << '\n';
+        const sim::World& world = *run_->world();
+        const std::string& file = options_.choice.scenario;
+        report::print_ending(
+            std::cout, style_, *people_, *run_->ledger_summary(),
+            report::can_tell_cheats(world.scenario()) ? report::try_cheats(world)
+                                                      : report::Cheats{},
+            simulate_command() +
+                (file == sim::ScenarioChoice{}.scenario ? "" : " " + shell_word(file)));
+        if (output_ || !options_.save.empty() || !options_.figures.report.empty())
+            std::cout << '\n';
     }
 
     static ExitCode cannot_write(const Error& error) {
@@ -211,6 +247,7 @@ private:
     const sim::LoadedScenario& loaded_;
     std::unique_ptr<system::SignaturePool> verifier_;
     std::optional<RunOutput> output_;
+    ProgressLine progress_;
     std::unique_ptr<report::ModelRun> run_;
     std::optional<report::People> people_;  ///< if the participants are full nodes
     std::optional<report::RoundReport> rounds_;

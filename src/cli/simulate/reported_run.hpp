@@ -13,6 +13,7 @@ namespace bezant::cli {
 struct ReportOptions {
     sim::ScenarioChoice choice;
     std::string out;
+    std::string save;
     FigureChoice figures;
     report::ReportChoice report;
     bool json = false;

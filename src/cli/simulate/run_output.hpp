@@ -23,6 +23,9 @@ public:
 
     /// Opens a file that grows while the run goes on. `finish` reports later errors.
     [[nodiscard]] Result<report::LineSink> open_file(const std::string& name);
+    /// Adds a file that the caller has written to the listing.
+    void add_name(std::string name) { names_.push_back(std::move(name)); }
+
     /// Closes these files, and writes the others.
     [[nodiscard]] Result<void> finish(const std::vector<report::Table>& files);
     /// Says which files were written, and besides them this one, unless it is empty.

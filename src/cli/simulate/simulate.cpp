@@ -53,19 +53,6 @@ void print_keys() {
     }
 }
 
-/// Warns if a scenario has nothing, or only a part, of what --verbose shows.
-void warn_of_idle_verbose(const sim::Scenario& scenario) {
-    if (scenario.model == sim::Model::relay) {
-        print_warning(
-            "--verbose changes nothing: with model = \"relay\" there are no keys and no hashes");
-    } else if (scenario.workload.kind != sim::WorkloadKind::rounds) {
-        print_warning(fmt::format(
-            "--verbose shows blocks only in rounds, and this workload has none; 'bezant show' "
-            "reads the ledger that {}",
-            scenario.network.signers > 0 ? "--out writes" : "--pow real and --out write"));
-    }
-}
-
 ExitCode simulate(const Options& options) {
     if (options.list) {
         print_list(output_style(options.colour));
@@ -81,7 +68,10 @@ ExitCode simulate(const Options& options) {
     auto loaded = sim::load_scenario(options.choice, {.files = system::read_named_file});
     if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : sim::warnings_of(*loaded)) print_warning(warning);
-    if (options.report.detail == report::Detail::full) warn_of_idle_verbose(loaded->scenario);
+    if (options.report.detail == report::Detail::full &&
+        loaded->scenario.model == sim::Model::relay)
+        print_warning(
+            "--verbose changes nothing: with model = \"relay\" there are no keys and no hashes");
     return run_and_report(*loaded, options);
 }
 
@@ -96,16 +86,21 @@ void add_flags(CLI::App& app, Options& options) {
         "drawn at random)");
     add_text_flag(app, "--attack", options.choice.attack, "NAME",
                   "Let one participant attack the others, for example by double-spend or forge");
-    CLI::Option* const out = option("--out", options.out, "FOLDER",
-                                    "Write the ledger, the events, the summary and tables of "
-                                    "blocks, payments and participants to this folder")
-                                 ->check(allow_name_of("folder"));
+    CLI::Option* const out =
+        option("--out", options.out, "FOLDER",
+               "Write the scenario, the ledger, the events, the summary and tables of "
+               "blocks, payments and participants to this folder")
+            ->check(allow_name_of("folder"));
     app.add_flag(
            "--arrivals", options.arrivals,
            "Also write when and from which peer each participant first got each block and payment")
         ->needs(out);
     add_figure_flags(app, options.figures);
     add_view_flags(app, options.view);
+    option("--save", options.save, "FILE",
+           "Write the scenario of this run, with its network, as one file to edit")
+        ->check(allow_name_of("file"))
+        ->excludes("--view");
     app.add_flag("--view-worker", options.is_view_worker)->group("");  // hidden
     app.add_flag("--json", options.json, "Print only the summary, as JSON");
     add_verbose_flag(app, options.report.detail);

@@ -23,7 +23,8 @@ constexpr std::string_view plan_ending = ".sweep.toml";
 /// A plan cannot have a network of its own, and a scenario needs one.
 bool is_scenario(std::string_view text) {
     const auto table = parse_toml(text);
-    return table && table->contains("topology") && !table->contains("scenario");
+    return table && (table->contains("topology") || table->contains("neighbours")) &&
+           !table->contains("scenario");
 }
 
 Error no_such_plan(const std::string& name) {

@@ -24,6 +24,7 @@
 #include "cli/view/view_server.hpp"
 #include "core/base/hex.hpp"
 #include "core/version/version.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/scenario/scenario_source.hpp"
 #include "study/report/final_report.hpp"
 #include "study/report/people.hpp"
@@ -131,7 +132,7 @@ std::string folder_name(std::string_view label) {
 
 std::vector<std::string> folder_names(const sim::LoadedScenario& loaded) {
     std::vector<std::string> names;
-    const auto labels = report::labels_of(loaded.scenario.participants, loaded.topology.labels);
+    const auto labels = sim::labels_of(loaded.scenario.participants, loaded.topology.labels);
     for (sim::ParticipantId id = 0; id < loaded.scenario.participants; ++id)
         names.push_back(folder_name(fmt::format("{} {}", id, labels[id])));
     return names;
@@ -179,6 +180,8 @@ public:
         if (!summary) return failed(summary.error());
         const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - started;
         print(*summary, **fleet, people, wall.count());
+        for (const sim::Deviation& each : summary->deviations)
+            print_warning(people.named(each.warning));
         if (flags_.keep) print_nodes(**fleet, people);
         if (flags_.keep || visited != nullptr) {
             go_on(**fleet, visited);

@@ -98,6 +98,9 @@ constexpr auto column_synonyms = std::to_array<std::pair<std::string_view, std::
      "|full name|member|member name|mitglied|nombre|nombre completo|socio|miembro|nom|nom "
      "complet|membre|姓名|名字|名称|成员|会员|"},
     {"amount", "|betrag|summe|importe|monto|cantidad|montant|金额|数额|"},
+    {"payer", "|from|sender|"},
+    {"fee", "|fees|"},
+    {"payee", "|to|receiver|recipient|"},
     {"address", "|adresse|dirección|direccion|地址|"},
     {"note", "|notes|comment|notiz|zweck|verwendungszweck|bemerkung|nota|concepto|motif|备注|"},
 });
@@ -140,7 +143,8 @@ bool is_own_number(const TableRow& row, std::size_t at, const std::vector<std::s
     constexpr std::string_view columns_of_numbers =
         "|age|alter|edad|âge|年龄|number|no|no.|nr|nr.|id|member number|member no|member id|nummer|"
         "mitgliedsnummer|número|numéro|编号|year|jahr|año|année|class|grade|klasse|clase|classe|"
-        "group|gruppe|grupo|groupe|team|room|table|seat|size|rank|points|score|count|quantity|";
+        "group|gruppe|grupo|groupe|team|room|table|seat|size|rank|points|score|count|quantity|"
+        "round|fee|";
     const auto has_number = [&](std::size_t i) {
         return i < row.cells.size() && !row.cells[i].empty() &&
                row.cells[i].find_first_not_of(decimal_digits) == std::string::npos;

@@ -9,7 +9,7 @@
 #include "lab/network.hpp"
 #include "sim/attacks/support/altered_block.hpp"
 #include "sim/links/network_parameters.hpp"
-#include "study/report/people.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 
 namespace bezant::lab {
 
@@ -23,7 +23,7 @@ constexpr std::array peers{Person::first, Person::second, Person::third};
 Script::Script(Stage stage, Random random) : random_(random) {
     Setting& setting = history_.setting;
     setting.stage = stage;
-    auto names = report::labels_of(person_count - 1, {});
+    auto names = sim::labels_of(person_count - 1, {});
     random_.shuffle(names);
     // No two coins have the same amount, so that an amount tells them apart.
     std::vector<std::uint64_t> amounts{4, 5, 6, 8, 9, 12, 15, 16, 20, 25, 30, 40, 50};

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "core/participant/forwarding_effects.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/workload/keys.hpp"
 #include "sim/world.hpp"
-#include "study/report/people.hpp"
 
 namespace bezant::lab {
 
@@ -35,7 +35,7 @@ private:
 };
 
 std::string name_of_participant(const sim::World& world, sim::ParticipantId who) {
-    return report::labels_of(static_cast<std::uint32_t>(world.size()), {})[who];
+    return sim::labels_of(static_cast<std::uint32_t>(world.size()), {})[who];
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "lab/simulated/seat.hpp"
 #include "lab/viewed_run.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "study/report/run_ledger.hpp"
 
 namespace bezant::lab {
@@ -93,7 +94,7 @@ void seat_student(web::RunSetup& setup, const std::shared_ptr<Sitting>& sitting)
         scenario.description = "Ten copies of your node pay, mine and agree.";
     } else {
         scenario.description = "Your node is Dave, among nine of Bezant's.";
-        setup.labels = report::labels_of(scenario.participants, {});
+        setup.labels = sim::labels_of(scenario.participants, {});
         setup.labels[dave] += " (yours)";
         add_troubles(scenario);
     }

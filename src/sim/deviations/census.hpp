@@ -4,6 +4,7 @@
 #include "sim/deviations/fault_census.hpp"
 #include "sim/deviations/hash_rate_census.hpp"
 #include "sim/deviations/load_census.hpp"
+#include "sim/deviations/order_census.hpp"
 
 namespace bezant::sim {
 
@@ -13,6 +14,7 @@ struct Census {
     HashRateCensus hash_rates;
     LoadCensus load{};
     FaultCensus faults{};
+    OrderCensus orders{};
     /// Whether a [[hash_rate]] table or a switcher has changed a hash rate during the workload.
     bool have_rates_changed = false;
     std::vector<Fault> inflicted{};  ///< the faults that a program has caused, with their times

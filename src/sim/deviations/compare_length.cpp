@@ -65,7 +65,9 @@ std::optional<Deviation> compare_with_late_events(const EndedRun& run) {
 }  // namespace
 
 std::optional<Deviation> compare_length(const EndedRun& run) {
-    if (run.census.was_held) return std::nullopt;
+    if (run.census.was_held ||
+        (run.scenario.workload.kind == WorkloadKind::rounds && run.census.rounds == 0))
+        return std::nullopt;
     const WorkloadSettings& asked = run.wishes.workload;
     // An attack that replaces the kind of the workload also chooses its length.
     if (asked.kind == run.scenario.workload.kind) {

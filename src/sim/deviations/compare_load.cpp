@@ -67,7 +67,7 @@ std::optional<Deviation> compare_with_rounds(const EndedRun& run, std::uint64_t 
 }  // namespace
 
 std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
-    LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::workload);
+    LoadCensus::Tally tally = run.census.load.tally();
     // Nothing is due from payers whom the scenario has stopped.
     if (!run.census.faults.first_disturbance().empty())
         tally.due -= std::exchange(tally.unpaid.at(std::to_underlying(Unpaid::no_payer)), 0);
@@ -112,18 +112,6 @@ std::optional<Deviation> compare_payments_in_stalls(const EndedRun& run) {
                             "payments met a stall, because a round waits for the repair; "
                             "set workload.kind = \"stream\" with a rate and a duration",
                             100 * stalled, 100 * met)};
-}
-
-std::optional<Deviation> compare_user_payments(const EndedRun& run) {
-    const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::user);
-    if (tally.made == tally.due) return std::nullopt;
-    const std::string which =
-        tally.due == 1 ? "your payment"
-                       : fmt::format("{} of your {} payments", tally.due - tally.made, tally.due);
-    return Deviation{.kind = DeviationKind::load,
-                     .asked = static_cast<double>(tally.due),
-                     .happened = static_cast<double>(tally.made),
-                     .warning = sentence("{} could not be made: {}", which, causes_in(tally))};
 }
 
 }  // namespace bezant::sim

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/ledger/target.hpp"
 #include "sim/deviations/chance.hpp"
 #include "sim/deviations/comparison.hpp"
 #include "sim/links/network_parameters.hpp"
@@ -23,10 +22,6 @@ constexpr std::string_view shares_without_miners =
 
 /// Whether a cause is large enough to be named.
 bool differs_clearly(double one, double other) { return std::abs(one - other) > 0.02 * other; }
-
-double first_hashes_per_block(const Parameters& parameters) {
-    return work_of_target(target_from_compact(parameters.first_target()).value()).to_double();
-}
 
 /// Returns the part of `mining.hash_rate` that the miners have at the start.
 double rate_in_use(const Scenario& scenario) {

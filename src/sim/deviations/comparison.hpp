@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <vector>
 
@@ -22,7 +23,6 @@ struct EndedRun {
 
 // Each of these compares one quantity, and returns nothing if it is as asked.
 [[nodiscard]] std::optional<Deviation> compare_workload_payments(const EndedRun& run);
-[[nodiscard]] std::optional<Deviation> compare_user_payments(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_payments_in_stalls(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_block_interval(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_hash_shares(const EndedRun& run);
@@ -33,12 +33,13 @@ struct EndedRun {
     const EndedRun& run, const std::optional<AttackOutcome>& attack) {
     std::vector<Deviation> all;
     const bool is_mined = run.scenario.network.signers == 0;
-    for (const auto& found : {compare_workload_payments(run), compare_user_payments(run),
-                              is_mined ? std::nullopt : compare_payments_in_stalls(run),
-                              is_mined ? compare_block_interval(run) : std::nullopt,
-                              is_mined ? compare_hash_shares(run) : std::nullopt,
-                              run.census.faults.wrong_parts(), compare_length(run)})
+    for (const auto& found :
+         {compare_workload_payments(run), is_mined ? std::nullopt : compare_payments_in_stalls(run),
+          is_mined ? compare_block_interval(run) : std::nullopt,
+          is_mined ? compare_hash_shares(run) : std::nullopt, run.census.faults.wrong_parts(),
+          compare_length(run)})
         if (found) all.push_back(*found);
+    std::ranges::move(run.census.orders.deviations(), std::back_inserter(all));
     if (attack) all.insert(all.end(), attack->deviations.begin(), attack->deviations.end());
     std::erase_if(all, [&](const Deviation& each) {
         return std::ranges::count(run.scenario.accept_deviations, each.kind) > 0;

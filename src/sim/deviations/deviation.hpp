@@ -17,12 +17,13 @@ enum class DeviationKind : std::uint8_t {
     gamma,           ///< share of the others on the attacker's block in a tie
     partition,       ///< parts into which a partition cuts the network
     length,          ///< of the run, in the unit in which it was asked for
+    order,           ///< orders to mine, faults and repairs that are carried out
 };
 
 /// Returns the name of a kind, for programs.
 [[nodiscard]] constexpr std::string_view to_text(DeviationKind kind) {
-    constexpr std::array names{"load",  "block_interval", "hash_share",
-                               "gamma", "partition",      "length"};
+    constexpr std::array names{"load",      "block_interval", "hash_share", "gamma",
+                               "partition", "length",         "order"};
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -14,42 +14,29 @@ Unpaid unpaid_for(PayError error) {
 
 }  // namespace
 
-void LoadCensus::ordered(PaymentSource source, std::uint64_t order) {
-    ++tallies_.at(std::to_underlying(source)).due;
-    open_orders_.emplace(order, source);
+void LoadCensus::ordered(std::uint64_t order) {
+    ++tally_.due;
+    open_orders_.insert(order);
 }
 
-void LoadCensus::made(PaymentSource source) {
-    Tally& tally = tallies_.at(std::to_underlying(source));
-    ++tally.due;
-    ++tally.made;
-}
-
-void LoadCensus::skipped(PaymentSource source, Unpaid reason, std::uint64_t count) {
-    Tally& tally = tallies_.at(std::to_underlying(source));
-    tally.due += count;
-    tally.unpaid.at(std::to_underlying(reason)) += count;
+void LoadCensus::skipped(Unpaid reason, std::uint64_t count) {
+    tally_.due += count;
+    tally_.unpaid.at(std::to_underlying(reason)) += count;
 }
 
 void LoadCensus::noticed(const Notice& notice) {
     if (const auto* paid = std::get_if<OrderPaid>(&notice)) {
-        if (Tally* tally = close(paid->order)) ++tally->made;
+        tally_.made += open_orders_.erase(paid->order);
     } else if (const auto* failed = std::get_if<OrderFailed>(&notice)) {
-        if (Tally* tally = close(failed->order))
-            ++tally->unpaid.at(std::to_underlying(unpaid_for(failed->error)));
+        tally_.unpaid.at(std::to_underlying(unpaid_for(failed->error))) +=
+            open_orders_.erase(failed->order);
     }
 }
 
-LoadCensus::Tally LoadCensus::tally_of(PaymentSource source) const {
-    Tally tally = tallies_.at(std::to_underlying(source));
-    for (const auto& [order, from] : open_orders_)
-        if (from == source) ++tally.unpaid.at(std::to_underlying(Unpaid::no_payer));
+LoadCensus::Tally LoadCensus::tally() const {
+    Tally tally = tally_;
+    tally.unpaid.at(std::to_underlying(Unpaid::no_payer)) += open_orders_.size();
     return tally;
-}
-
-LoadCensus::Tally* LoadCensus::close(std::uint64_t order) {
-    const auto open = open_orders_.extract(order);
-    return open ? &tallies_.at(std::to_underlying(open.mapped())) : nullptr;
 }
 
 }  // namespace bezant::sim

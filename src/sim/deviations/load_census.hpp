@@ -3,17 +3,11 @@
 
 #include <array>
 #include <cstdint>
-#include <map>
+#include <set>
 
 #include "core/participant/effects.hpp"
 
 namespace bezant::sim {
-
-/// Who asks for a payment.
-enum class PaymentSource : std::uint8_t {
-    workload,  ///< the keys of `workload`
-    user,      ///< an [[action]] table, or a program's own workload
-};
 
 /// Why a payment that was due was not made.
 enum class Unpaid : std::uint8_t {
@@ -24,7 +18,7 @@ enum class Unpaid : std::uint8_t {
     no_payer,  ///< it did not run, or ignored the order
 };
 
-/// Counts the payments that were due in a run, and what became of them.
+/// Counts the payments that the workload was to draw, and what became of them.
 class LoadCensus {
 public:
     struct Tally {
@@ -34,22 +28,17 @@ public:
     };
 
     /// Counts a payment that was ordered under this number.
-    void ordered(PaymentSource source, std::uint64_t order);
-    /// Counts a payment that was made without an order.
-    void made(PaymentSource source);
+    void ordered(std::uint64_t order);
     /// Counts payments that were due and could not be ordered.
-    void skipped(PaymentSource source, Unpaid reason, std::uint64_t count = 1);
+    void skipped(Unpaid reason, std::uint64_t count = 1);
     /// Counts the answer to an order, if the notice is one.
     void noticed(const Notice& notice);
 
-    [[nodiscard]] Tally tally_of(PaymentSource source) const;
+    [[nodiscard]] Tally tally() const;
 
 private:
-    /// Returns the tally of an open order and closes the order; null for any other.
-    Tally* close(std::uint64_t order);
-
-    std::array<Tally, 2> tallies_{};  ///< by PaymentSource
-    std::map<std::uint64_t, PaymentSource> open_orders_;
+    Tally tally_;
+    std::set<std::uint64_t> open_orders_;
 };
 
 }  // namespace bezant::sim

@@ -29,6 +29,7 @@ Wishes::Wishes(const Scenario& scenario)
       shares(wished_shares(scenario)),
       are_blocks_given(workload.blocks > 1 &&
                        (scenario.attack.kind == AttackKind::none ||
-                        std::ranges::count(scenario.keys_given, "workload.blocks") > 0)) {}
+                        std::ranges::count(scenario.keys_given, "workload.blocks") > 0)),
+      faults(scenario.faults.size()) {}
 
 }  // namespace bezant::sim

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
 #include <vector>
 
 #include "sim/attacks/support/roles.hpp"
@@ -16,6 +17,7 @@ struct Wishes {
     std::vector<GivenShare> shares;  ///< the shares of the hash rate that keys name
     /// Whether the number of blocks is a wish. An attack's own scenario leaves it to the attack.
     bool are_blocks_given = false;
+    std::size_t faults = 0;  ///< the [[fault]] tables; an attack may add its own after them
 };
 
 }  // namespace bezant::sim

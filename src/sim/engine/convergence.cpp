@@ -49,8 +49,8 @@ void Convergence::mine_above(Height height) {
     enter(Phase::mining);
 }
 
-void Convergence::begin() {
-    above_.reset();
+void Convergence::await_above(std::optional<Height> height) {
+    above_ = height;
     tie_breaks_ = 0;
     enter(Phase::waiting);
 }

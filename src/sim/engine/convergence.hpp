@@ -19,8 +19,12 @@ public:
 
     /// Begins by mining until all share a tip above this height, or many blocks were found.
     void mine_above(Height height);
-    /// Begins, or begins again, without mining.
-    void begin();
+    /// Begins without mining, until all share a tip above this height. They mine only if the world
+    /// is quiet before that.
+    void await_above(std::optional<Height> height);
+
+    /// Begins, or begins again, without mining, until all share any tip.
+    void begin() { await_above(std::nullopt); }
 
     /// To be called after each event. Returns true once all are on one tip and the world is quiet.
     /// Failures do not count while a fault is to come, which may be a repair.

@@ -73,6 +73,7 @@ bool Engine::is_honest(ParticipantId who) const {
 void Engine::switch_mining(bool on) {
     if (mining_on_ == on || archive_.parameters().is_signed()) return;
     mining_on_ = on;
+    mining_stops_ += on ? 0U : 1U;
     for (ParticipantId who = 0; who < size(); ++who) {
         if (is_running(who)) switch_miner(who, on);
     }

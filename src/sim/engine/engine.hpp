@@ -74,7 +74,11 @@ public:
     [[nodiscard]] bool is_honest(ParticipantId who) const;
     [[nodiscard]] std::uint64_t events() const { return events_; }
     [[nodiscard]] std::string digest() const { return digest_.to_text(); }
+    /// The number of nonces that all miners have really tried.
+    [[nodiscard]] std::uint64_t hashes_tried() const { return mining_->hashes_tried(); }
     [[nodiscard]] bool is_mining() const { return mining_on_; }
+    /// How often all miners were switched off.
+    [[nodiscard]] std::uint64_t mining_stops() const { return mining_stops_; }
     /// Whether a participant has seen two certified blocks of one height.
     [[nodiscard]] bool has_conflict() const { return has_conflict_; }
     /// Whether nothing is under way that will change anything by itself: no message but pings and
@@ -90,8 +94,7 @@ public:
     [[nodiscard]] Sentence obstacle_of(Connections::EdgeIndex edge) const;
     /// Whether participants find each other, instead of having the graph's links.
     [[nodiscard]] bool has_discovery() const { return scenario_.discovery.on; }
-    /// Whether a partition lies between these two.
-    [[nodiscard]] bool is_partitioned(Edge pair) const { return obstacles_.is_partitioned(pair); }
+    [[nodiscard]] const Obstacles& obstacles() const { return obstacles_; }
     /// The peers that a participant has open connections with, by their numbers.
     [[nodiscard]] std::vector<ConnectedPeer> neighbours(ParticipantId who) const {
         return connections_.peers_of(who);
@@ -260,6 +263,7 @@ private:
     AwaitedEvents awaited_;
     std::uint64_t events_ = 0;
     std::uint64_t links_lost_ = 0;
+    std::uint64_t mining_stops_ = 0;
     bool mining_on_;
     bool has_conflict_ = false;
     bool is_restoring_ = false;  ///< a participant gets the payments that it has kept

@@ -31,7 +31,10 @@ void Engine::step() {
 
 void Engine::release(const Timeline::Queue::Popped& popped) {
     if (!popped.has_payload()) return;
-    awaited_.remove(timeline_.content(popped.slot));
+    const EventContent& content = timeline_.content(popped.slot);
+    if (popped.order.kind() == EventKind::order)
+        listener_.order_ended(std::get<PaymentOrdered>(*participant_event(content)).order.order);
+    awaited_.remove(content);
     timeline_.release(popped.slot);
 }
 

@@ -47,6 +47,9 @@ public:
     /// A participant gives notice. `at` is later than now if the event has cost it time.
     virtual void noticed(ParticipantId who, const Notice& notice, Time at) = 0;
     virtual void voted(ParticipantId /*who*/, const CastVote& /*vote*/) {}
+    /// A participant has handled the PayOrder with this number, or will never get it.
+    virtual void order_ended(std::uint64_t /*number*/) {}
+
     /// An event that was scheduled for the world is due.
     virtual void happened(const WorldEvent& event) = 0;
 };

@@ -1,7 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/faults/faults.hpp"
 
+#include <algorithm>
+
 namespace bezant::sim {
+
+bool would_change(const Fault& fault, const Obstacles& obstacles,
+                  const std::function<bool(ParticipantId)>& is_running) {
+    switch (fault.kind) {
+        case FaultKind::heal:
+            return obstacles.has_partition();
+        case FaultKind::crash:
+        case FaultKind::leave:
+            return std::ranges::any_of(fault.participants, is_running);
+        case FaultKind::restart:
+            return !std::ranges::all_of(fault.participants, is_running);
+        case FaultKind::disconnect:
+        case FaultKind::reconnect:
+            return obstacles.is_cut(edge_of(fault.participants.front(), fault.neighbour.value())) ==
+                   (fault.kind == FaultKind::reconnect);
+        default:
+            return true;
+    }
+}
 
 void Faults::schedule(const Fault& fault, Time since) {
     engine_.schedule_for_world(since + fault.at, FaultDue{faults_.size()});
@@ -11,6 +32,29 @@ void Faults::schedule(const Fault& fault, Time since) {
 void Faults::strike(std::size_t number) {
     ++struck_;
     inflict(Fault{faults_[number]});
+}
+
+std::optional<OrderRefusal> Faults::strike_if_it_counts(std::size_t number) {
+    const Fault fault = faults_[number];
+    ++struck_;
+    bool counts = would_change(fault, engine_.obstacles(),
+                               [&](ParticipantId who) { return engine_.is_running(who); });
+    if (fault.kind == FaultKind::disconnect || fault.kind == FaultKind::reconnect) {
+        const auto links = engine_.links().links_between(
+            edge_of(fault.participants.front(), fault.neighbour.value()));
+        if (links.empty() && !engine_.has_discovery()) {
+            inflict(fault);  // which tells observers so
+            return OrderRefusal::no_such_link;
+        }
+        // A repair also ends the refusal of a peer.
+        counts = counts ||
+                 (fault.kind == FaultKind::reconnect && std::ranges::any_of(links, [&](auto link) {
+                      return engine_.obstacles().is_refused(link);
+                  }));
+    }
+    if (!counts) return OrderRefusal::nothing_to_change;
+    inflict(fault);
+    return std::nullopt;
 }
 
 void Faults::inflict(const Fault& fault) {

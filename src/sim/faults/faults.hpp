@@ -2,14 +2,20 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "sim/engine/engine.hpp"
 #include "sim/faults/fault_event.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"
+#include "sim/workload/order.hpp"
 
 namespace bezant::sim {
+
+/// Whether a fault or a repair would change anything among participants with these obstacles.
+[[nodiscard]] bool would_change(const Fault& fault, const Obstacles& obstacles,
+                                const std::function<bool(ParticipantId)>& is_running);
 
 /// Causes and repairs the faults that a scenario or an attack asks for, each at its moment. A fault
 /// that makes no sense when it is due, such as a crash of a stopped participant, is skipped.
@@ -25,6 +31,10 @@ public:
     void schedule(const Fault& fault, Time since);
     /// Inflicts the fault with this number; a FaultDue is due.
     void strike(std::size_t number);
+
+    /// The same for a fault that the user has ordered. If that would change nothing, it is not
+    /// inflicted, and the reason is returned.
+    [[nodiscard]] std::optional<OrderRefusal> strike_if_it_counts(std::size_t number);
     /// Inflicts a fault now.
     void inflict(const Fault& fault);
     /// Ends all partitions, restores all links and starts all stopped participants. Also sets all

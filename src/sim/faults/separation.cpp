@@ -26,8 +26,9 @@ Graph discoverable_links(const Engine& engine) {
     std::vector<ParticipantId> last;  // the last participant of each side
     for (ParticipantId who = 0; who < engine.size(); ++who) {
         if (!engine.is_running(who)) continue;
-        const auto side = std::ranges::find_if(
-            last, [&](ParticipantId other) { return !engine.is_partitioned(edge_of(who, other)); });
+        const auto side = std::ranges::find_if(last, [&](ParticipantId other) {
+            return !engine.obstacles().is_partitioned(edge_of(who, other));
+        });
         if (side == last.end()) {
             last.push_back(who);
         } else {

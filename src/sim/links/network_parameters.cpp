@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "core/base/wide.hpp"
 #include "core/ledger/parameters_codec.hpp"
+#include "core/ledger/target.hpp"
 #include "core/rules/bounded.hpp"
 #include "core/rules/realtime.hpp"
 #include "sim/workload/keys.hpp"
@@ -19,14 +20,16 @@ namespace {
 /// coins of amount zero are left out.
 std::vector<Output> allocation_of(const NetworkSettings& settings,
                                   std::span<const PublicKeyHash> owners) {
-    const auto [each, coins] = std::pair{settings.allocation, settings.allocation_coins};
+    const std::uint32_t coins = settings.allocation_coins;
     const std::uint64_t unit = settings.currency ? hundredth.value : 1;
     std::vector<Output> outputs;
-    const Amount part{each.value / coins / unit * unit};
-    for (const PublicKeyHash& owner : owners) {
+    for (std::uint32_t who = 0; who < owners.size(); ++who) {
+        const auto own = settings.balances.find(who);
+        const Amount each = own == settings.balances.end() ? settings.allocation : own->second;
+        const Amount part{each.value / coins / unit * unit};
         for (std::uint32_t i = 0; i < coins; ++i) {
             const Amount amount{part.value + (i == 0 ? each.value - part.value * coins : 0)};
-            if (amount > Amount{}) outputs.push_back({.amount = amount, .owner = owner});
+            if (amount > Amount{}) outputs.push_back({.amount = amount, .owner = owners[who]});
         }
     }
     return outputs;
@@ -69,6 +72,10 @@ CompactTarget target_of_hashes(std::uint64_t hashes_per_block) {
     // Hashes from 0 up to the target are valid, so the target is 2^256 / n - 1 = (2^256 - n) / n.
     const Uint256 divisor{hashes_per_block};
     return compact_from_target((Uint256{} - divisor) / divisor);
+}
+
+double first_hashes_per_block(const Parameters& parameters) {
+    return work_of_target(target_from_compact(parameters.first_target()).value()).to_double();
 }
 
 CompactTarget target_limit_of(TargetSchedule schedule, CompactTarget first) {
@@ -131,6 +138,7 @@ Parameters signed_parameters(const NetworkSettings& settings, Signers signers,
     without_mining.block_bytes_max = settings.block_bytes_max;
     without_mining.allocation = settings.allocation;
     without_mining.allocation_coins = settings.allocation_coins;
+    without_mining.balances = settings.balances;
     without_mining.currency = settings.currency;
     Parameters parameters = network_parameters(without_mining, owners, others);
     set_signers(parameters, std::move(signers));

@@ -13,12 +13,15 @@ namespace bezant::sim {
 /// is rounded to the compact form, never to an easier target.
 [[nodiscard]] CompactTarget target_of_hashes(std::uint64_t hashes_per_block);
 
+/// Returns the mean number of hashes that the first block takes.
+[[nodiscard]] double first_hashes_per_block(const Parameters& parameters);
+
 /// Returns the easiest target of a network with this schedule and first target.
 [[nodiscard]] CompactTarget target_limit_of(TargetSchedule schedule, CompactTarget first);
 
 /// Returns the parameters of a scenario's network: those of the built-in network that the settings
 /// name, which must exist, changed as the settings say. The genesis block gives each of `owners`
-/// the same amount and contains `others`.
+/// its allocation or balance, and contains `others`.
 [[nodiscard]] Parameters network_parameters(const NetworkSettings& settings,
                                             std::span<const PublicKeyHash> owners,
                                             std::span<const Output> others = {});

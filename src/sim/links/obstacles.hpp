@@ -28,6 +28,7 @@ public:
     void partition(const std::vector<bool>& side) { partitions_.push_back(side); }
     /// Removes all partitions.
     void heal() { partitions_.clear(); }
+    [[nodiscard]] bool has_partition() const { return !partitions_.empty(); }
     [[nodiscard]] bool is_partitioned(Edge pair) const;
 
     /// Lets a participant cross partitions, except to another one that may.
@@ -42,6 +43,7 @@ public:
     void cut(Edge pair) { cuts_.insert(pair); }
     void restore(Edge pair) { cuts_.erase(pair); }
     void restore_all() { cuts_.clear(); }
+    [[nodiscard]] bool is_cut(Edge pair) const { return cuts_.contains(pair); }
 
     /// Whether a cut or a partition separates this pair.
     [[nodiscard]] bool separate(Edge pair) const {

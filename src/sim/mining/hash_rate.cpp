@@ -25,23 +25,36 @@ HashRate sum_of(std::span<const HashRate> rates) {
     return sum;
 }
 
+std::vector<std::uint32_t> miners_of(const Scenario& scenario) {
+    const MiningSettings& settings = scenario.mining;
+    std::vector<std::uint32_t> miners = settings.named_miners;
+    if (!settings.miners || miners.empty()) {
+        miners.resize(settings.miners.value_or(scenario.participants));
+        std::iota(miners.begin(), miners.end(), 0U);
+    }
+    std::erase_if(miners, [&](std::uint32_t who) { return who >= scenario.participants; });
+    return miners;
+}
+
 std::vector<HashRate> hash_rates(const Scenario& scenario) {
     const MiningSettings& settings = scenario.mining;
-    const std::uint32_t miners =
-        std::min(settings.miners.value_or(scenario.participants), scenario.participants);
+    const std::vector<std::uint32_t> miners = miners_of(scenario);
     std::vector<HashRate> rates(scenario.participants);
-    for (std::size_t who = 0; who < std::min<std::size_t>(miners, settings.shares.size()); ++who)
-        rates[who] = {settings.hash_rate * settings.shares[who]};
+    for (const std::uint32_t who : miners)
+        if (who < settings.shares.size()) rates[who] = {settings.hash_rate * settings.shares[who]};
     if (!settings.shares.empty()) return rates;
-    std::vector<std::uint64_t> parts = settings.weights;
-    if (parts.empty())
-        parts = miners_parts(settings.law, miners, Random{scenario.seed}.stream("hash rates"));
-    parts.resize(miners);
+
+    std::vector<std::uint64_t> parts;
+    for (const std::uint32_t who : miners)
+        parts.push_back(who < settings.weights.size() ? settings.weights[who] : 0);
+    if (settings.weights.empty())
+        parts = miners_parts(settings.law, static_cast<std::uint32_t>(miners.size()),
+                             Random{scenario.seed}.stream("hash rates"));
     const auto sum = std::accumulate(parts.begin(), parts.end(), Wide{});
     if (sum == 0) return rates;
     const Wide all = static_cast<Wide>(settings.hash_rate) * one_million;
-    for (std::uint32_t who = 0; who < miners; ++who)
-        rates[who] = {static_cast<std::uint64_t>(all * parts[who] / sum)};
+    for (std::size_t i = 0; i < miners.size(); ++i)
+        rates[miners[i]] = {static_cast<std::uint64_t>(all * parts[i] / sum)};
     return rates;
 }
 

@@ -29,4 +29,7 @@ inline constexpr std::uint64_t hash_rate_max = 18'000'000'000'000;
 /// Returns the rate of each participant.
 [[nodiscard]] std::vector<HashRate> hash_rates(const Scenario& scenario);
 
+/// Returns the participants that `mining.miners` lets mine, as far as they exist.
+[[nodiscard]] std::vector<std::uint32_t> miners_of(const Scenario& scenario);
+
 }  // namespace bezant::sim

@@ -31,6 +31,8 @@ public:
     [[nodiscard]] bool is_switcher(ParticipantId who) const {
         return !scenario_.mining.switchers.empty() && miners_[who].is_switcher;
     }
+    [[nodiscard]] HashRate rate_of(ParticipantId who) const { return miners_[who].rate(); }
+
     /// Whether no running participant has a hash rate, and no change is to come. O(1).
     [[nodiscard]] bool have_all_stopped() const {
         return active_ == 0 && changes_made_ == scenario_.hash_rate_changes.size();

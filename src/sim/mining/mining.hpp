@@ -45,6 +45,9 @@ public:
     virtual void slice(ParticipantId who, std::uint64_t search) = 0;
     /// Returns whether a MiningSuccess still counts. If it does, it must not be claimed again.
     [[nodiscard]] virtual bool claim(ParticipantId who, std::uint64_t search) = 0;
+
+    /// Returns the number of nonces that were really tried.
+    [[nodiscard]] virtual std::uint64_t hashes_tried() const { return 0; }
 };
 
 /// Real proof of work: every miner searches nonces (NonceSearch).
@@ -60,6 +63,7 @@ public:
     void set_rate(ParticipantId who, HashRate rate) override;
     void slice(ParticipantId who, std::uint64_t search) override;
     [[nodiscard]] bool claim(ParticipantId who, std::uint64_t search) override;
+    [[nodiscard]] std::uint64_t hashes_tried() const override { return hashes_tried_; }
 
 private:
     struct Miner;
@@ -68,6 +72,7 @@ private:
 
     Timeline& timeline_;
     std::vector<Miner> miners_;
+    std::uint64_t hashes_tried_ = 0;
 };
 
 /// Sampled proof of work: a miner with rate h finds a block of difficulty d after a time drawn from

@@ -1,8 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <boost/endian/conversion.hpp>
+
+#include "core/ledger/block.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/mining/nonce_search.hpp"
 
 namespace bezant::sim {
+
+namespace {
+
+/// A miner that needs a second or more for a hash is somewhere in one when it gets a job. Otherwise
+/// equal miners would find their blocks at the same moment, and one whose jobs are replaced faster
+/// than it hashes would find none.
+Duration head_start(const MiningJob& job, HashRate rate) {
+    const Duration each = time_of_hashes(1, rate);
+    if (each < seconds(1)) return {};
+    const std::uint64_t drawn = boost::endian::load_little_u64(block_hash(job.header).data());
+    return {static_cast<std::int64_t>(drawn % static_cast<std::uint64_t>(each.microseconds))};
+}
+
+}  // namespace
 
 struct SearchedMining::Miner {
     HashRate rate;
@@ -23,7 +40,8 @@ void SearchedMining::work_on(ParticipantId who, const MiningJob& job, Time from)
     stop(who);
     Miner& miner = miners_[who];
     if (miner.rate.per_million_seconds == 0) return;
-    miner.search.emplace(job, from, miner.rate, slice_nonces(miner.rate));
+    miner.search.emplace(job, from - head_start(job, miner.rate), miner.rate,
+                         slice_nonces(miner.rate));
     schedule_slice(who);
 }
 
@@ -35,7 +53,10 @@ void SearchedMining::stop(ParticipantId who) {
 void SearchedMining::slice(ParticipantId who, std::uint64_t search) {
     Miner& miner = miners_[who];
     if (search != miner.search_number) return;
-    if (const auto found = miner.search->search_slice()) {
+    const std::uint64_t before = miner.search->searched();
+    const auto found = miner.search->search_slice();
+    hashes_tried_ += (found ? std::uint64_t{found->nonce} + 1 : miner.search->searched()) - before;
+    if (found) {
         timeline_.schedule(found->at, EventKind::nonce_found, who, who) =
             MiningSuccess{.event = NonceFound{.job = miner.search->job(), .nonce = found->nonce},
                           .search = miner.search_number};

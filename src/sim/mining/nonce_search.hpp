@@ -24,6 +24,9 @@ public:
     [[nodiscard]] std::uint64_t job() const { return job_; }
     /// The virtual time at which the next slice begins.
     [[nodiscard]] Time next_slice() const { return after(searched_); }
+    /// The number of nonces in the slices so far.
+    [[nodiscard]] std::uint64_t searched() const { return searched_; }
+
     /// Whether all nonces have been tried.
     [[nodiscard]] bool is_exhausted() const { return searched_ >= nonces_end; }
 

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "core/ledger/target.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario_file.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
@@ -35,11 +35,42 @@ void doubt_long_search(LoadedScenario& loaded) {
     if (scenario.model == Model::relay || scenario.network.signers > 0 ||
         scenario.network.proof_of_work == ProofOfWork::sampled)
         return;
-    constexpr unsigned bits_max = 40;  // three hours at 10^8 hashes a second
-    const auto target = target_from_compact(parameters_of(scenario, {}).first_target());
-    if (work_of_target(target.value()).bit_length() > bits_max)
+    constexpr double hashes_max = 0x1p40;  // three hours at 10^8 hashes a second
+    if (first_hashes_per_block(parameters_of(scenario, {})) >= hashes_max)
         loaded.doubts.emplace_back(
             "a real search for one block takes hours or more; add --pow sampled");
+}
+
+/// Doubts [[round]] tables that will not run.
+void doubt_unused_rounds(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.rounds.empty()) return;
+    if (runs_as_stream(scenario)) {
+        loaded.doubts.emplace_back(
+            "the listed rounds do not run: they count only with workload.kind = \"rounds\"");
+    } else if (!runs_in_rounds(scenario)) {
+        loaded.doubts.emplace_back(
+            "the listed rounds do not run: this attack turns the rounds into a stream");
+    } else if (scenario.rounds.size() > scenario.workload.rounds) {
+        loaded.doubts.push_back(
+            fmt::format("only {} of the {} listed rounds run: workload.rounds ends the run",
+                        scenario.workload.rounds, scenario.rounds.size()));
+    }
+}
+
+/// Doubts a hash rate at which a round's blocks are found faster than they cross a few links.
+void doubt_fast_rounds(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (!scenario.network.difficulty || scenario.mining.is_rate_automatic ||
+        scenario.network.signers > 0 || !runs_in_rounds(scenario))
+        return;
+    const Duration interval = expected_block_interval(scenario);
+    if (interval > scenario.link.latency_max * 6) return;
+    loaded.doubts.push_back(
+        fmt::format("a block is found every {}, faster than it spreads, so a round has many; for "
+                    "about one, set "
+                    "mining.hash_rate = \"auto\"",
+                    span_text(interval)));
 }
 
 void doubt_idle_changes(LoadedScenario& loaded) {
@@ -138,6 +169,8 @@ void doubt_small_messages(LoadedScenario& loaded) {
 void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
     doubt_attackers_share(loaded);
     doubt_long_search(loaded);
+    doubt_unused_rounds(loaded);
+    doubt_fast_rounds(loaded);
     doubt_idle_changes(loaded);
     doubt_discovered_links(loaded);
     doubt_announcements_of_signers(loaded);

@@ -7,6 +7,7 @@
 #include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/support/tie_network.hpp"
 #include "sim/links/network_parameters.hpp"
+#include "sim/scenario/exercise/difficulty.hpp"
 #include "sim/scenario/resolved_network.hpp"
 #include "sim/workload/allocation.hpp"
 
@@ -80,7 +81,7 @@ bool has_fixed_target(const Situation& at) { return !lacks_schedule<TargetSchedu
 bool makes_payments(const Situation& at) {
     const WorkloadSettings& workload = at.scenario.workload;
     return is_ledger(at) && (is_stream(at) ? workload.payments_per_1000_seconds > 0
-                                           : workload.payments_per_round > 0);
+                                           : do_rounds_draw_payments(at.scenario));
 }
 
 AttackPayments payments_of_attack(const Situation& at) {
@@ -90,7 +91,8 @@ AttackPayments payments_of_attack(const Situation& at) {
 /// Whether nobody pays, not even a program or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
     return !makes_payments(at) && payments_of_attack(at) == AttackPayments::none &&
-           at.scenario.actions.empty() && at.runner != Runner::program;
+           at.scenario.actions.empty() && at.scenario.rounds.empty() &&
+           at.runner != Runner::program;
 }
 
 bool is_amount_min_unused(const Situation& at) {
@@ -157,6 +159,7 @@ constexpr std::array rules{
     Rule{"checkers", has_real_nodes, only_simulated},
     Rule{"network.proof_of_work", has_signers, only_mined},
     Rule{"network.hashes_per_block", has_signers, only_mined},
+    Rule{"difficulty", has_signers, only_mined},
     Rule{"network.schedule", has_signers, only_mined},
     Rule{"network.block_interval_seconds", has_signers, only_mined},
     Rule{"network.half_life_seconds", has_signers, only_mined},
@@ -184,6 +187,7 @@ constexpr std::array rules{
          },
          tie_network},
     Rule{"topology.file", has_tie_network, tie_network},
+    Rule{"neighbours", has_tie_network, tie_network},
     Rule{"topology.regions", has_tie_network, tie_network},
     Rule{"participant.block_relay", has_tie_network, tie_network},
     Rule{"mining.shares", has_tie_network, tie_network},
@@ -234,6 +238,7 @@ constexpr std::array rules{
          },
          "with model = \"relay\" it sets only the difficulty, which another key gives"},
     Rule{"network.allocation", is_relay, only_ledger},
+    Rule{"balances", is_relay, only_ledger},
     Rule{"network.allocation_coins", is_relay, only_ledger},
     Rule{"network.proof_of_work",
          [](const Situation& at) {
@@ -246,6 +251,16 @@ constexpr std::array rules{
          },
          "network.block_interval_seconds sets the difficulty"},
 
+    Rule{"difficulty",
+         [](const Situation& at) {
+             return at.scenario.network.difficulty && interval_sets_target(at.scenario);
+         },
+         "network.block_interval_seconds sets the difficulty"},
+    Rule{"difficulty",
+         [](const Situation& at) {
+             return at.scenario.network.difficulty && !does_difficulty_count(at.scenario.network);
+         },
+         "network.hashes_per_block overrides it"},
     Rule{"topology.latency_attribute", has_no_file, no_file},
     Rule{"topology.bandwidth_attribute", has_no_file, no_file},
     Rule{"topology.hash_rate_attribute", has_no_file, no_file},
@@ -284,12 +299,18 @@ constexpr std::array rules{
     Rule{"mining.miners",
          [](const Situation& at) {
              const MiningSettings& mining = at.scenario.mining;
-             return !mining.shares.empty() && mining.miners > mining.shares.size();
+             return !mining.shares.empty() && mining.named_miners.empty() &&
+                    mining.miners > mining.shares.size();
          },
          "mining.shares gives a hash rate to fewer participants"},
 
     Rule{"workload.rounds", is_stream, only_rounds},
     Rule{"workload.payments_per_round", is_stream, only_rounds},
+    Rule{"workload.payments_per_round",
+         [](const Situation& at) {
+             return at.scenario.workload.payments_per_round > 0 && has_no_payments(at);
+         },
+         "no round draws its payments"},
     Rule{"workload.spread_time",
          [](const Situation& at) {
              return is_stream(at) && at.scenario.attack.kind != AttackKind::double_spend;

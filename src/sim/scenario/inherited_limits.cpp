@@ -66,6 +66,7 @@ void lift_inherited_limits(Scenario& scenario, const IsFlagged& is_flagged) {
                                         "network.schedule",
                                         "network.block_interval_seconds",
                                         "network.hashes_per_block",
+                                        "difficulty",
                                         "mining.hash_rate",
                                         "hash_rate",
                                         "churn.until",

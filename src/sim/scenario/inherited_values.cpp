@@ -36,19 +36,15 @@ void drop_displaced_keys(Scenario& scenario, const IsFlagged& is_flagged,
         remarks.emplace_back("mining.miners replaces the scenario's mining.shares by equal ones");
     }
     if (displaces("network.block_interval_seconds", "network.hashes_per_block") &&
-        scenario.network.block_interval_seconds)
+        !is_flagged("difficulty") && scenario.network.block_interval_seconds)
         scenario.network.hashes_per_block.reset();
     suit_attack_of_signers(scenario, is_flagged, remarks);
 }
 
-void join_confirmations(Scenario& scenario, bool is_built_in, const IsFlagged& is_flagged) {
+void join_confirmations(Scenario& scenario, const IsFlagged& is_given) {
     constexpr std::uint32_t waited_max = 100;  // the limit of attack.confirmations
     AttackSettings& attack = scenario.attack;
     if (attack.kind != AttackKind::majority && attack.kind != AttackKind::partition) return;
-    const auto is_given = [&](std::string_view key) {
-        return is_flagged(key) ||
-               (!is_built_in && std::ranges::count(scenario.keys_given, key) > 0);
-    };
     if (!is_given("finality.confirmations")) {
         scenario.finality.confirmations = attack.confirmations;
     } else if (!is_given("attack.confirmations")) {

@@ -17,7 +17,7 @@ void drop_displaced_keys(Scenario& scenario, const IsFlagged& is_flagged,
 
 /// Gives `attack.confirmations` and `finality.confirmations` one value, unless the user has given
 /// both, or the attack has no victim that waits for them.
-void join_confirmations(Scenario& scenario, bool is_built_in, const IsFlagged& is_flagged);
+void join_confirmations(Scenario& scenario, const IsFlagged& is_given);
 
 /// Drops the latency and the bandwidth of the scenario's links, unless they are flagged. For a
 /// user's network whose regions give these values.

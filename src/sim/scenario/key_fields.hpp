@@ -7,6 +7,8 @@
 #include <type_traits>
 
 #include "core/base/check.hpp"
+#include "sim/scenario/exercise/participant_values.hpp"
+#include "sim/scenario/scenario_keys.hpp"
 #include "sim/scenario/scenario_values.hpp"
 
 // How the value of a key gets into its field, and out of it.
@@ -30,16 +32,28 @@ void store(std::optional<Field>& field, T value) {
     store(field.emplace(), std::move(value));
 }
 
+/// Returns the same kind as one that is given the participants' names, which it ignores.
+template <class T>
+NamingKind<T> with_names(const ValueKind<T>& kind) {
+    return {kind.type,
+            [kind](const toml::node& node, const ParticipantLookup&) { return kind.read(node); },
+            [kind](const T& value, const ParticipantLookup&) { return kind.write(value); }};
+}
+template <class T>
+NamingKind<T> with_names(NamingKind<T> kind) {
+    return kind;
+}
+
 /// Returns a function that writes the value of a key as TOML, or an empty text if it is not set.
 /// `field_of` returns a reference to the key's field in a scenario or fault.
 template <class Whole, class T, class FieldOf>
-std::function<std::string(Whole&)> writer(const ValueKind<T>& kind, FieldOf field_of) {
-    return [kind, field_of](Whole& whole) -> std::string {
+KeyWriter<Whole> writer(const NamingKind<T>& kind, FieldOf field_of) {
+    return [kind, field_of](Whole& whole, const ParticipantLookup& names) -> std::string {
         using Field = std::remove_reference_t<std::invoke_result_t<FieldOf, Whole&>>;
         if constexpr (std::is_constructible_v<Field, std::nullopt_t>) {
-            return field_of(whole) ? kind.write(T{*field_of(whole)}) : std::string{};
+            return field_of(whole) ? kind.write(T(*field_of(whole)), names) : std::string{};
         } else {
-            return kind.write(static_cast<T>(field_of(whole)));
+            return kind.write(static_cast<T>(field_of(whole)), names);
         }
     };
 }
@@ -47,11 +61,11 @@ std::function<std::string(Whole&)> writer(const ValueKind<T>& kind, FieldOf fiel
 /// Returns a function that reads the value of a key into its field. The word "none" empties a field
 /// that may be empty, so that a flag can take back what a file has set.
 template <class Whole, class T, class FieldOf>
-std::function<Result<void>(Whole&, const toml::node&)> reader(const ValueKind<T>& kind,
-                                                              FieldOf field_of) {
-    return [kind, field_of](Whole& whole, const toml::node& node) -> Result<void> {
+KeyReader<Whole> reader(const NamingKind<T>& kind, FieldOf field_of) {
+    return [kind, field_of](Whole& whole, const toml::node& node,
+                            const ParticipantLookup& names) -> Result<void> {
         using Field = std::remove_reference_t<std::invoke_result_t<FieldOf, Whole&>>;
-        auto value = kind.read(node);
+        auto value = kind.read(node, names);
         if (value) {
             store(field_of(whole), *std::move(value));
             return {};
@@ -65,5 +79,25 @@ std::function<Result<void>(Whole&, const toml::node&)> reader(const ValueKind<T>
         return unexpected(value.error());
     };
 }
+
+/// Makes the entry of a key. `field_of` returns a reference to the key's field in a scenario. The
+/// field may have another integer type than the key's kind of value, or be optional.
+template <class Kind, class FieldOf>
+KeyEntry key_entry(std::string_view path, const Kind& kind, FieldOf field_of,
+                   std::string_view meaning) {
+    const auto write = writer<Scenario>(with_names(kind), field_of);
+    Scenario defaults;
+    std::string default_text = write(defaults, ParticipantLookup{});
+    if (default_text.empty()) default_text = "not set";
+    return {path, kind.type, meaning, default_text, reader<Scenario>(with_names(kind), field_of),
+            write};
+}
+
+// This is a macro because a lambda cannot take the name of a field.
+#define FIELD(field) ([](Scenario& scenario) -> auto& { return scenario.field; })
+
+// The keys of mining_keys.cpp
+[[nodiscard]] KeyEntry difficulty_entry();
+[[nodiscard]] std::vector<KeyEntry> mining_keys();
 
 }  // namespace bezant::sim

@@ -9,9 +9,11 @@
 
 #include "core/base/random.hpp"
 #include "core/text/toml_reader.hpp"
+#include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
+#include "sim/topology/connectivity.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
 #include "sim/topology/topology_text.hpp"
@@ -20,14 +22,21 @@ namespace bezant::sim {
 
 namespace {
 
-/// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
-/// kind of file, for errors.
-Result<std::string> named_text(const FileReader& files, const std::string& name,
-                               const std::string& folder, const std::string& what,
-                               std::size_t bytes_max) {
+/// Returns the text of a file that a scenario names: from its own [files], from the reader, or of
+/// the built-in file of that name. `what` is the kind of file, for errors.
+Result<std::string> named_text(LoadedScenario& loaded, const FileReader& files,
+                               const std::string& name, const std::string& folder,
+                               const std::string& what, std::size_t bytes_max) {
+    const auto& inside = loaded.scenario.files;
+    if (inside.contains(name)) return inside.at(name);
     const auto path = path_from(folder, name);
     const auto bytes = files(path, bytes_max);
-    if (bytes) return std::string{bytes->begin(), bytes->end()};
+    if (bytes) {
+        std::string text{bytes->begin(), bytes->end()};
+        loaded.outside_files[name] =
+            text.size() <= toml_bytes_max ? std::optional{text} : std::nullopt;
+        return text;
+    }
     const Error& error = bytes.error();
     const auto built_in = built_in_file(name);
     if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden))
@@ -50,8 +59,12 @@ Result<Topology> generated(const Scenario& scenario, const std::optional<RegionM
     return *std::move(made);
 }
 
-std::size_t count_with_hash_rate(std::span<const std::uint64_t> weights) {
-    return weights.size() - static_cast<std::size_t>(std::ranges::count(weights, 0U));
+Result<Topology> listed(std::span<const AdjacencyRow> rows, const std::string& source) {
+    auto read = topology_from_adjacency(rows, {.are_numbers_names = true});
+    if (!read) return unexpected(input_error(describe(read.error(), source)));
+    if (const auto whole = check_connected(read->graph, read->labels); !whole)
+        return unexpected(input_error(describe(whole.error(), source)));
+    return *std::move(read);
 }
 
 }  // namespace
@@ -64,7 +77,7 @@ Result<void> read_regions(LoadedScenario& loaded, const FileReader& files,
                              !loaded.topology.regions.empty();
     if (loaded.regions || !has_regions) return {};
     const std::string& name = scenario.topology.regions;
-    const auto text = named_text(files, name, folder, "regions", toml_bytes_max);
+    const auto text = named_text(loaded, files, name, folder, "regions", toml_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read = regions_from_toml(*text, name);
@@ -73,11 +86,13 @@ Result<void> read_regions(LoadedScenario& loaded, const FileReader& files,
     return {};
 }
 
-Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
+Result<Topology> make_network(LoadedScenario& loaded, const FileReader& files,
                               const std::string& folder, Sha256& texts) {
     const TopologySettings& settings = loaded.scenario.topology;
     if (!settings.generator.empty()) return generated(loaded.scenario, loaded.regions);
-    const auto text = named_text(files, settings.file, folder, "network", edge_list_bytes_max);
+    if (!settings.neighbours.empty()) return listed(settings.neighbours, loaded.network_source);
+    const auto text =
+        named_text(loaded, files, settings.file, folder, "network", edge_list_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read = topology_from_text(*text, {.latency = settings.latency_attribute,
@@ -107,22 +122,25 @@ Result<void> check_regions(LoadedScenario& loaded) {
                     "set topology.regions to the file with which the network was made"));
 }
 
-Result<void> check_network(const Scenario& scenario, const Topology& topology) {
+Result<void> check_network_size(const Scenario& scenario, const Topology& topology) {
     const std::uint32_t nodes = topology.graph.node_count();
-    if (nodes != scenario.participants) {
-        return unexpected(
-            Error{.what = fmt::format("the network has {} participants, the scenario {}", nodes,
-                                      scenario.participants),
-                  .advice = "change --participants or --topology",
-                  .key = "participants"});
-    }
+    if (nodes == scenario.participants) return {};
+    return unexpected(Error{.what = fmt::format("the network has {} participants, the scenario {}",
+                                                nodes, scenario.participants),
+                            .advice = "change --participants or --topology",
+                            .key = "participants"});
+}
+
+Result<void> check_cut_links(const Scenario& scenario, const Topology& topology) {
+    const std::uint32_t nodes = topology.graph.node_count();
     for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
         const Fault& fault = scenario.faults[i];
         if (!fault.neighbour || fault.participants.empty()) continue;
         const auto [one, other] = std::pair{fault.participants.front(), *fault.neighbour};
         if (one >= nodes || other >= nodes || topology.graph.has_edge(one, other)) continue;
         return unexpected(Error{
-            .what = fmt::format("there is no link between participants {} and {}", one, other),
+            .what = fmt::format("there is no link between participants {} and {}",
+                                label_of(topology.labels, one), label_of(topology.labels, other)),
             .advice = "name two participants that are linked",
             .key = fmt::format("fault[{}].neighbour", i)});
     }
@@ -134,19 +152,23 @@ Result<void> take_hash_rates(LoadedScenario& loaded) {
     if (weights.empty()) return {};
     MiningSettings& mining = loaded.scenario.mining;
     const std::string& file = loaded.scenario.topology.file;
-    const std::size_t miners =
-        std::min<std::size_t>(mining.miners.value_or(participants_max), weights.size());
-    if (count_with_hash_rate(weights.first(miners)) == 0) {
+    const std::vector<std::uint32_t> miners = miners_of(loaded.scenario);
+    const auto mining_count = static_cast<std::size_t>(
+        std::ranges::count_if(miners, [&](std::uint32_t who) { return weights[who] > 0; }));
+    if (mining_count == 0) {
         return unexpected(
-            Error{.what = fmt::format("{} gives no hash rate to the first {}", file,
-                                      counted(miners, "participant")),
+            Error{.what = fmt::format("{} gives no hash rate to the {}{}", file,
+                                      mining.named_miners.empty() ? "first " : "",
+                                      counted(miners.size(), "participant")),
                   .advice = fmt::format("set it to {}, so that all may mine", weights.size()),
                   .key = "mining.miners"});
     }
-    if (const std::size_t others = count_with_hash_rate(weights.subspan(miners)); others > 0) {
-        loaded.doubts.push_back(
-            fmt::format("mining.miners = {} drops the hash rates that {} gives to {}", miners, file,
-                        counted(others, "later participant")));
+    const auto without = static_cast<std::size_t>(std::ranges::count(weights, 0U));
+    if (const std::size_t others = weights.size() - without - mining_count; others > 0) {
+        loaded.doubts.push_back(fmt::format(
+            "mining.miners = {} drops the hash rates that {} gives to {}", miners.size(), file,
+            counted(others,
+                    mining.named_miners.empty() ? "later participant" : "other participant")));
     }
     mining.weights.assign(weights.begin(), weights.end());
     mining.shares.clear();

@@ -19,16 +19,18 @@ namespace bezant::sim {
 [[nodiscard]] Result<void> read_regions(LoadedScenario& loaded, const FileReader& files,
                                         const std::string& folder, Sha256& texts);
 
-/// Generates the network of a scenario, or reads it from its file.
-[[nodiscard]] Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
+/// Generates the network of a scenario, or reads it from its rows or its file.
+[[nodiscard]] Result<Topology> make_network(LoadedScenario& loaded, const FileReader& files,
                                             const std::string& folder, Sha256& texts);
 
 /// Checks that a network's participants are in regions of the model, if a link needs them. Full
 /// nodes run without such regions, with a doubt.
 [[nodiscard]] Result<void> check_regions(LoadedScenario& loaded);
 
-/// Checks that the scenario fits its network. The error names the key.
-[[nodiscard]] Result<void> check_network(const Scenario& scenario, const Topology& topology);
+/// These check that the network has as many nodes as the scenario has participants, and the links
+/// that its faults cut. The error names the key.
+[[nodiscard]] Result<void> check_network_size(const Scenario& scenario, const Topology& topology);
+[[nodiscard]] Result<void> check_cut_links(const Scenario& scenario, const Topology& topology);
 
 /// Gives the participants the hash rates of the network's nodes, if it has any, in place of
 /// `mining.shares`. Doubts `mining.miners` if it leaves some of them out, and refuses it if it

@@ -4,9 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <string_view>
 
+#include "sim/results/wording.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/topology/edge_columns.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/labelled_graph.hpp"
@@ -85,7 +88,87 @@ bool is_name_of_table(std::string_view path) {
     return ending == "csv" || ending == "tsv";
 }
 
+constexpr std::size_t unlisted = SIZE_MAX;
+
+/// Returns the position of each label among the names, or `unlisted`.
+std::vector<std::size_t> positions_of(std::span<const std::string> labels,
+                                      std::span<const std::string> names) {
+    const ParticipantLookup lookup{{names.begin(), names.end()}};
+    std::vector<std::size_t> positions;
+    for (const std::string& label : labels) {
+        const auto position = lookup.find(label);
+        positions.push_back(position ? *position : unlisted);
+    }
+    return positions;
+}
+
+template <class Value>
+void reorder(std::vector<Value>& by_node, std::span<const NodeIndex> order) {
+    if (by_node.empty()) return;
+    std::vector<Value> ordered;
+    for (const NodeIndex node : order) ordered.push_back(by_node[node]);
+    by_node = std::move(ordered);
+}
+
+/// Gives the node `order[i]` the number i.
+void renumber(Topology& network, std::span<const NodeIndex> order) {
+    std::vector<NodeIndex> numbers(order.size());
+    for (NodeIndex number = 0; number < order.size(); ++number) numbers[order[number]] = number;
+    std::vector<Edge> edges;
+    std::vector<LinkTraits> traits;
+    for (const auto [low, high] : network.graph.edges()) {
+        const LinkTraits own = network.graph.traits(edges.size());
+        if (network.graph.has_traits())
+            traits.push_back(numbers[low] < numbers[high] ? own : turned(own));
+        edges.push_back(edge_of(numbers[low], numbers[high]));
+    }
+    network.graph = {network.graph.node_count(), std::move(edges), std::move(traits)};
+    reorder(network.regions, order);
+    reorder(network.bandwidths, order);
+    reorder(network.hash_rates.weights, order);
+}
+
+Result<void> match_by_name(Topology& network, std::span<const std::string> names,
+                           std::span<const std::size_t> positions) {
+    std::vector<NodeIndex> order(positions.size());
+    std::iota(order.begin(), order.end(), NodeIndex{0});
+    std::ranges::stable_sort(order, {}, [&](NodeIndex node) { return positions[node]; });
+    std::vector<std::string> labels;
+    for (const NodeIndex node : order) {
+        const std::size_t at = positions[node];
+        if (at == unlisted || (!labels.empty() && labels.back() == names[at])) {
+            return unexpected(Error{
+                .what = fmt::format("the network has {}, which is not among the names",
+                                    in_quotes(network.labels[node])),
+                .advice =
+                    "spell each name alike in both, or leave out names: the network has its own",
+                .key = "names"});
+        }
+        labels.push_back(names[at]);
+    }
+    renumber(network, order);
+    network.labels = std::move(labels);
+    return {};
+}
+
 }  // namespace
+
+Result<void> name_nodes(Topology& network, std::vector<std::string> names) {
+    if (names.empty()) return {};
+    const std::vector<std::size_t> positions = positions_of(network.labels, names);
+    if (std::ranges::any_of(positions, [](std::size_t at) { return at != unlisted; }))
+        return match_by_name(network, names, positions);
+    const std::uint32_t nodes = network.graph.node_count();
+    if (names.size() < nodes) {
+        return unexpected(Error{
+            .what = fmt::format("{} for {} participants", counted(names.size(), "name"), nodes),
+            .advice = "write one for each participant",
+            .key = "names"});
+    }
+    names.resize(nodes);
+    network.labels = std::move(names);
+    return {};
+}
 
 Result<std::vector<std::string>> participant_names(const ParticipantNames& names,
                                                    const std::string& folder,

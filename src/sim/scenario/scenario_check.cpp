@@ -94,6 +94,11 @@ void check_currency(Checks& checks, const Scenario& scenario) {
     need_hundredths(scenario.workload.amount_min, "workload.amount_min");
     need_hundredths(scenario.workload.amount_max, "workload.amount_max");
     for (const Action& action : scenario.actions) need_hundredths(action.amount, "action");
+    for (const auto& [who, balance] : scenario.network.balances)
+        need_hundredths(balance, "balances");
+    for (const Round& round : scenario.rounds)
+        for (const ListedPayment& payment : round.payments.value_or(std::vector<ListedPayment>{}))
+            need_hundredths(payment.amount, "round");
 }
 
 void check_signers(Checks& checks, const Scenario& scenario) {
@@ -140,6 +145,10 @@ void check_mining(Checks& checks, const Scenario& scenario) {
                 "they must add up to 1");
     checks.need(scenario.mining.miners.value_or(1) <= scenario.participants, "mining.miners",
                 "more miners than participants", participants_advice(scenario));
+    const std::vector<std::uint32_t>& named = scenario.mining.named_miners;
+    need_participants(checks, scenario, named, "mining.miners");
+    checks.need(std::set(named.begin(), named.end()).size() == named.size(), "mining.miners",
+                "it names a participant twice", "remove one");
 }
 
 /// Checks that a scenario with the model "relay" uses nothing that needs complete participants.
@@ -242,6 +251,23 @@ void check_actions(Checks& checks, const Scenario& scenario) {
     }
 }
 
+void check_rounds(Checks& checks, const Scenario& scenario) {
+    for (std::size_t i = 0; i < scenario.rounds.size(); ++i) {
+        const Round& round = scenario.rounds[i];
+        const std::string name = fmt::format("round[{}]", i);
+        need_participants(checks, scenario, std::array{round.miner.value_or(0)}, name + ".miner");
+        if (!round.payments) continue;
+        for (std::size_t at = 0; at < round.payments->size(); ++at) {
+            const ListedPayment& payment = (*round.payments)[at];
+            const std::string key = fmt::format("{}.payments[{}]", name, at);
+            need_participants(checks, scenario, std::array{payment.payer, payment.payee}, key);
+            checks.need(payment.payer != payment.payee, key, "the payer is the payee",
+                        "choose two participants");
+            checks.need(payment.amount > Amount{}, key, "the amount is 0", "make it more than 0");
+        }
+    }
+}
+
 void check_churn(Checks& checks, const Scenario& scenario) {
     if (scenario.churn.until == Duration{}) return;
     const std::uint64_t expected = churn_faults_expected(scenario);
@@ -339,7 +365,11 @@ void check_money(Checks& checks, const Scenario& scenario) {
     checks.need(mined.has_value(),
                 scenario.network.subsidy ? "network.subsidy" : "network.halving_blocks", too_much,
                 "reduce network.subsidy or network.halving_blocks");
-    const Wide allocated = Wide{scenario.network.allocation.value} * scenario.participants;
+    Wide allocated = Wide{scenario.network.allocation.value} * scenario.participants;
+    for (const auto& [who, balance] : scenario.network.balances) {
+        need_participants(checks, scenario, std::array{who}, "balances");
+        allocated += balance.value;
+    }
     checks.need(
         scenario.model == Model::relay || allocated + mined.value_or(Amount{}).value <= UINT64_MAX,
         "network.allocation", too_much, "reduce it");
@@ -370,11 +400,15 @@ void check_pace(Checks& checks, const Scenario& scenario) {
 
 Result<void> check_topology_settings(const Scenario& scenario) {
     Checks checks{scenario};
-    const std::string& generator = scenario.topology.generator;
-    const std::string& file = scenario.topology.file;
-    checks.need(generator.empty() != file.empty(), "topology",
-                file.empty() ? "no network is given" : "both a generator and a file are given",
+    const TopologySettings& topology = scenario.topology;
+    const bool has_source = !topology.generator.empty() || !topology.file.empty();
+    checks.need(has_source || !topology.neighbours.empty(), "topology", "no network is given",
+                "add a table [neighbours], or set topology.generator or topology.file");
+    checks.need(topology.generator.empty() || topology.file.empty(), "topology",
+                "both a generator and a file are given",
                 "set either topology.generator or topology.file");
+    checks.need(!has_source || topology.neighbours.empty(), "topology",
+                "[neighbours] gives the network already", "remove one of them");
     return checks.outcome();
 }
 
@@ -396,6 +430,7 @@ Result<void> check_scenario(const Scenario& scenario) {
     check_workload(checks, scenario);
     check_faults(checks, scenario);
     check_actions(checks, scenario);
+    check_rounds(checks, scenario);
     check_churn(checks, scenario);
     check_attack(checks, scenario);
     check_further_attackers(checks, scenario);

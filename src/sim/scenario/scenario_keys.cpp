@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "core/ledger/certificate.hpp"
-#include "sim/mining/hash_rate.hpp"
 #include "sim/scenario/key_fields.hpp"
 #include "sim/scenario/scenario_values.hpp"
 #include "sim/scenario/scenario_words.hpp"
@@ -21,95 +20,97 @@ constexpr std::uint64_t buckets_max = 65'536;
 constexpr Duration instant = microseconds(1);
 constexpr Duration an_hour = seconds(3'600);
 
-/// Makes the entry of a key. `field_of` returns a reference to the key's field in a scenario. The
-/// field may have another integer type than the key's kind of value, or be optional.
-template <class T, class FieldOf>
-KeyEntry entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of,
-               std::string_view meaning) {
-    const auto write = writer<Scenario>(kind, field_of);
-    Scenario defaults;
-    std::string default_text = write(defaults);
-    if (default_text.empty()) default_text = "not set";
-    return {path, kind.type, meaning, default_text, reader<Scenario>(kind, field_of), write};
-}
-
-// This is a macro because a lambda cannot take the name of a field.
-#define FIELD(field) ([](Scenario& scenario) -> auto& { return scenario.field; })
-
 std::vector<KeyEntry> run_keys() {
     return {
-        entry("name", text(), FIELD(name), "The name of the scenario in results."),
-        entry("description", text(), FIELD(description), "A sentence about the scenario."),
-        entry("seed", whole_number(0, INT64_MAX), FIELD(seed),
-              "All random numbers of the run follow from this one."),
-        entry("participants", whole_number(2, participant_count_max), FIELD(participants),
-              "How many participants there are; left out with a `topology.file`: as many as that "
-              "has."),
-        entry("names", names_or_file(), FIELD(names),
-              "The names of the participants, or a file with one name a line. There are as many "
-              "participants as names, unless `participants` or a `topology.file` of your own says "
-              "otherwise."),
-        entry("model", models(), FIELD(model),
-              "\"ledger\": full nodes, with keys, payments and a ledger; \"relay\": "
-              "participants that only relay blocks, for networks of any size."),
-        entry("encode_messages", yes_or_no(), FIELD(encode_messages),
-              "Encode and decode every message, as a real network does; changes no result."),
-        entry("checkers", yes_or_no(), FIELD(checkers),
-              "Check the ledger and the state of honest participants from outside, while the run "
-              "goes on and at its end."),
-        entry("virtual_time_max", duration(seconds(1), ten_years), FIELD(virtual_time_max),
-              "A run that takes longer in virtual time fails with \"no_convergence\"."),
-        entry("accept_deviations", deviation_kinds(), FIELD(accept_deviations),
-              "The kinds of deviation that you expect, such as [\"load\"]; they give no warning."),
+        key_entry("name", text(), FIELD(name),
+                  "The name of the scenario in results; left out: that of its file."),
+        key_entry("description", text(), FIELD(description), "A sentence about the scenario."),
+        key_entry("seed", whole_number(0, INT64_MAX), FIELD(seed),
+                  "All random numbers of the run follow from this one."),
+        key_entry(
+            "participants", whole_number(2, participant_count_max), FIELD(participants),
+            "How many participants there are; left out with a `topology.file`: as many as that "
+            "has."),
+        key_entry(
+            "names", names_or_file(), FIELD(names),
+            "The names of the participants, or a file with one name a line. There are as many "
+            "participants as names, unless `participants` or a `topology.file` of your own says "
+            "otherwise."),
+        difficulty_entry(),
+        key_entry(
+            "payments", text(), FIELD(payments_file),
+            "A CSV file with the payments of the rounds, in the columns round, payer, payee and "
+            "amount; its path is relative to the scenario's folder."),
+        key_entry("model", models(), FIELD(model),
+                  "\"ledger\": full nodes, with keys, payments and a ledger; \"relay\": "
+                  "participants that only relay blocks, for networks of any size."),
+        key_entry("encode_messages", yes_or_no(), FIELD(encode_messages),
+                  "Encode and decode every message, as a real network does; changes no result."),
+        key_entry(
+            "checkers", yes_or_no(), FIELD(checkers),
+            "Check the ledger and the state of honest participants from outside, while the run "
+            "goes on and at its end."),
+        key_entry("virtual_time_max", duration(seconds(1), ten_years), FIELD(virtual_time_max),
+                  "A run that takes longer in virtual time fails with \"no_convergence\"."),
+        key_entry(
+            "accept_deviations", deviation_kinds(), FIELD(accept_deviations),
+            "The kinds of deviation that you expect, such as [\"load\"]; they give no warning."),
     };
 }
 
 std::vector<KeyEntry> network_keys() {
     return {
-        entry("network.rules", networks(), FIELD(network.rules),
-              "The built-in network whose rules apply; the keys below change some of them."),
-        entry(
+        key_entry("network.rules", networks(), FIELD(network.rules),
+                  "The built-in network whose rules apply; the keys below change some of them."),
+        key_entry(
             "network.signers", whole_number(0, signers_max), FIELD(network.signers),
             "How many of the first participants sign the blocks, at most 16; 0: blocks are mined."),
-        entry("network.currency", yes_or_no(), FIELD(network.currency),
-              "With signers: use the rules of a club's own money, which has two decimals, no fees, "
-              "and a gate against floods."),
-        entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
-              "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
-              "exact distribution."),
-        entry("network.hashes_per_block", whole_number(1, hashes_max),
-              FIELD(network.hashes_per_block),
-              "Expected number of hashes to find a block; sets the first target."),
-        entry("network.schedule", schedules(), FIELD(network.schedule),
-              "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
-              "take; \"retarget\": it changes after each period, as Bitcoin's does; \"realtime\": "
-              "as \"asert\", but it forgets pauses and eases while no block comes; \"bounded\": as "
-              "\"asert\", but with a floor, and a pause counts little."),
-        entry("network.block_interval_seconds", whole_number(1, 86'400),
-              FIELD(network.block_interval_seconds),
-              "The mean time between blocks. It sets the first target, and a schedule aims at it; "
-              "only with a schedule does `network.hashes_per_block` count beside it."),
-        entry("network.half_life_seconds", whole_number(1, UINT32_MAX),
-              FIELD(network.half_life_seconds),
-              "ASERT doubles the target when blocks are this far behind their plan; left out: the "
-              "time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
-        entry("network.retarget_blocks", whole_number(2, 40'000), FIELD(network.retarget_blocks),
-              "The number of blocks in a period of the schedule \"retarget\"."),
-        entry("network.subsidy", amount(), FIELD(network.subsidy),
-              "The new money in the first block."),
-        entry("network.halving_blocks", whole_number(1, UINT32_MAX), FIELD(network.halving_blocks),
-              "The number of blocks after which the subsidy is halved, again and again."),
-        entry("network.coinbase_maturity", whole_number(0, 1'000'000),
-              FIELD(network.coinbase_maturity),
-              "How many blocks must pass before a miner can spend its reward."),
-        entry("network.block_bytes_max", whole_number(1'000, 32'000'000),
-              FIELD(network.block_bytes_max), "The maximum size of a block."),
-        entry("network.allocation", amount(), FIELD(network.allocation),
-              "How much the genesis block gives to each participant; left out: more if the "
-              "workload needs it."),
-        entry("network.allocation_coins", whole_number(1, 1'000), FIELD(network.allocation_coins),
-              "The number of equal coins in which each participant gets it; left out: more if the "
-              "workload needs them."),
+        key_entry(
+            "network.currency", yes_or_no(), FIELD(network.currency),
+            "With signers: use the rules of a club's own money, which has two decimals, no fees, "
+            "and a gate against floods."),
+        key_entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
+                  "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
+                  "exact distribution."),
+        key_entry("network.hashes_per_block", whole_number(1, hashes_max),
+                  FIELD(network.hashes_per_block),
+                  "Expected number of hashes to find a block; sets the first target."),
+        key_entry(
+            "network.schedule", schedules(), FIELD(network.schedule),
+            "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
+            "take; \"retarget\": it changes after each period, as Bitcoin's does; \"realtime\": "
+            "as \"asert\", but it forgets pauses and eases while no block comes; \"bounded\": as "
+            "\"asert\", but with a floor, and a pause counts little."),
+        key_entry(
+            "network.block_interval_seconds", whole_number(1, 86'400),
+            FIELD(network.block_interval_seconds),
+            "The mean time between blocks. It sets the first target, and a schedule aims at it; "
+            "only with a schedule does `network.hashes_per_block` count beside it."),
+        key_entry(
+            "network.half_life_seconds", whole_number(1, UINT32_MAX),
+            FIELD(network.half_life_seconds),
+            "ASERT doubles the target when blocks are this far behind their plan; left out: the "
+            "time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
+        key_entry("network.retarget_blocks", whole_number(2, 40'000),
+                  FIELD(network.retarget_blocks),
+                  "The number of blocks in a period of the schedule \"retarget\"."),
+        key_entry("network.subsidy", amount(), FIELD(network.subsidy),
+                  "The new money in the first block."),
+        key_entry("network.halving_blocks", whole_number(1, UINT32_MAX),
+                  FIELD(network.halving_blocks),
+                  "The number of blocks after which the subsidy is halved, again and again."),
+        key_entry("network.coinbase_maturity", whole_number(0, 1'000'000),
+                  FIELD(network.coinbase_maturity),
+                  "How many blocks must pass before a miner can spend its reward."),
+        key_entry("network.block_bytes_max", whole_number(1'000, 32'000'000),
+                  FIELD(network.block_bytes_max), "The maximum size of a block."),
+        key_entry("network.allocation", amount(), FIELD(network.allocation),
+                  "How much the genesis block gives to each participant; left out: more if the "
+                  "workload needs it."),
+        key_entry(
+            "network.allocation_coins", whole_number(1, 1'000), FIELD(network.allocation_coins),
+            "The number of equal coins in which each participant gets it; left out: more if the "
+            "workload needs them."),
     };
 }
 
@@ -120,128 +121,120 @@ KeyEntry constant_latency_entry() {
             kind.type,
             "The latency of every link; it sets the next two keys.",
             "not set",
-            [kind](Scenario& scenario, const toml::node& node) -> Result<void> {
+            [kind](Scenario& scenario, const toml::node& node,
+                   const ParticipantLookup&) -> Result<void> {
                 const auto value = kind.read(node);
                 if (!value) return unexpected(value.error());
                 scenario.link.latency_min = scenario.link.latency_max = *value;
                 return {};
             },
-            [](Scenario&) { return std::string{}; }};
+            [](Scenario&, const ParticipantLookup&) { return std::string{}; }};
 }
 
 std::vector<KeyEntry> link_keys() {
     return {
-        entry("topology.generator", text(), FIELD(topology.generator),
-              "A rule that makes the network: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
-        entry("topology.file", text(), FIELD(topology.file),
-              "A file with the network, as an edge list or GraphML; its path is relative to the "
-              "scenario's folder."),
-        entry("topology.latency_attribute", text(), FIELD(topology.latency_attribute),
-              "The attribute of links in that file that is their latency in milliseconds, such as "
-              "\"weight\"; left out: \"latency_ms\" or \"latency\"."),
-        entry("topology.bandwidth_attribute", text(), FIELD(topology.bandwidth_attribute),
-              "The same for their bandwidth in bits a second; left out: \"bandwidth_bps\" or "
-              "\"bandwidth\"."),
-        entry("topology.hash_rate_attribute", text(), FIELD(topology.hash_rate_attribute),
-              "The attribute of nodes in that file that is their hash rate, in any one unit; it "
-              "divides `mining.hash_rate` among them."),
-        entry("topology.largest_part", yes_or_no(), FIELD(topology.largest_part),
-              "If the file's network is not connected, keep its largest part."),
-        entry("topology.regions", text(), FIELD(topology.regions),
-              "A file with regions, their latencies and bandwidths, for the generator "
-              "\"geographic\" and the model \"relay\"."),
-        entry("discovery.on", yes_or_no(), FIELD(discovery.on),
-              "Participants find and choose their peers themselves; the topology only says which "
-              "addresses each knows at first."),
-        entry("discovery.anchors", whole_number(0, anchors_max), FIELD(discovery.anchors),
-              "How many of its oldest peers a participant dials first after a restart."),
+        key_entry(
+            "topology.generator", text(), FIELD(topology.generator),
+            "A rule that makes the network: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
+        key_entry(
+            "topology.file", text(), FIELD(topology.file),
+            "A file with the network, as adjacency lists, an edge list or GraphML; its path is "
+            "relative to the scenario's folder."),
+        key_entry(
+            "topology.latency_attribute", text(), FIELD(topology.latency_attribute),
+            "The attribute of links in that file that is their latency in milliseconds, such as "
+            "\"weight\"; left out: \"latency_ms\" or \"latency\"."),
+        key_entry("topology.bandwidth_attribute", text(), FIELD(topology.bandwidth_attribute),
+                  "The same for their bandwidth in bits a second; left out: \"bandwidth_bps\" or "
+                  "\"bandwidth\"."),
+        key_entry(
+            "topology.hash_rate_attribute", text(), FIELD(topology.hash_rate_attribute),
+            "The attribute of nodes in that file that is their hash rate, in any one unit; it "
+            "divides `mining.hash_rate` among them."),
+        key_entry("topology.largest_part", yes_or_no(), FIELD(topology.largest_part),
+                  "If the file's network is not connected, keep its largest part."),
+        key_entry("topology.regions", text(), FIELD(topology.regions),
+                  "A file with regions, their latencies and bandwidths, for the generator "
+                  "\"geographic\" and the model \"relay\"."),
+        key_entry(
+            "discovery.on", yes_or_no(), FIELD(discovery.on),
+            "Participants find and choose their peers themselves; the topology only says which "
+            "addresses each knows at first."),
+        key_entry("discovery.anchors", whole_number(0, anchors_max), FIELD(discovery.anchors),
+                  "How many of its oldest peers a participant dials first after a restart."),
         constant_latency_entry(),
-        entry("link.latency_min", duration(no_time, an_hour), FIELD(link.latency_min),
-              "The latency of each link is drawn once, uniformly, from this …"),
-        entry("link.latency_max", duration(no_time, an_hour), FIELD(link.latency_max),
-              "… to this."),
-        entry("link.jitter", duration(no_time, an_hour), FIELD(link.jitter),
-              "Each message takes longer by a random time of up to this."),
-        entry("link.bandwidth_bps", whole_number(0, 1'000'000'000'000), FIELD(link.bandwidth_bps),
-              "Bits a second in each direction; messages queue. 0: unlimited."),
-        entry("link.loss", share(), FIELD(link.loss),
-              "Chance that a message is lost and must be sent again."),
-        entry("link.retransmit_after", duration(instant, an_hour), FIELD(link.retransmit_after),
-              "How much each loss delays the message."),
-        entry("link.latency_law", latency_kinds(), FIELD(link.latency_law),
-              "\"fixed\": every message takes the latency of its link; \"pareto\": each draws its "
-              "own from a Pareto distribution around it."),
-        entry("link.shared_upload", yes_or_no(), FIELD(link.shared_upload),
-              "All messages of a participant queue for one upload, which is as fast as the link in "
-              "use; otherwise each link has its own queue."),
-    };
-}
-
-std::vector<KeyEntry> mining_keys() {
-    return {
-        entry("mining.hash_rate", whole_number(1, hash_rate_max), FIELD(mining.hash_rate),
-              "Hashes a second of all participants together."),
-        entry("mining.shares", share_list(participant_count_max), FIELD(mining.shares),
-              "Each participant's share of the hash rate; those without one do not mine; left out: "
-              "as "
-              "`mining.law` says."),
-        entry(
-            "mining.law", hash_rate_law(), FIELD(mining.law),
-            "How the hash rate is distributed without `mining.shares`: \"equal\", \"normal:0.25\" "
-            "(standard deviation as a share of the mean), \"zipf:1\" (exponent)."),
-        entry("mining.miners", whole_number(1, participant_count_max), FIELD(mining.miners),
-              "Only this many participants mine, those with the lowest numbers; left out: all."),
-        entry("mining.switchers", participant_list(), FIELD(mining.switchers),
-              "Miners that stop while the difficulty is high."),
-        entry("mining.switch_off_above", factor(), FIELD(mining.switch_off_above),
-              "They stop when it is above this multiple of the first difficulty …"),
-        entry("mining.switch_on_below", factor(), FIELD(mining.switch_on_below),
-              "… and start again when it is below this one."),
+        key_entry("link.latency_min", duration(no_time, an_hour), FIELD(link.latency_min),
+                  "The latency of each link is drawn once, uniformly, from this …"),
+        key_entry("link.latency_max", duration(no_time, an_hour), FIELD(link.latency_max),
+                  "… to this."),
+        key_entry("link.jitter", duration(no_time, an_hour), FIELD(link.jitter),
+                  "Each message takes longer by a random time of up to this."),
+        key_entry("link.bandwidth_bps", whole_number(0, 1'000'000'000'000),
+                  FIELD(link.bandwidth_bps),
+                  "Bits a second in each direction; messages queue. 0: unlimited."),
+        key_entry("link.loss", share(), FIELD(link.loss),
+                  "Chance that a message is lost and must be sent again."),
+        key_entry("link.retransmit_after", duration(instant, an_hour), FIELD(link.retransmit_after),
+                  "How much each loss delays the message."),
+        key_entry(
+            "link.latency_law", latency_kinds(), FIELD(link.latency_law),
+            "\"fixed\": every message takes the latency of its link; \"pareto\": each draws its "
+            "own from a Pareto distribution around it."),
+        key_entry(
+            "link.shared_upload", yes_or_no(), FIELD(link.shared_upload),
+            "All messages of a participant queue for one upload, which is as fast as the link in "
+            "use; otherwise each link has its own queue."),
     };
 }
 
 std::vector<KeyEntry> relay_keys() {
     constexpr std::uint64_t bytes_max = 1'000'000'000;
     return {
-        entry("relay.block_bytes", whole_number(1, bytes_max), FIELD(relay.block_bytes),
-              "Size of the first block (keys of `relay` count only with the model \"relay\")."),
-        entry("relay.block_bytes_last", whole_number(1, bytes_max), FIELD(relay.block_bytes_last),
-              "Size of the last block; sizes grow evenly in between; left out: all blocks have the "
-              "same size."),
-        entry("relay.block_interval_last", duration(instant, ten_years),
-              FIELD(relay.block_interval_last),
-              "Mean time before the last block; it changes evenly from the first one; left out: "
-              "always the same."),
-        entry(
+        key_entry("relay.block_bytes", whole_number(1, bytes_max), FIELD(relay.block_bytes),
+                  "Size of the first block (keys of `relay` count only with the model \"relay\")."),
+        key_entry(
+            "relay.block_bytes_last", whole_number(1, bytes_max), FIELD(relay.block_bytes_last),
+            "Size of the last block; sizes grow evenly in between; left out: all blocks have the "
+            "same size."),
+        key_entry(
+            "relay.block_interval_last", duration(instant, ten_years),
+            FIELD(relay.block_interval_last),
+            "Mean time before the last block; it changes evenly from the first one; left out: "
+            "always the same."),
+        key_entry(
             "relay.message_time", duration(no_time, an_hour), FIELD(relay.message_time),
             "How long an announcement or a request takes in addition to the latency of the link."),
-        entry("relay.message_bytes", whole_number(0, bytes_max), FIELD(relay.message_bytes),
-              "Size of an announcement or a request, which takes longer over a slow link; 0: takes "
-              "none of the bandwidth."),
-        entry("relay.send_time", duration(no_time, an_hour), FIELD(relay.send_time),
-              "How long a participant needs before it sends a block."),
-        entry("relay.one_at_a_time", yes_or_no(), FIELD(relay.one_at_a_time),
-              "A participant sends the next block only when the previous one has arrived; "
-              "otherwise as soon as that has been sent."),
-        entry("relay.push", relay_pushes(), FIELD(relay.push),
-              "Who sends a new tip to its peers unasked, in place of an announcement: nobody, its "
-              "miner, or all."),
-        entry("relay.compact_share", share(), FIELD(relay.compact_share),
-              "Share of participants that send and accept compact blocks."),
-        entry("relay.compact_bytes", whole_number(1, bytes_max), FIELD(relay.compact_bytes),
-              "Size of a compact block."),
-        entry("relay.churning_share", share(), FIELD(relay.churning_share),
-              "Share of participants that leave and come back, and so lack more payments."),
-        entry("relay.failure_staying", share(), FIELD(relay.failure_staying),
-              "Chance that a participant that never leaves lacks payments of a compact block, and "
-              "must ask for them."),
-        entry("relay.failure_churning", share(), FIELD(relay.failure_churning),
-              "The same for a participant that leaves and comes back."),
-        entry(
+        key_entry(
+            "relay.message_bytes", whole_number(0, bytes_max), FIELD(relay.message_bytes),
+            "Size of an announcement or a request, which takes longer over a slow link; 0: takes "
+            "none of the bandwidth."),
+        key_entry("relay.send_time", duration(no_time, an_hour), FIELD(relay.send_time),
+                  "How long a participant needs before it sends a block."),
+        key_entry("relay.one_at_a_time", yes_or_no(), FIELD(relay.one_at_a_time),
+                  "A participant sends the next block only when the previous one has arrived; "
+                  "otherwise as soon as that has been sent."),
+        key_entry(
+            "relay.push", relay_pushes(), FIELD(relay.push),
+            "Who sends a new tip to its peers unasked, in place of an announcement: nobody, its "
+            "miner, or all."),
+        key_entry("relay.compact_share", share(), FIELD(relay.compact_share),
+                  "Share of participants that send and accept compact blocks."),
+        key_entry("relay.compact_bytes", whole_number(1, bytes_max), FIELD(relay.compact_bytes),
+                  "Size of a compact block."),
+        key_entry("relay.churning_share", share(), FIELD(relay.churning_share),
+                  "Share of participants that leave and come back, and so lack more payments."),
+        key_entry(
+            "relay.failure_staying", share(), FIELD(relay.failure_staying),
+            "Chance that a participant that never leaves lacks payments of a compact block, and "
+            "must ask for them."),
+        key_entry("relay.failure_churning", share(), FIELD(relay.failure_churning),
+                  "The same for a participant that leaves and comes back."),
+        key_entry(
             "relay.missing_staying", share_list(quantiles_max), FIELD(relay.missing_staying),
             "What share of the block is then missing: evenly spaced quantiles in ascending order."),
-        entry("relay.missing_churning", share_list(quantiles_max), FIELD(relay.missing_churning),
-              "The same for a participant that leaves and comes back."),
+        key_entry("relay.missing_churning", share_list(quantiles_max),
+                  FIELD(relay.missing_churning),
+                  "The same for a participant that leaves and comes back."),
     };
 }
 
@@ -249,179 +242,195 @@ std::vector<KeyEntry> workload_keys() {
     const auto kinds =
         one_of<WorkloadKind>({{"rounds", WorkloadKind::rounds}, {"stream", WorkloadKind::stream}});
     return {
-        entry("workload.kind", kinds, FIELD(workload.kind),
-              "\"rounds\": participants pay, then mine, in turn; \"stream\": they do both all the "
-              "time."),
-        entry("workload.rounds", whole_number(1, 1'000'000), FIELD(workload.rounds),
-              "Number of rounds (kind \"rounds\")."),
-        entry("workload.payments_per_round", whole_number(0, payments_max),
-              FIELD(workload.payments_per_round),
-              "Number of payments made at the start of each round."),
-        entry("workload.spread_time", duration(no_time, an_hour), FIELD(workload.spread_time),
-              "How long payments spread in a round before mining begins."),
-        entry("workload.payments_per_1000_seconds", whole_number(0, payments_max),
-              FIELD(workload.payments_per_1000_seconds),
-              "Mean number of payments in 1,000 seconds, at random moments (kind \"stream\")."),
-        entry("workload.payments_max", whole_number(0, payments_max), FIELD(workload.payments_max),
-              "Total number of payments after which no more are made; 0: no limit."),
-        entry("workload.blocks", whole_number(0, 10'000'000), FIELD(workload.blocks),
-              "Length of the main chain at which the run ends; 0: no limit (kind \"stream\")."),
-        entry("workload.duration", duration(no_time, ten_years), FIELD(workload.duration),
-              "Virtual time after which the run ends; 0: no limit (kind \"stream\")."),
-        entry("workload.duration_min", duration(no_time, ten_years), FIELD(workload.duration_min),
-              "Virtual time before which `workload.blocks` does not end the run."),
-        entry("workload.hops_max", whole_number(0, participant_count_max), FIELD(workload.hops_max),
-              "Maximum distance between payer and payee, in links; 0: no limit."),
-        entry("workload.amount_min", amount(), FIELD(workload.amount_min),
-              "Amounts are drawn uniformly from this …"),
-        entry("workload.amount_max", amount(), FIELD(workload.amount_max), "… to this."),
-        entry("workload.fee_min", amount(), FIELD(workload.fee_min),
-              "Fees are drawn uniformly from this …"),
-        entry("workload.fee_max", amount(), FIELD(workload.fee_max), "… to this."),
+        key_entry(
+            "workload.kind", kinds, FIELD(workload.kind),
+            "\"rounds\": participants pay, then mine, in turn; \"stream\": they do both all the "
+            "time."),
+        key_entry(
+            "workload.rounds", whole_number(0, rounds_max), FIELD(workload.rounds),
+            "Number of rounds (kind \"rounds\"); left out with `[[round]]` tables or `payments`: "
+            "as many as they have."),
+        key_entry("workload.payments_per_round", whole_number(0, payments_max),
+                  FIELD(workload.payments_per_round),
+                  "Number of payments made at the start of each round."),
+        key_entry("workload.spread_time", duration(no_time, an_hour), FIELD(workload.spread_time),
+                  "How long payments spread in a round before mining begins."),
+        key_entry("workload.payments_per_1000_seconds", whole_number(0, payments_max),
+                  FIELD(workload.payments_per_1000_seconds),
+                  "Mean number of payments in 1,000 seconds, at random moments (kind \"stream\")."),
+        key_entry("workload.payments_max", whole_number(0, payments_max),
+                  FIELD(workload.payments_max),
+                  "Total number of payments after which no more are made; 0: no limit."),
+        key_entry("workload.blocks", whole_number(0, 10'000'000), FIELD(workload.blocks),
+                  "Length of the main chain at which the run ends; 0: no limit (kind \"stream\")."),
+        key_entry("workload.duration", duration(no_time, ten_years), FIELD(workload.duration),
+                  "Virtual time after which the run ends; 0: no limit (kind \"stream\")."),
+        key_entry("workload.duration_min", duration(no_time, ten_years),
+                  FIELD(workload.duration_min),
+                  "Virtual time before which `workload.blocks` does not end the run."),
+        key_entry("workload.hops_max", whole_number(0, participant_count_max),
+                  FIELD(workload.hops_max),
+                  "Maximum distance between payer and payee, in links; 0: no limit."),
+        key_entry("workload.amount_min", amount(), FIELD(workload.amount_min),
+                  "Amounts are drawn uniformly from this …"),
+        key_entry("workload.amount_max", amount(), FIELD(workload.amount_max), "… to this."),
+        key_entry("workload.fee_min", amount(), FIELD(workload.fee_min),
+                  "Fees are drawn uniformly from this …"),
+        key_entry("workload.fee_max", amount(), FIELD(workload.fee_max), "… to this."),
     };
 }
 
 std::vector<KeyEntry> participant_keys() {
     return {
-        entry("participant.announce_interval", duration(no_time, an_hour),
-              FIELD(participant.announce_interval),
-              "Mean time for which payments are collected before they are announced to a peer."),
-        entry("participant.request_timeout", duration(instant, an_hour),
-              FIELD(participant.request_timeout),
-              "How long a participant waits for a requested block or payment before it asks "
-              "another peer."),
-        entry("participant.round_timeout", duration(milliseconds(10), an_hour),
-              FIELD(participant.round_timeout),
-              "How long a signer waits in the first round of a height before she asks for the next "
-              "proposer; each further round takes that much longer."),
-        entry("participant.ping_interval", duration(no_time, ten_years),
-              FIELD(participant.ping_interval),
-              "How often a participant checks that a peer is still there; 0: never."),
-        entry("participant.template_interval", duration(instant, an_hour),
-              FIELD(participant.template_interval),
-              "Maximum age of the block being mined; then it is updated with new payments."),
-        entry("participant.mempool_bytes_max", whole_number(10'000, 10'000'000'000),
-              FIELD(participant.mempool.bytes_max),
-              "Maximum size of the mempool of unconfirmed payments."),
-        entry("participant.fee_per_kilobyte_min", amount(),
-              FIELD(participant.mempool.fee_per_kilobyte_min),
-              "The lowest fee rate with which payments are relayed and mined."),
-        entry("participant.fee_floor_interval", duration(no_time, ten_years),
-              FIELD(participant.fee_floor_interval),
-              "Mean time until peers are told that the lowest accepted fee rate has changed; 0: "
-              "never."),
-        entry("participant.block_relay", block_relays(), FIELD(participant.block_relay),
-              "\"headers\": announce new blocks by their headers, and send them whole; "
-              "\"compact\": send the short ids of their payments."),
-        entry("participant.outbound_slots", whole_number(0, slots_max),
-              FIELD(participant.outbound_slots),
-              "How many others a participant dials (this key and the six after "
-              "`participant.inbound_slots` count only with discovery)."),
-        entry("participant.inbound_slots", whole_number(1, slots_max),
-              FIELD(participant.inbound_slots),
-              "Maximum number of inbound connections; when it is exceeded, the least useful peer "
-              "is evicted."),
-        entry("participant.feeler_interval", duration(no_time, ten_years),
-              FIELD(participant.feeler_interval),
-              "Mean time between dials that only test an address; 0: none."),
-        entry("participant.new_buckets", whole_number(1, buckets_max),
-              FIELD(participant.address_book.new_buckets),
-              "Number of buckets in the address book for addresses heard from others."),
-        entry("participant.tried_buckets", whole_number(1, buckets_max),
-              FIELD(participant.address_book.tried_buckets),
-              "Number of buckets for addresses that have answered."),
-        entry("participant.bucket_places", whole_number(1, 1'024),
-              FIELD(participant.address_book.bucket_places), "Number of addresses in a bucket."),
-        entry("participant.new_buckets_per_source_group", whole_number(1, buckets_max),
-              FIELD(participant.address_book.new_buckets_per_source_group),
-              "Number of new buckets that addresses heard from one network group can reach."),
-        entry("participant.tried_buckets_per_group", whole_number(1, buckets_max),
-              FIELD(participant.address_book.tried_buckets_per_group),
-              "Number of tried buckets that addresses of one network group can reach."),
+        key_entry(
+            "participant.announce_interval", duration(no_time, an_hour),
+            FIELD(participant.announce_interval),
+            "Mean time for which payments are collected before they are announced to a peer."),
+        key_entry("participant.request_timeout", duration(instant, an_hour),
+                  FIELD(participant.request_timeout),
+                  "How long a participant waits for a requested block or payment before it asks "
+                  "another peer."),
+        key_entry(
+            "participant.round_timeout", duration(milliseconds(10), an_hour),
+            FIELD(participant.round_timeout),
+            "How long a signer waits in the first round of a height before she asks for the next "
+            "proposer; each further round takes that much longer."),
+        key_entry("participant.ping_interval", duration(no_time, ten_years),
+                  FIELD(participant.ping_interval),
+                  "How often a participant checks that a peer is still there; 0: never."),
+        key_entry("participant.template_interval", duration(instant, an_hour),
+                  FIELD(participant.template_interval),
+                  "Maximum age of the block being mined; then it is updated with new payments."),
+        key_entry("participant.mempool_bytes_max", whole_number(10'000, 10'000'000'000),
+                  FIELD(participant.mempool.bytes_max),
+                  "Maximum size of the mempool of unconfirmed payments."),
+        key_entry("participant.fee_per_kilobyte_min", amount(),
+                  FIELD(participant.mempool.fee_per_kilobyte_min),
+                  "The lowest fee rate with which payments are relayed and mined."),
+        key_entry(
+            "participant.fee_floor_interval", duration(no_time, ten_years),
+            FIELD(participant.fee_floor_interval),
+            "Mean time until peers are told that the lowest accepted fee rate has changed; 0: "
+            "never."),
+        key_entry("participant.block_relay", block_relays(), FIELD(participant.block_relay),
+                  "\"headers\": announce new blocks by their headers, and send them whole; "
+                  "\"compact\": send the short ids of their payments."),
+        key_entry("participant.outbound_slots", whole_number(0, slots_max),
+                  FIELD(participant.outbound_slots),
+                  "How many others a participant dials (this key and the six after "
+                  "`participant.inbound_slots` count only with discovery)."),
+        key_entry(
+            "participant.inbound_slots", whole_number(1, slots_max),
+            FIELD(participant.inbound_slots),
+            "Maximum number of inbound connections; when it is exceeded, the least useful peer "
+            "is evicted."),
+        key_entry("participant.feeler_interval", duration(no_time, ten_years),
+                  FIELD(participant.feeler_interval),
+                  "Mean time between dials that only test an address; 0: none."),
+        key_entry("participant.new_buckets", whole_number(1, buckets_max),
+                  FIELD(participant.address_book.new_buckets),
+                  "Number of buckets in the address book for addresses heard from others."),
+        key_entry("participant.tried_buckets", whole_number(1, buckets_max),
+                  FIELD(participant.address_book.tried_buckets),
+                  "Number of buckets for addresses that have answered."),
+        key_entry("participant.bucket_places", whole_number(1, 1'024),
+                  FIELD(participant.address_book.bucket_places),
+                  "Number of addresses in a bucket."),
+        key_entry("participant.new_buckets_per_source_group", whole_number(1, buckets_max),
+                  FIELD(participant.address_book.new_buckets_per_source_group),
+                  "Number of new buckets that addresses heard from one network group can reach."),
+        key_entry("participant.tried_buckets_per_group", whole_number(1, buckets_max),
+                  FIELD(participant.address_book.tried_buckets_per_group),
+                  "Number of tried buckets that addresses of one network group can reach."),
     };
 }
 
 std::vector<KeyEntry> cost_keys() {
     return {
-        entry("cost.per_signature", duration(no_time, an_hour), FIELD(cost.per_signature),
-              "Virtual time to verify a signature."),
-        entry("cost.per_kilobyte", duration(no_time, an_hour), FIELD(cost.per_kilobyte),
-              "Virtual time to read and check 1,000 bytes."),
-        entry("cost.disk_sync_min", duration(no_time, an_hour), FIELD(cost.disk_sync_min),
-              "Virtual time to write a block to the disk, drawn uniformly from this …"),
-        entry("cost.disk_sync_max", duration(no_time, an_hour), FIELD(cost.disk_sync_max),
-              "… to this."),
+        key_entry("cost.per_signature", duration(no_time, an_hour), FIELD(cost.per_signature),
+                  "Virtual time to verify a signature."),
+        key_entry("cost.per_kilobyte", duration(no_time, an_hour), FIELD(cost.per_kilobyte),
+                  "Virtual time to read and check 1,000 bytes."),
+        key_entry("cost.disk_sync_min", duration(no_time, an_hour), FIELD(cost.disk_sync_min),
+                  "Virtual time to write a block to the disk, drawn uniformly from this …"),
+        key_entry("cost.disk_sync_max", duration(no_time, an_hour), FIELD(cost.disk_sync_max),
+                  "… to this."),
     };
 }
 
 std::vector<KeyEntry> finality_keys() {
     return {
-        entry("finality.confirmations", whole_number(1, 1'000), FIELD(finality.confirmations),
-              "A mined payment is final with this many confirmations; its own block is the first. "
-              "If you give only one of this and `attack.confirmations`, both have that value."),
-        entry("finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
-              "A shorter time in which payments wait and none is confirmed is no stall; left out: "
-              "10 s with signers, otherwise the time of ten blocks."),
+        key_entry(
+            "finality.confirmations", whole_number(1, 1'000), FIELD(finality.confirmations),
+            "A mined payment is final with this many confirmations; its own block is the first. "
+            "If you give only one of this and `attack.confirmations`, both have that value."),
+        key_entry(
+            "finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
+            "A shorter time in which payments wait and none is confirmed is no stall; left out: "
+            "10 s with signers, otherwise the time of ten blocks."),
     };
 }
 
 std::vector<KeyEntry> fault_keys() {
     return {
-        entry("chaos.until", duration(no_time, ten_years), FIELD(chaos.until),
-              "Random faults happen until this moment, then all are repaired; 0: none."),
-        entry("chaos.mean_gap", duration(instant, ten_years), FIELD(chaos.mean_gap),
-              "Mean time between random faults."),
-        entry("chaos.partitions", yes_or_no(), FIELD(chaos.partitions),
-              "Whether the network may be partitioned."),
-        entry("chaos.crashes", yes_or_no(), FIELD(chaos.crashes),
-              "Whether participants may crash."),
-        entry("chaos.link_cuts", yes_or_no(), FIELD(chaos.link_cuts),
-              "Whether single links may be cut."),
-        entry("chaos.clock_skew", yes_or_no(), FIELD(chaos.clock_skew),
-              "Whether clocks may be wrong."),
-        entry("churn.until", duration(no_time, ten_years), FIELD(churn.until),
-              "Participants leave and come back until this moment, then all come back; 0: none "
-              "leaves."),
-        entry("churn.share", share(), FIELD(churn.share),
-              "Chance that a participant leaves and comes back at all; an attacker never does."),
-        entry("churn.online_mean", duration(instant, ten_years), FIELD(churn.online_mean),
-              "How long a participant stays: the mean of an exponential distribution."),
-        entry("churn.offline_mean", duration(instant, ten_years), FIELD(churn.offline_mean),
-              "How long a participant is away: the mean of an exponential distribution."),
+        key_entry("chaos.until", duration(no_time, ten_years), FIELD(chaos.until),
+                  "Random faults happen until this moment, then all are repaired; 0: none."),
+        key_entry("chaos.mean_gap", duration(instant, ten_years), FIELD(chaos.mean_gap),
+                  "Mean time between random faults."),
+        key_entry("chaos.partitions", yes_or_no(), FIELD(chaos.partitions),
+                  "Whether the network may be partitioned."),
+        key_entry("chaos.crashes", yes_or_no(), FIELD(chaos.crashes),
+                  "Whether participants may crash."),
+        key_entry("chaos.link_cuts", yes_or_no(), FIELD(chaos.link_cuts),
+                  "Whether single links may be cut."),
+        key_entry("chaos.clock_skew", yes_or_no(), FIELD(chaos.clock_skew),
+                  "Whether clocks may be wrong."),
+        key_entry("churn.until", duration(no_time, ten_years), FIELD(churn.until),
+                  "Participants leave and come back until this moment, then all come back; 0: none "
+                  "leaves."),
+        key_entry(
+            "churn.share", share(), FIELD(churn.share),
+            "Chance that a participant leaves and comes back at all; an attacker never does."),
+        key_entry("churn.online_mean", duration(instant, ten_years), FIELD(churn.online_mean),
+                  "How long a participant stays: the mean of an exponential distribution."),
+        key_entry("churn.offline_mean", duration(instant, ten_years), FIELD(churn.offline_mean),
+                  "How long a participant is away: the mean of an exponential distribution."),
     };
 }
 
 std::vector<KeyEntry> attack_keys() {
     return {
-        entry("attack.kind", attacks(), FIELD(attack.kind), "The attack."),
-        entry("attack.attacker", whole_number(0, participant_count_max), FIELD(attack.attacker),
-              "The number of the attacker."),
-        entry("attack.victim", whole_number(0, participant_count_max), FIELD(attack.victim),
-              "The number of the victim; left out: the participant farthest from the attacker, or "
-              "for \"censor\" the honest one with the highest number."),
-        entry("attack.hash_share", share(), FIELD(attack.hash_share),
-              "The attacker's share of the hash rate; left out: a value that suits the attack."),
-        entry("attack.gamma", share(), FIELD(attack.gamma),
-              "The share of the others' hash rate that mines on the attacker's block in a tie "
-              "(selfish mining and its variants); left out: as the links have it."),
-        entry(
+        key_entry("attack.kind", attacks(), FIELD(attack.kind), "The attack."),
+        key_entry("attack.attacker", participant(), FIELD(attack.attacker), "The attacker."),
+        key_entry("attack.victim", participant(), FIELD(attack.victim),
+                  "The victim; left out: the participant farthest from the attacker, or "
+                  "for \"censor\" the honest one with the highest number."),
+        key_entry(
+            "attack.hash_share", share(), FIELD(attack.hash_share),
+            "The attacker's share of the hash rate; left out: a value that suits the attack."),
+        key_entry("attack.gamma", share(), FIELD(attack.gamma),
+                  "The share of the others' hash rate that mines on the attacker's block in a tie "
+                  "(selfish mining and its variants); left out: as the links have it."),
+        key_entry(
             "attack.trail", whole_number(0, 100), FIELD(attack.trail),
             "How many blocks the attacker may be behind before it gives up its branch (selfish "
             "mining and its stubborn variants); left out: 1 for \"trail-stubborn\", otherwise 0."),
-        entry("attack.branch_max", whole_number(1, 1'000'000), FIELD(attack.branch_max),
-              "A selfish miner of any variant publishes its whole branch when that leads and has "
-              "this many blocks; left out: no limit."),
-        entry("attack.connections", share(), FIELD(attack.connections),
-              "To which share of the other participants the attacker is linked; left out: as the "
-              "network has it."),
-        entry(
+        key_entry(
+            "attack.branch_max", whole_number(1, 1'000'000), FIELD(attack.branch_max),
+            "A selfish miner of any variant publishes its whole branch when that leads and has "
+            "this many blocks; left out: no limit."),
+        key_entry(
+            "attack.connections", share(), FIELD(attack.connections),
+            "To which share of the other participants the attacker is linked; left out: as the "
+            "network has it."),
+        key_entry(
             "attack.confirmations", whole_number(1, 100), FIELD(attack.confirmations),
             "How many confirmations the victim waits for (kinds \"majority\" and \"partition\")."),
-        entry("attack.groups", whole_number(1, 10'000), FIELD(attack.groups),
-              "In how many network groups the attacker has addresses (kind \"eclipse\")."),
-        entry("attack.signers", whole_number(0, signers_max), FIELD(attack.signers),
-              "How many signers are dishonest: the attacker and those that follow it (kinds "
-              "\"double-sign\" and \"censor\")."),
+        key_entry("attack.groups", whole_number(1, 10'000), FIELD(attack.groups),
+                  "In how many network groups the attacker has addresses (kind \"eclipse\")."),
+        key_entry("attack.signers", whole_number(0, signers_max), FIELD(attack.signers),
+                  "How many signers are dishonest: the attacker and those that follow it (kinds "
+                  "\"double-sign\" and \"censor\")."),
     };
 }
 

@@ -9,8 +9,18 @@
 
 #include "core/base/result.hpp"
 #include "sim/scenario.hpp"
+#include "sim/scenario/exercise/participant_lookup.hpp"
 
 namespace bezant::sim {
+
+/// Stores the value of a key, or returns what to write instead. An error may have the line of the
+/// wrong part of the value.
+template <class Whole>
+using KeyReader = std::function<Result<void>(Whole&, const toml::node&, const ParticipantLookup&)>;
+
+/// Returns the value of a key as TOML, or an empty text if it is not set. Changes nothing.
+template <class Whole>
+using KeyWriter = std::function<std::string(Whole&, const ParticipantLookup&)>;
 
 /// A key of a scenario: its description, and how its value is read and written.
 struct KeyEntry {
@@ -18,14 +28,16 @@ struct KeyEntry {
     std::string type;
     std::string_view meaning;
     std::string default_text;
-    /// Stores the value, or returns what to write instead.
-    std::function<Result<void>(Scenario&, const toml::node&)> read;
-    /// Returns the value as TOML, or an empty text if it is not set. Does not change the scenario.
-    std::function<std::string(Scenario&)> write;
+    KeyReader<Scenario> read;
+    KeyWriter<Scenario> write;
 };
 
 /// Returns all keys except those of tables, in the order of the documentation.
 [[nodiscard]] const std::vector<KeyEntry>& key_entries();
+
+/// Returns the tables whose keys the user chooses: [neighbours], [balances] and [files]. Reading
+/// adds to such a table, and writing gives its lines.
+[[nodiscard]] const std::vector<KeyEntry>& section_entries();
 
 /// A key of a table that a scenario may have many of. `T` is what one table describes.
 template <class T>
@@ -33,10 +45,13 @@ struct TableKeyEntry {
     std::string_view path;
     std::string type;
     std::string_view meaning;
-    std::function<Result<void>(T&, const toml::node&)> read;
-    std::function<std::string(T&)> write;
+    KeyReader<T> read;
+    KeyWriter<T> write;
     bool is_needed = false;  ///< every table must have it
 };
+/// Returns all keys of a [[round]] table.
+[[nodiscard]] const std::vector<TableKeyEntry<Round>>& round_key_entries();
+
 /// Returns all keys of a [[fault]] table.
 [[nodiscard]] const std::vector<TableKeyEntry<Fault>>& fault_key_entries();
 /// Returns all keys of an [[action]] table.
@@ -48,6 +63,7 @@ struct TableKeyEntry {
 
 /// Calls visit(name, entries, items) for each kind of table.
 void for_each_table(Scenario& scenario, const auto& visit) {
+    visit("round", round_key_entries(), scenario.rounds);
     visit("fault", fault_key_entries(), scenario.faults);
     visit("action", action_key_entries(), scenario.actions);
     visit("hash_rate", hash_rate_key_entries(), scenario.hash_rate_changes);

@@ -10,10 +10,14 @@
 #include <vector>
 
 #include "core/base/suggestion.hpp"
+#include "core/text/table.hpp"
 #include "core/text/toml_reader.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/command_settings.hpp"
 #include "sim/scenario/doubts.hpp"
+#include "sim/scenario/exercise/difficulty.hpp"
+#include "sim/scenario/exercise/payment_table.hpp"
 #include "sim/scenario/inherited_limits.hpp"
 #include "sim/scenario/inherited_values.hpp"
 #include "sim/scenario/network_source.hpp"
@@ -21,14 +25,11 @@
 #include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
-#include "sim/topology/topology_spec.hpp"
 #include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
 namespace {
-
-constexpr std::string_view stand_in_topology = "barabasi-albert:2";
 
 bool is_scenario(const BuiltInFile& file) {
     return file.name.ends_with(".toml") && file.text.contains("[workload]");
@@ -78,53 +79,6 @@ Result<Source> read_source(const std::string& name, const FileReader& files) {
     return unexpected(input_error(text.error().what, "name a scenario: a TOML file"));
 }
 
-/// A key of the scenario that the command line sets.
-struct Setting {
-    std::string key;
-    std::string value;
-    std::string written;  ///< how the user wrote it, for errors: "--seed 7"
-};
-using Settings = std::vector<Setting>;
-
-/// All keys that the command line sets. Later ones override earlier ones.
-Result<Settings> settings_of(const ScenarioChoice& choice, const std::string& named_attack = {}) {
-    Settings settings;
-    const auto flag = [&](std::string_view name, std::string_view key, const auto& value) {
-        if (value)
-            settings.push_back({std::string{key}, *value, fmt::format("--{} {}", name, *value)});
-    };
-    flag("seed", "seed", choice.seed);
-    flag("participants", "participants", choice.participants);
-    flag("rounds", "workload.rounds", choice.rounds);
-    flag("pow", "network.proof_of_work", choice.proof_of_work);
-    flag("attack", "attack.kind", choice.attack);
-    if (!choice.attack && !named_attack.empty())
-        settings.push_back({"attack.kind", named_attack, named_attack});
-    for (const std::string& setting : choice.settings) {
-        const std::size_t sign = setting.find('=');
-        if (sign == std::string::npos) {
-            return unexpected(input_error(fmt::format("--set {}: this is not KEY=VALUE", setting),
-                                          "write for example --set link.loss=0.01"));
-        }
-        settings.push_back({setting.substr(0, sign), setting.substr(sign + 1), "--set " + setting});
-    }
-    return settings;
-}
-
-Result<void> set_keys(Scenario& scenario, const Settings& settings) {
-    for (const Setting& setting : settings) {
-        const auto done = set_scenario_key(scenario, setting.key, setting.value, setting.written);
-        if (!done) return unexpected(done.error());
-    }
-    return {};
-}
-
-/// Returns the flag that sets a key, or null.
-const Setting* flag_of(std::string_view key, const Settings& settings) {
-    const auto set = std::ranges::find(settings.rbegin(), settings.rend(), key, &Setting::key);
-    return set == settings.rend() ? nullptr : &*set;
-}
-
 /// Returns the flag or the line of the file that sets a key.
 std::string location_of_key(std::string_view key, const Source& source, const Settings& settings) {
     if (const Setting* flag = flag_of(key, settings)) return flag->written;
@@ -164,49 +118,12 @@ void note_idle_topology(LoadedScenario& loaded, const std::string& value) {
     if (!reason.empty()) loaded.idle.push_back({"--topology " + value, {key, reason}});
 }
 
-/// Lets a flag that sets the generator or the file of the network replace the scenario's other one.
-void replace_other_network(TopologySettings& topology, const Settings& settings) {
-    const bool sets_generator = flag_of("topology.generator", settings) != nullptr;
-    const bool sets_file = flag_of("topology.file", settings) != nullptr;
-    if (sets_generator && !sets_file && !topology.generator.empty()) topology.file.clear();
-    if (sets_file && !sets_generator && !topology.file.empty()) topology.generator.clear();
-}
-
 /// Raises the allocation of a built-in scenario to what its workload needs, unless a flag sets it
 /// or its number of coins is fixed.
 void raise_allocation(Scenario& scenario, const Settings& settings) {
     if (scenario.model == Model::ledger && flag_of("network.allocation", settings) == nullptr &&
         !is_key_set(scenario, "network.allocation_coins"))
         scenario.network.allocation = allocation_for_workload(scenario);
-}
-
-/// Takes the network of the flag --topology, if there is one. If only the number of participants
-/// was changed and the scenario's network is a file, a generated network replaces it, with a
-/// remark.
-void choose_topology(Scenario& scenario, const ScenarioChoice& choice, bool changes_number,
-                     std::vector<std::string>& remarks) {
-    if (choice.topology) {
-        const bool is_generator = !choice.topology->empty() && names_generator(*choice.topology);
-        scenario.topology.generator = is_generator ? *choice.topology : "";
-        scenario.topology.file = is_generator ? "" : *choice.topology;
-    } else if (changes_number && !scenario.topology.file.empty()) {
-        scenario.topology.generator = scenario.participants > 2 ? stand_in_topology : "line";
-        remarks.push_back(fmt::format(
-            "the scenario's network file, {}, is made for another number of "
-            "participants; using {} for {}",
-            scenario.topology.file, scenario.topology.generator, scenario.participants));
-        scenario.topology.file.clear();
-    }
-}
-
-/// Whether the network says how many participants there are: where a flag or a sweep chooses a
-/// network file, unless one also sets their number; otherwise where nothing sets it.
-bool follows_network(const Scenario& scenario, const ScenarioChoice& choice,
-                     const Settings& settings) {
-    if (flag_of("participants", settings) != nullptr) return false;
-    const auto& given = scenario.keys_given;
-    return choice.topology || flag_of("topology.file", settings) != nullptr ||
-           std::ranges::find(given, "participants") == given.end();
 }
 
 /// Takes the number of participants from the network, if that decides it. The attacker of a
@@ -254,7 +171,8 @@ Result<bool> take_names(LoadedScenario& loaded, const Source& source, const Sett
     auto read = participant_names(scenario.names, is_by_flag ? "" : source.folder, source.files);
     if (!read) return unexpected(read.error());
     names = *std::move(read);
-    const bool has_own_network = !source.is_built_in && !scenario.topology.file.empty();
+    const bool has_own_network = !scenario.topology.neighbours.empty() ||
+                                 (!source.is_built_in && !scenario.topology.file.empty());
     const bool has_number =
         flag_of("participants", settings) != nullptr ||
         (!is_by_flag &&
@@ -266,13 +184,18 @@ Result<bool> take_names(LoadedScenario& loaded, const Source& source, const Sett
 }
 
 /// Doubts a file that has no names, or more than the network has participants.
-void doubt_names(LoadedScenario& loaded, std::size_t count, const ScenarioChoice& choice) {
+void doubt_names(LoadedScenario& loaded, std::span<const std::string> names,
+                 const ScenarioChoice& choice) {
+    const std::size_t count = names.size();
     const std::string& file = loaded.scenario.names.file;
     if (file.empty()) return;
     if (count == 0) loaded.doubts.push_back(fmt::format("{} has no names", file));
     if (count <= loaded.scenario.participants || choice.participants) return;
-    loaded.doubts.push_back(fmt::format("{} has {} names, and only the first {} take part", file,
-                                        count, loaded.scenario.participants));
+    const bool are_first =
+        std::ranges::equal(names.first(loaded.scenario.participants), loaded.topology.labels);
+    loaded.doubts.push_back(fmt::format("{} has {} names, and only {}{} take part", file, count,
+                                        are_first ? "the first " : "",
+                                        loaded.scenario.participants));
 }
 
 /// Doubts a flag such as --seed and a --set that give one key two values.
@@ -293,25 +216,32 @@ void doubt_overridden_flags(LoadedScenario& loaded, const ScenarioChoice& choice
     }
 }
 
-/// Gives the participants their names.
-Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
-    if (names.empty()) return {};
-    if (names.size() < loaded.scenario.participants) {
-        return unexpected(
-            Error{.what = fmt::format("{} for {} participants", counted(names.size(), "name"),
-                                      loaded.scenario.participants),
-                  .advice = "write one for each participant",
-                  .key = "names"});
-    }
-    names.resize(loaded.scenario.participants);
-    loaded.topology.labels = std::move(names);
+/// Moves the payments of the scenario's table into its rounds.
+Result<void> take_payments(LoadedScenario& loaded, const FileReader& files,
+                           const std::string& folder, const ParticipantLookup& names,
+                           Sha256& texts) {
+    const std::string path = path_from(folder, std::exchange(loaded.scenario.payments_file, {}));
+    std::erase(loaded.scenario.keys_given, "payments");
+    const auto bytes = files(path, table_bytes_max);
+    if (!bytes) return unexpected(file_problem(bytes.error(), "name a CSV file of payments"));
+    texts.update(*bytes);
+    auto remarks = add_payments(loaded.scenario.rounds, path,
+                                std::string{bytes->begin(), bytes->end()}, names);
+    if (!remarks) return unexpected(remarks.error());
+    std::ranges::move(*remarks, std::back_inserter(loaded.remarks));
     return {};
+}
+
+/// Returns the name of a file without its folder and its ending.
+std::string stem_of(const std::string& path) {
+    const std::string name = path.substr(folder_part(path).size());
+    return name.substr(0, name.find('.', 1));
 }
 
 /// Drops the description if flags changed what it describes.
 void drop_wrong_description(Scenario& scenario, const ScenarioChoice& choice) {
-    const bool is_changed =
-        choice.participants || choice.topology || choice.rounds || !choice.settings.empty();
+    const bool is_changed = choice.participants || choice.topology || choice.rounds ||
+                            choice.difficulty || !choice.settings.empty();
     if (is_changed) scenario.description.clear();
 }
 
@@ -345,6 +275,8 @@ Result<void> take_network(LoadedScenario& loaded, const ScenarioChoice& choice,
     if (access.admit && !scenario.topology.generator.empty()) {
         if (auto admitted = access.admit(scenario); !admitted) return admitted;
     }
+    loaded.network_source =
+        scenario.topology.neighbours.empty() ? scenario.topology.file : source.name;
     auto topology = make_network(loaded, access.files, choice.topology ? "" : source.folder, texts);
     if (!topology)
         return unexpected(failure_of_network(scenario, choice, access, topology.error()));
@@ -371,20 +303,25 @@ void resolve(LoadedScenario& loaded) {
     suit_currency(loaded.scenario);
 }
 
-}  // namespace
-
-ScenarioChoice without_flags(const ScenarioChoice& choice) {
-    ScenarioChoice plain;
-    plain.scenario = choice.scenario;
-    return plain;
+/// Returns the keys that are set and change nothing, but have no warning.
+std::vector<std::string_view> inherited_idle_keys(const LoadedScenario& loaded) {
+    std::vector<std::string_view> keys;
+    for (const ScenarioKey& key : scenario_keys()) {
+        const auto is_of_key = [&](const IdleSetting& idle) { return idle.what.key == key.path; };
+        if (std::ranges::none_of(loaded.idle, is_of_key) &&
+            !reason_for_idleness(key.path, loaded.scenario, loaded.topology).empty())
+            keys.push_back(key.path);
+    }
+    return keys;
 }
 
-Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& given) {
-    // To find what is to blame for an error, files are asked for again.
-    const LoaderAccess access{.files = KeptFiles{given.files}.reader(), .admit = given.admit};
+/// Loads a scenario whose keys may call participants by these names. If they are provisional and a
+/// key needs them, it starts again as soon as the network has given the true ones.
+Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAccess& access,
+                                 const ParticipantLookup& lookup) {
     const auto source = read_source(choice.scenario, access.files);
     if (!source) return unexpected(source.error());
-    const auto read = scenario_from_toml(source->text, source->name);
+    const auto read = scenario_from_toml(source->text, source->name, lookup);
     if (!read) return unexpected(read.error());
     const auto settings = settings_of(choice, source->attack);
     if (!settings) return unexpected(as_kind(ErrorKind::usage, settings.error()));
@@ -392,17 +329,23 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     Scenario& scenario = loaded.scenario;
+    if (!is_key_set(scenario, "name")) scenario.name = stem_of(source->name);
     // The user has not chosen this length, so the attack may go beyond it without a warning.
     if (source->is_built_in) std::erase(scenario.keys_given, "workload.blocks");
-    if (auto done = set_keys(scenario, *settings); !done)
+    if (auto done = set_keys(scenario, *settings, lookup); !done)
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
-    replace_other_network(scenario.topology, *settings);
+    replace_other_network(scenario, choice, *settings);
     const auto is_flagged = [&](std::string_view key) {
         return flag_of(key, *settings) != nullptr;
     };
+    const auto is_chosen = [&](std::string_view key) {
+        return is_flagged(key) ||
+               (!source->is_built_in && std::ranges::count(scenario.keys_given, key) > 0);
+    };
     if (source->is_built_in) drop_displaced_keys(scenario, is_flagged, loaded.remarks);
-    join_confirmations(scenario, source->is_built_in, is_flagged);
+    join_confirmations(scenario, is_chosen);
+    suit_hash_rate(scenario, is_chosen);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -420,12 +363,30 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         (choice.topology || is_flagged("topology.generator") || is_flagged("topology.file")))
         drop_inherited_links(scenario, is_flagged);
     count_participants(loaded, choice, *source, *settings);
-    if (auto checked = check_network(scenario, loaded.topology); !checked)
+    if (auto checked = check_network_size(scenario, loaded.topology); !checked)
         return wrong(checked.error());
     loaded.doubts = doubts_about(scenario, *source, *settings);
-    doubt_names(loaded, names.size(), choice);
     doubt_overridden_flags(loaded, choice, *settings);
-    if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
+    if (auto named = name_nodes(loaded.topology, names); !named) return wrong(named.error());
+    doubt_names(loaded, names, choice);
+    const bool has_lists = !scenario.topology.neighbours.empty();
+    const bool has_table = !scenario.payments_file.empty();
+    if (lookup.is_provisional() && (lookup.was_asked() || has_table || has_lists))
+        return load_with(
+            choice, access,
+            ParticipantLookup{labels_of(scenario.participants, loaded.topology.labels), has_lists});
+    if (has_table) {
+        if (is_chosen("workload.rounds"))
+            scenario.rounds.resize(
+                std::max<std::size_t>(scenario.rounds.size(), scenario.workload.rounds));
+        const std::string folder = is_flagged("payments") ? "" : source->folder;
+        if (auto taken = take_payments(loaded, access.files, folder, lookup, texts); !taken)
+            return unexpected(taken.error());
+    }
+    if (!scenario.rounds.empty() && !is_chosen("workload.rounds"))
+        scenario.workload.rounds = static_cast<std::uint32_t>(scenario.rounds.size());
+    if (auto checked = check_cut_links(scenario, loaded.topology); !checked)
+        return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto done = check_and_lift(scenario, *source, is_flagged); !done)
         return wrong(done.error());
@@ -434,16 +395,32 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     doubt_values(loaded, source->is_built_in && !is_flagged("relay.block_bytes"));
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);
+    loaded.inherited_idle = inherited_idle_keys(loaded);
     resolve(loaded);
     loaded.source = texts.finish();
     return loaded;
+}
+
+}  // namespace
+
+ScenarioChoice without_flags(const ScenarioChoice& choice) {
+    ScenarioChoice plain;
+    plain.scenario = choice.scenario;
+    return plain;
+}
+
+Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& given) {
+    // To find what is to blame for an error, files are asked for again.
+    const LoaderAccess access{.files = KeptFiles{given.files}.reader(), .admit = given.admit};
+    return load_with(choice, access, ParticipantLookup::provisional());
 }
 
 void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
     const auto source = read_source(choice.scenario, files);
     const auto settings = settings_of(choice);
     if (!source || !settings) return;
-    auto scenario = scenario_from_toml(source->text, source->name);
+    const auto names = ParticipantLookup::provisional();
+    auto scenario = scenario_from_toml(source->text, source->name, names);
     if (!scenario) return;
     const auto read_all = [&](const std::string& folder_of_names) {
         const auto read = [&](const std::string& folder, const std::string& name,
@@ -451,11 +428,12 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
             if (!name.empty()) std::ignore = files(path_from(folder, name), bytes_max);
         };
         read(folder_of_names, scenario->names.file, names_bytes_max);
+        read(source->folder, scenario->payments_file, table_bytes_max);
         read(source->folder, scenario->topology.file, edge_list_bytes_max);
         read(source->folder, scenario->topology.regions, toml_bytes_max);
     };
     read_all(source->folder);
-    if (set_keys(*scenario, *settings))
+    if (set_keys(*scenario, *settings, names))
         read_all(flag_of("names", *settings) != nullptr ? "" : source->folder);
 }
 
@@ -463,8 +441,8 @@ std::vector<std::string> warnings_of(const LoadedScenario& loaded) {
     std::vector<std::string> warnings = loaded.doubts;
     if (loaded.regions) std::ranges::copy(loaded.regions->warnings, std::back_inserter(warnings));
     for (const auto& [line, message] : loaded.topology.notes)
-        warnings.push_back(describe(TopologyError{.line = line, .message = message},
-                                    loaded.scenario.topology.file));
+        warnings.push_back(
+            describe(TopologyError{.line = line, .message = message}, loaded.network_source));
     for (const auto& [setting, what] : loaded.idle)
         warnings.push_back(fmt::format("{} changes nothing: {}", setting, what.reason));
     return warnings;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -26,6 +27,7 @@ struct ScenarioChoice {
     std::optional<std::string> rounds;
     std::optional<std::string> proof_of_work;
     std::optional<std::string> attack;
+    std::optional<std::string> difficulty;
     std::vector<std::string> settings;  ///< KEY=VALUE
     Runner runner = Runner::simulation;
 
@@ -50,6 +52,12 @@ struct LoadedScenario {
     std::vector<IdleSetting> idle;       ///< of the user, not of a built-in scenario
     std::vector<std::string> doubts;     ///< values that may mean something else
     Hash256 source;                      ///< SHA-256 of all texts read, concatenated
+    std::string network_source{};        ///< the file whose lines the network's notes name
+    /// The keys that change nothing and that the user has not set.
+    std::vector<std::string_view> inherited_idle{};
+    /// The texts of the files that the keys of `topology` name; nothing for one beyond the size of
+    /// a scenario.
+    std::map<std::string, std::optional<std::string>> outside_files{};
 };
 
 /// What the loader may do. It has no other way to a file.

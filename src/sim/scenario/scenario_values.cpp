@@ -205,25 +205,6 @@ ValueKind<PartsPerMillion> factor() {
             text_of_share};
 }
 
-ValueKind<std::vector<std::uint32_t>> participant_list() {
-    using List = std::vector<std::uint32_t>;
-    return {"list of participants",
-            [](const toml::node& node) -> Result<List> {
-                const std::string advice = "write a list of participants' numbers, such as [3, 4]";
-                const toml::array* array = node.as_array();
-                if (array == nullptr || array->size() > participant_count_max)
-                    return wrong_value(advice);
-                List list;
-                for (const toml::node& item : *array) {
-                    const auto number = whole_number(0, participant_count_max).read(item);
-                    if (!number) return wrong_value(advice);
-                    list.push_back(static_cast<std::uint32_t>(*number));
-                }
-                return list;
-            },
-            [](const List& list) { return fmt::format("[{}]", fmt::join(list, ", ")); }};
-}
-
 ValueKind<HashRateLaw> hash_rate_law() {
     return {"hash rate law",
             [](const toml::node& node) -> Result<HashRateLaw> {

@@ -14,6 +14,7 @@
 namespace bezant::sim {
 
 inline constexpr std::uint64_t participant_count_max = 1'000'000;
+inline constexpr std::uint64_t rounds_max = 1'000'000;
 
 using toml_value::one_of;
 using toml_value::text;
@@ -37,8 +38,6 @@ using toml_value::yes_or_no;
 
 /// Numbers from 0 to 1,000, kept in millionths.
 [[nodiscard]] ValueKind<PartsPerMillion> factor();
-/// Lists of participants' numbers.
-[[nodiscard]] ValueKind<std::vector<std::uint32_t>> participant_list();
 /// Distributions of the hash rate: "equal", "normal:DEVIATION", "zipf:EXPONENT".
 [[nodiscard]] ValueKind<HashRateLaw> hash_rate_law();
 

@@ -34,7 +34,7 @@ ValueKind<RelayPush> relay_pushes() {
 ValueKind<std::vector<DeviationKind>> deviation_kinds() {
     using List = std::vector<DeviationKind>;
     std::vector<std::pair<std::string_view, DeviationKind>> words;
-    for (unsigned i = 0; i <= std::to_underlying(DeviationKind::length); ++i)
+    for (unsigned i = 0; i <= std::to_underlying(DeviationKind::order); ++i)
         words.emplace_back(to_text(static_cast<DeviationKind>(i)), static_cast<DeviationKind>(i));
     const ValueKind<DeviationKind> one = one_of<DeviationKind>(words);
     return {"list of deviations",

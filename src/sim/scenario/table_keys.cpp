@@ -8,11 +8,12 @@ namespace bezant::sim {
 
 namespace {
 
-template <class Item, class Field, class T>
-TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind,
-                                Field Item::* field, std::string_view meaning) {
+template <class Item, class Field, class Kind>
+TableKeyEntry<Item> table_entry(std::string_view path, const Kind& kind, Field Item::* field,
+                                std::string_view meaning) {
     const auto field_of = [field](Item& item) -> Field& { return item.*field; };
-    return {path, kind.type, meaning, reader<Item>(kind, field_of), writer<Item>(kind, field_of)};
+    return {path, kind.type, meaning, reader<Item>(with_names(kind), field_of),
+            writer<Item>(with_names(kind), field_of)};
 }
 
 template <class Item>
@@ -27,9 +28,17 @@ TableKeyEntry<Item> moment_entry() {
                               "When, since the start of the run."));
 }
 
-ValueKind<std::uint64_t> participant_number() { return whole_number(0, participant_count_max); }
-
 }  // namespace
+
+const std::vector<TableKeyEntry<Round>>& round_key_entries() {
+    static const std::vector<TableKeyEntry<Round>> entries = {
+        table_entry("payments", payment_list(), &Round::payments,
+                    "Who pays whom how much, in this order; left out: they are drawn."),
+        table_entry("miner", participant_in_round(), &Round::miner,
+                    "Who mines the round's block; left out: all try."),
+    };
+    return entries;
+}
 
 const std::vector<TableKeyEntry<Fault>>& fault_key_entries() {
     static const std::vector<TableKeyEntry<Fault>> entries = {
@@ -45,8 +54,7 @@ const std::vector<TableKeyEntry<Fault>>& fault_key_entries() {
                            &Fault::kind, "What happens.")),
         moment_entry<Fault>(),
         table_entry("participants", participant_list(), &Fault::participants, "Who is affected."),
-        table_entry("neighbour", participant_number(), &Fault::neighbour,
-                    "The other end of a link."),
+        table_entry("neighbour", participant(), &Fault::neighbour, "The other end of a link."),
         table_entry("skew", duration(no_time, seconds(86'400)), &Fault::skew,
                     "How far the clock is ahead from then on."),
     };
@@ -61,12 +69,11 @@ const std::vector<TableKeyEntry<Action>>& action_key_entries() {
                 {{"pay", ActionKind::pay}, {"mine", ActionKind::mine}, {"hand", ActionKind::hand}}),
             &Action::kind, "What the user does.")),
         moment_entry<Action>(),
-        table_entry("participant", participant_number(), &Action::participant,
-                    "Whose user does it."),
-        table_entry("payee", participant_number(), &Action::payee, "Who gets the money."),
+        table_entry("participant", participant(), &Action::participant, "Whose user does it."),
+        table_entry("payee", participant(), &Action::payee, "Who gets the money."),
         table_entry("amount", amount(), &Action::amount, "How much."),
         table_entry("fee", amount(), &Action::fee, "The fee for the miner."),
-        table_entry("owner", participant_number(), &Action::owner,
+        table_entry("owner", participant(), &Action::owner,
                     "Whose coin `hand` spends; left out: the participant's own."),
     };
     return entries;
@@ -85,8 +92,8 @@ const std::vector<TableKeyEntry<HashRateChange>>& hash_rate_key_entries() {
 
 const std::vector<TableKeyEntry<FurtherAttacker>>& attacker_key_entries() {
     static const std::vector<TableKeyEntry<FurtherAttacker>> entries = {
-        needed(table_entry("participant", participant_number(), &FurtherAttacker::participant,
-                           "The number of the attacker.")),
+        needed(table_entry("participant", participant(), &FurtherAttacker::participant,
+                           "The attacker.")),
         table_entry("kind", attacks(), &FurtherAttacker::kind,
                     "Its strategy; left out: `attack.kind`."),
         table_entry("hash_share", share(), &FurtherAttacker::hash_share,

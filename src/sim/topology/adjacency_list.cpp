@@ -114,7 +114,17 @@ private:
         const std::string_view first = rowless_.front().neighbour;
         if (rowless_.size() == 1) return !may_be_last(first);
         if (rows_.size() == 1 || is_whole_number(rows_.front().name)) return false;
-        return !has_listed_row() || similar_name(first);
+        return !has_listed_row();
+    }
+
+    /// Whether a neighbour without a row is a number far beyond the others, such as a weight, or a
+    /// row's name with further words, such as "B (5)".
+    [[nodiscard]] bool is_no_plain_name(std::string_view name) const {
+        if (is_whole_number(name)) {
+            const std::string count = std::to_string(names_.size());
+            return std::pair{name.size(), name} > std::pair{count.size(), std::string_view{count}};
+        }
+        return name.contains(' ') && names_.contains(name.substr(0, name.find(' ')));
     }
 
     [[nodiscard]] bool has_listed_row() const {
@@ -128,8 +138,15 @@ private:
     [[nodiscard]] std::optional<Entry> suspect_neighbour() const {
         if (!rowless_.empty() && needs_all_rows()) return rowless_.front();
         const auto numbers = std::ranges::count_if(rows_, is_whole_number, &AdjacencyRow::name);
-        for (const Entry entry : rowless_)
-            if (numbers == (is_whole_number(entry.neighbour) ? 0 : std::ssize(rows_))) return entry;
+        constexpr std::size_t comparisons_max = 200'000;  // each name is compared with all rows
+        for (std::size_t compared = 0; const Entry entry : rowless_) {
+            const std::string_view name = entry.neighbour;
+            if (numbers == (is_whole_number(name) ? 0 : std::ssize(rows_))) return entry;
+            if (rows_.size() == 1) continue;
+            if (is_no_plain_name(name) || (compared < comparisons_max && similar_name(name)))
+                return entry;
+            compared += rows_.size();
+        }
         return std::nullopt;
     }
 

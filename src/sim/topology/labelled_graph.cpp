@@ -413,7 +413,7 @@ Result<Topology, TopologyError> LabelledGraph::finish(NodeOrder order,
     note_loops(topology);
     note_similar_names(members, topology);
     if (options.largest_part) keep_largest_part(members, topology);
-    note_numbering(members, topology);
+    if (!options.are_numbers_names) note_numbering(members, topology);
     note_missing(members, attributes, topology);
     if (auto added = add_hash_rates(members, options.hash_rate, topology); !added)
         return unexpected(added.error());

@@ -23,6 +23,7 @@ struct ReadingOptions {
     std::string bandwidth{};
     std::string hash_rate{};    ///< the attribute of nodes that has their hash rates; empty: none
     bool largest_part = false;  ///< of parts of equal size, the one with the lowest number counts
+    bool are_numbers_names = false;  ///< keys name participants as the text does, also by digits
 };
 
 /// Returns the letters and digits of a name, in lower case: "Node 1" and "node_1" are the same.

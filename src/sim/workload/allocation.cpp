@@ -5,7 +5,9 @@
 #include <bit>
 #include <cmath>
 
+#include <ranges>
 #include <set>
+#include <utility>
 #include "sim/attacks/make_attack.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/mining.hpp"
@@ -131,6 +133,7 @@ double payers_of(const Scenario& scenario) {
 double coins_needed(const Scenario& scenario) {
     const WorkloadSettings& workload = scenario.workload;
     const Parameters parameters = parameters_of(scenario, {});
+    if (!runs_as_stream(scenario) && !do_rounds_draw_payments(scenario)) return 0;
     const WaitingPayments waiting = runs_as_stream(scenario)
                                         ? waiting_in_stream(scenario, parameters)
                                         : waiting_in_rounds(workload, parameters);
@@ -166,6 +169,22 @@ bool runs_as_stream(const Scenario& scenario) {
            (attack == AttackKind::none || attack_help(attack).workload != AttackWorkload::rounds);
 }
 
+bool runs_in_rounds(const Scenario& scenario) {
+    const AttackKind attack = scenario.attack.kind;
+    return !runs_as_stream(scenario) &&
+           (attack == AttackKind::none || attack_help(attack).workload != AttackWorkload::stream);
+}
+
+bool do_rounds_draw_payments(const Scenario& scenario) {
+    const WorkloadSettings& workload = scenario.workload;
+    const auto listed =
+        std::ranges::count_if(scenario.rounds | std::views::take(workload.rounds),
+                              [](const Round& round) { return round.payments.has_value(); });
+    // An attack may add rounds, or turn them into a stream.
+    return workload.payments_per_round > 0 &&
+           (scenario.attack.kind != AttackKind::none || std::cmp_less(listed, workload.rounds));
+}
+
 Duration expected_block_interval(const Scenario& scenario) {
     const Parameters parameters = parameters_of(scenario, {});
     const Duration first =
@@ -189,6 +208,10 @@ void suit_currency(Scenario& scenario) {
     scenario.participant.mempool.fee_per_kilobyte_min = {};
     scenario.workload.amount_unit = hundredth;
     for (Action& action : scenario.actions) action.fee = {};
+    for (Round& round : scenario.rounds) {
+        if (!round.payments) continue;
+        for (ListedPayment& payment : *round.payments) payment.fee = {};
+    }
 }
 
 Duration stall_min_of(const Scenario& scenario) {
@@ -201,6 +224,10 @@ Duration stall_min_of(const Scenario& scenario) {
 }
 
 Amount allocation_for_workload(const Scenario& scenario) {
+    // The author of an exercise counts on the balances that it states or implies.
+    if ((runs_in_rounds(scenario) && !scenario.rounds.empty()) ||
+        !scenario.network.balances.empty())
+        return scenario.network.allocation;
     const Amount mined =
         checked_maximum_supply(parameters_of(scenario, {})).value_or(Amount{UINT64_MAX});
     // Half of the room that mining leaves, so that no rounding can exceed it.

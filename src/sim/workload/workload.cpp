@@ -11,7 +11,7 @@ std::unique_ptr<Workload> make_workload(const Scenario& scenario, const Graph& g
     const PaymentPlanner planner{graph, scenario.workload,
                                  Random{scenario.seed}.stream("payments")};
     if (scenario.workload.kind == WorkloadKind::rounds) {
-        return std::make_unique<RoundsWorkload>(scenario.workload, planner, engine, host);
+        return std::make_unique<RoundsWorkload>(scenario, planner, engine, host);
     }
     return std::make_unique<StreamWorkload>(scenario, planner, engine, host);
 }

@@ -8,9 +8,12 @@
 #include "sim/deviations/load_census.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/scenario.hpp"
+#include "sim/workload/order.hpp"
 #include "sim/workload/payment_planner.hpp"
 
 namespace bezant::sim {
+
+class UserActions;
 
 /// What a workload needs of the world around it.
 class WorkloadHost {
@@ -24,11 +27,19 @@ public:
     virtual void round_ended(std::uint32_t round) = 0;
     /// Tells that paying and mining are over, except to break ties.
     virtual void workload_ended() = 0;
-    /// Orders a payment between two participants at `at`.
-    virtual void pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
-                     PaymentPlanner::Sum sum, Time at) = 0;
-    /// Returns the census, which is told of payments that cannot be ordered.
+    /// Gives a payer's wallet a PayOrder after a delay, and returns its number.
+    virtual std::uint64_t pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum,
+                              Duration after) = 0;
+
+    /// Returns the census of the payments that the workload draws.
     [[nodiscard]] virtual LoadCensus& load() = 0;
+
+    /// Returns what carries out the user's orders.
+    [[nodiscard]] virtual UserActions& user() = 0;
+
+    /// Tells the result of one of the user's orders.
+    virtual void report(const OrderResult& result) = 0;
+
     /// Calls OwnBehaviour::workload, and returns its answer.
     [[nodiscard]] virtual std::optional<Duration> run_own_workload() = 0;
     /// Whether an attack or a caller needs the run to go on.

@@ -69,10 +69,9 @@ void StreamWorkload::step(std::uint64_t number) {
 
 void StreamWorkload::pay() {
     const auto planned = next_payment();
-    if (!planned) return host_.load().skipped(PaymentSource::workload, planned.error());
+    if (!planned) return host_.load().skipped(planned.error());
     ++payments_;
-    host_.pay(PaymentSource::workload, planned->payer, planned->payee, planned->sum,
-              engine_.timeline().now());
+    host_.load().ordered(host_.pay(planned->payer, planned->payee, planned->sum, {}));
 }
 
 Result<StreamWorkload::Planned, Unpaid> StreamWorkload::next_payment() {

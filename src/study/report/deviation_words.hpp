@@ -13,7 +13,8 @@ namespace bezant::report {
 /// Returns the name of a kind, for people.
 [[nodiscard]] constexpr std::string_view words_for(sim::DeviationKind kind) {
     constexpr std::array words{"load",  "time between blocks",  "shares of the hash rate",
-                               "gamma", "parts of a partition", "length"};
+                               "gamma", "parts of a partition", "length",
+                               "orders"};
     return words.at(static_cast<std::size_t>(kind));
 }
 

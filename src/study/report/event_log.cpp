@@ -4,6 +4,7 @@
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
 #include "sim/observed_world.hpp"
+#include "study/report/blocks/order_json.hpp"
 
 namespace bezant::report {
 
@@ -146,6 +147,16 @@ void EventLog::voted(const sim::ObservedWorld& world, sim::ParticipantId who,
     object["height"] = vote.height.value;
     object["round"] = vote.round;
     if (vote.block != no_block) object["block"] = describe.hash(vote.block);
+    sink_(json_text(std::move(object)) + "\n");
+}
+
+void EventLog::order_result(const sim::ObservedWorld& world, const sim::OrderResult& result) {
+    json::object object = line_of(world, "order_result");
+    const json::object order = order_object(result);
+    object.insert(order.begin(), order.end());
+    const Describe describe{world, 0};
+    if (result.payment != no_transaction) object["payment"] = describe.id(result.payment);
+    if (result.block != no_block) object["block"] = describe.hash(result.block);
     sink_(json_text(std::move(object)) + "\n");
 }
 

@@ -23,6 +23,7 @@ public:
     void voted(const sim::ObservedWorld& world, sim::ParticipantId who,
                const CastVote& vote) override;
     void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
+    void order_result(const sim::ObservedWorld& world, const sim::OrderResult& result) override;
 
 private:
     Sink sink_;

@@ -163,6 +163,7 @@ std::string reason_for_loss(const TextStyle& style, const People& people,
     const sim::ObservedWorld& world = people.world();
     const BlockTree& blocks = world.archive().blocks();
     const BlockIndex tip = world.common_tip();
+    if (tip == genesis_index) return "no running participant has it";
     const auto rival_height = std::min(blocks[lost.block].height, blocks[tip].height);
     return fmt::format("the chain with the block of {} has more work",
                        clipped(style, miner_of(world, people, blocks.ancestor(tip, rival_height)),
@@ -207,6 +208,14 @@ void print_counts(std::ostream& out, const TextStyle& style, const sim::Summary&
     for (const sim::Count& entry : summary.rejections)
         if (rows++ < count_rows_max) row("", entry);
     for (const sim::Count& entry : summary.dropped_peers) row("peers with ", entry);
+}
+
+void print_refused_orders(std::ostream& out, const TextStyle& style, const People& people,
+                          const sim::Summary& summary) {
+    if (!summary.refused_orders.empty()) out << '\n' << heading(style, "Refused orders");
+    for (const sim::OrderResult& each : summary.refused_orders)
+        out << wrapped(style, fmt::format("  {}  ", place_of(each.order)),
+                       people.named(refusal_text(each)) + '.', Tone::bad);
 }
 
 /// Rounds a mean, which must not be negative, to a whole number.
@@ -312,6 +321,7 @@ void print_final_report(std::ostream& out, const TextStyle& style, const People&
     print_audit(out, style, summary, is_signed);
     if (has_tables && !is_signed) print_lost(out, style, world, people, summary);
     if (has_tables) print_counts(out, style, summary);
+    if (has_tables) print_refused_orders(out, style, people, summary);
     if (summary.compact_blocks) print_compact_blocks(out, style, *summary.compact_blocks);
     print_conclusion(out, style, world, summary);
 }

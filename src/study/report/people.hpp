@@ -11,11 +11,6 @@
 
 namespace bezant::report {
 
-/// Returns the names of all participants: the labels, if there are any; otherwise "Alice" and so on
-/// for up to 26 participants, and "#17" for more.
-[[nodiscard]] std::vector<std::string> labels_of(std::uint32_t participants,
-                                                 std::span<const std::string> labels);
-
 /// The names of participants in everything that people read: the labels of the network's file, or
 /// else "Alice" and so on in small worlds, and "#17" in large ones.
 class Roster {

@@ -4,13 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
-#include "core/base/hex.hpp"
 #include "sim/attacks/support/branch.hpp"
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/results/rule_words.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/workload/order.hpp"
 #include "study/report/story/first_block.hpp"
 #include "study/report/wrapped_text.hpp"
 
@@ -78,6 +79,20 @@ void RoundReport::round_started(const sim::ObservedWorld& world, std::uint32_t r
                                   ? fmt::format("Round {} of {}", round, rounds)
                                   : fmt::format("Round {}, which the attack needs", round);
     out_ << '\n' << heading(style_, title) << std::flush;
+    has_heading_ = true;
+}
+
+void RoundReport::open_last_section(const sim::ObservedWorld& world) {
+    const sim::WorkloadSettings& workload = world.scenario().workload;
+    if (workload.kind == sim::WorkloadKind::rounds && rounds_ended_ < workload.rounds) return;
+    if (!std::exchange(has_heading_, true))
+        out_ << '\n' << heading(style_, rounds_ended_ > 0 ? "After the last round" : "Blocks");
+}
+
+void RoundReport::order_result(const sim::ObservedWorld& world, const sim::OrderResult& result) {
+    if (!result.refusal) return;
+    open_last_section(world);
+    out_ << wrapped(style_, "  Refused   ", people_.named(refusal_text(result)) + '.', Tone::bad);
 }
 
 void RoundReport::noticed(const sim::ObservedWorld& /*world*/, sim::ParticipantId who,
@@ -128,11 +143,35 @@ void RoundReport::fault(const sim::ObservedWorld& world, const sim::FaultEvent& 
                     people_.named(sentence_of(event)), Tone::accent);
 }
 
-void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*round*/) {
-    const auto chain = sim::branch_to(world.common_tip(), tip_before_, world.archive().blocks());
+void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t round) {
+    print_new_blocks(world);
+    rounds_ended_ = round;
+    has_heading_ = false;
+}
+
+void RoundReport::finished(const sim::ObservedWorld& world) {
+    const bool is_anybody_left = std::ranges::any_of(
+        std::views::iota(sim::ParticipantId{0}, static_cast<sim::ParticipantId>(world.size())),
+        [&](sim::ParticipantId who) { return world.tip_of(who).has_value(); });
+    const bool has_stale_block = !mined_.empty() && !world.archive().parameters().is_signed();
+    if (!is_anybody_left || (world.common_tip() == tip_before_ && !has_stale_block))
+        return print_incidents();
+    open_last_section(world);
+    print_new_blocks(world);
+}
+
+/// Prints all blocks that were found since the last call, and who agrees on them.
+void RoundReport::print_new_blocks(const sim::ObservedWorld& world) {
+    const BlockTree& blocks = world.archive().blocks();
+    const auto chain = sim::branch_to(world.common_tip(), tip_before_, blocks);
     print_replaced(world);
-    for (const BlockIndex block : chain) {
-        print_block(world, block);
+    std::set<Height> heights;
+    for (const BlockIndex block : chain) heights.insert(blocks[block].height);
+    for (const BlockIndex block : mined_)
+        heights.insert(std::min(blocks[block].height, blocks[world.common_tip()].height));
+    for (const Height height : heights) {
+        const BlockIndex block = blocks.ancestor(world.common_tip(), height);
+        if (!blocks.is_ancestor(block, tip_before_)) print_block(world, block);
         print_rivals(world, block);
     }
     if (chain.empty() && world.archive().parameters().is_signed()) {
@@ -149,8 +188,6 @@ void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*r
     mined_.clear();
     followers_.clear();
 }
-
-void RoundReport::finished(const sim::ObservedWorld& /*world*/) { print_incidents(); }
 
 /// Says so if blocks that an earlier round has shown are no longer in the main chain.
 void RoundReport::print_replaced(const sim::ObservedWorld& world) {
@@ -224,13 +261,25 @@ void RoundReport::print_rivals(const sim::ObservedWorld& world, BlockIndex block
                             Tone::accent);
             continue;
         }
-        out_ << wrapped(
-            style_, "  Fork  ",
-            fmt::format("{} found another block {}, {}{}", miner, height.value,
-                        short_digits(style_, to_hex_reversed(blocks[rival].hash.view())),
-                        fork_text(world, block, rival)),
-            Tone::accent);
+        out_ << wrapped(style_, "  Fork  ",
+                        fmt::format("{} found another block {}{}", miner, height.value,
+                                    fork_text(world, block, rival)),
+                        Tone::accent);
+        print_stale(world, rival, block);
     }
+}
+
+/// A block is known to be valid once somebody has followed it.
+void RoundReport::print_stale(const sim::ObservedWorld& world, BlockIndex stale,
+                              BlockIndex winner) {
+    if (!followers_.contains(stale)) return;
+    const ShownBlock shown = shown_block(world.archive(), stale);
+    print_brief_head(fields_, "Stale", shown, people_.names_of_owners(), "nothing");
+    const auto payments = world.archive().body(stale).subspan(1);
+    if (!payments.empty() &&
+        std::ranges::is_permutation(payments, world.archive().body(winner).subspan(1)))
+        return fields_.text("payments", fmt::format("the same as in block {}", shown.height.value));
+    print_payment_rows(fields_, shown.payments(), people_.names_of_owners(), {});
 }
 
 /// Continues the sentence about a rival of a block in the main chain.
@@ -257,7 +306,7 @@ std::string RoundReport::fork_text(const sim::ObservedWorld& world, BlockIndex b
            (blocks[world.common_tip()].height > blocks[rival].height
                 ? fmt::format("Then the chain with {}'s block grew longer, and won.", winner)
                 : fmt::format("Now the chain has {}'s block.", winner)) +
-           " The losing block is stale, and earns nothing." + fate_of_payments(world, rival);
+           fate_of_payments(world, rival);
 }
 
 void RoundReport::print_incidents() {

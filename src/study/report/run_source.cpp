@@ -5,6 +5,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/text/shell_word.hpp"
+#include "sim/scenario/exercise/saved_scenario.hpp"
 #include "sim/scenario_file.hpp"
 
 namespace bezant::report {
@@ -19,6 +20,7 @@ std::string command_of(const sim::ScenarioChoice& choice) {
     add("--topology", choice.topology);
     add("--rounds", choice.rounds);
     add("--pow", choice.proof_of_work);
+    add("--difficulty", choice.difficulty);
     add("--attack", choice.attack);
     for (const std::string& setting : choice.settings) add("--set", setting);
     return command;
@@ -26,9 +28,10 @@ std::string command_of(const sim::ScenarioChoice& choice) {
 
 RunSource source_of(const sim::ScenarioChoice& choice, const sim::LoadedScenario& loaded,
                     std::string_view version) {
+    auto saved = sim::saved_scenario(loaded);
     return {.command = command_of(choice),
             .version = std::string{version},
-            .scenario = sim::scenario_to_toml(loaded.scenario),
+            .scenario = saved ? *std::move(saved) : sim::scenario_to_toml(loaded.scenario),
             .sources = to_hex(loaded.source.view())};
 }
 

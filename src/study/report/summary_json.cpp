@@ -3,6 +3,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
+#include "study/report/blocks/order_json.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "study/report/summary_object.hpp"
 
@@ -220,6 +221,10 @@ json::object summary_object(const sim::Summary& summary, std::string_view versio
 std::string summary_json(const sim::Summary& summary, std::string_view version, double wall_seconds,
                          std::span<const std::string> warnings) {
     json::object object = summary_object(summary, version, wall_seconds);
+    json::array refused;
+    for (const sim::OrderResult& each : summary.refused_orders)
+        refused.push_back(order_object(each));
+    object["refused_orders"] = std::move(refused);
     add_warnings(object, warnings, summary.deviations);
     return json_text(object);
 }

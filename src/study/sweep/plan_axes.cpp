@@ -37,7 +37,8 @@ public:
                          "set their number with --seeds; a plan also has 'seeds' and 'first_seed'");
         }
         sim::Scenario scratch;
-        const auto done = sim::set_scenario_key(scratch, item_.key, written);
+        const auto done = sim::set_scenario_key(scratch, item_.key, written, {},
+                                                sim::ParticipantLookup::provisional());
         return done ? done : error(done.error().what, done.error().advice);
     }
 
@@ -89,11 +90,10 @@ Result<KeyValue> value_of(const Item& item, const toml::node& node) {
     const std::string written = toml_of(node);
     if (auto good = item.accepts(written); !good) return unexpected(good.error());
     const auto quantity = quantity_of(item.type());
-    // The word "none" empties a key of any type.
-    if (quantity && node.value<std::string_view>() != "none") {
-        const auto units = quantity->read(node);
-        if (!units) return item.bad_value(units.error().advice);
-        return KeyValue{quantity->write(*units), quantity->store(*units)};
+    // A key may also take what is no quantity: a name, a list, or the word "none".
+    if (quantity) {
+        if (const auto units = quantity->read(node))
+            return KeyValue{quantity->write(*units), quantity->store(*units)};
     }
     if (const toml::array* list = node.as_array()) {
         std::ostringstream shown;  // 0.1, not 0.10000000000000001

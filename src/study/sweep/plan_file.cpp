@@ -400,7 +400,10 @@ private:
         const std::string key = setting.substr(0, sign);
         const std::string value = setting.substr(sign + 1);
         sim::Scenario scratch;
-        if (auto good = sim::set_scenario_key(scratch, key, value, where); !good) return good;
+        if (auto good = sim::set_scenario_key(scratch, key, value, where,
+                                              sim::ParticipantLookup::provisional());
+            !good)
+            return good;
         const auto is_it = [&](const auto& item) { return item.key == key; };
         const auto has_it = [&](const Dimension* dimension) {
             return std::ranges::any_of(dimension->keys, is_it);

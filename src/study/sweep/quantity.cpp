@@ -35,7 +35,7 @@ Quantity quantity(const sim::ValueKind<T>& kind, Number number, Value value, dou
 std::optional<Quantity> quantity_of(std::string_view type) {
     const auto as_whole = [](auto number) { return static_cast<std::int64_t>(number); };
     const auto whole = sim::whole_number(0, static_cast<std::uint64_t>(largest));
-    if (type == whole.type) {
+    if (type.starts_with(whole.type)) {
         return quantity(
             whole, as_whole, [](std::int64_t units) { return static_cast<std::uint64_t>(units); },
             1);

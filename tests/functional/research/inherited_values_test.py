@@ -34,6 +34,8 @@ def is_drawn(*names):
 
 def is_slow(key, value):
     """Real hashes take long, and so do thousands of blocks or pings a second."""
+    if key == "difficulty":
+        return value > 3
     if key == "network.hashes_per_block":
         return value < 2_000
     is_periodic = key in ("participant.ping_interval", "participant.fee_floor_interval")
@@ -97,7 +99,7 @@ class InheritedValuesTest(ProgramTest):
                 continue
             small = shrinking(keys)
             runs = [(value, self.simulate(name, small | {key: value}))
-                    for value in LADDERS.get(kind) or re.findall(r'"(.*?)"', kind)
+                    for value in LADDERS.get(kind.split(", or ")[0]) or re.findall(r'"(.*?)"', kind)
                     if not is_slow(key, value)]
             for (low, one), (high, other) in itertools.pairwise((value, run) for value, run in runs if run):
                 if one["digest"] != other["digest"] or any(key in warning for warning in one["warnings"] + other["warnings"]):

@@ -97,21 +97,27 @@ Result<rpc::CallReply> NodeProcess::post(const std::string& request) {
     return reply;
 }
 
-Result<std::string> NodeProcess::call(std::string_view method, std::span<const std::string> words) {
+Result<rpc::ReadableAnswer> NodeProcess::ask(std::string_view method,
+                                             std::span<const std::string> words) {
     const auto reply = post(rpc::request_of_words(method, words));
     if (!reply) {
         if (const auto ended = end()) return unexpected{environment_error(*ended)};
         return unexpected{reply.error()};
     }
     const auto answer = rpc::readable(reply->body);
-    const std::string node = folder_.filename().string();
     if (!answer) {
-        return unexpected{environment_error(
-            fmt::format("{}: {} got HTTP status {}", node, method, reply->status))};
+        return unexpected{environment_error(fmt::format(
+            "{}: {} got HTTP status {}", folder_.filename().string(), method, reply->status))};
     }
+    return *answer;
+}
+
+Result<std::string> NodeProcess::call(std::string_view method, std::span<const std::string> words) {
+    const auto answer = ask(method, words);
+    if (!answer) return unexpected{answer.error()};
     if (answer->error) {
-        return unexpected{
-            environment_error(fmt::format("{}: {}: {}", node, method, answer->error->message))};
+        return unexpected{environment_error(fmt::format("{}: {}: {}", folder_.filename().string(),
+                                                        method, answer->error->message))};
     }
     return answer->text;
 }

@@ -10,6 +10,7 @@
 
 #include "core/base/result.hpp"
 #include "core/participant/addresses/network_address.hpp"
+#include "node/rpc/client/command_line.hpp"
 #include "node/rpc/client/http_client.hpp"
 #include "system/os/process.hpp"
 
@@ -36,6 +37,11 @@ public:
     /// Returns whether the node answers calls yet. Until then, call nothing but this and the
     /// methods that end it.
     [[nodiscard]] Result<bool> answers();
+
+    /// Calls a method of the node, and returns its result or its refusal. Fails only if the node
+    /// does.
+    [[nodiscard]] Result<rpc::ReadableAnswer> ask(std::string_view method,
+                                                  std::span<const std::string> words);
 
     /// Calls a method of the node and returns its result: a string as it is, anything else as JSON.
     /// `words` are parsed as by `bezant rpc`.

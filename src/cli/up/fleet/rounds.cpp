@@ -3,12 +3,15 @@
 
 #include <algorithm>
 #include <numeric>
+#include <span>
 
 #include "cli/up/fleet/common_mining.hpp"
 #include "cli/up/fleet/fleet_summary.hpp"
 #include "cli/up/fleet/timed_faults.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
 #include "core/participant/signing/signed_chain.hpp"
+#include "sim/deviations/order_census.hpp"
+#include "sim/mining/hash_rate.hpp"
 #include "sim/workload/allocation.hpp"
 #include "sim/workload/round_payments.hpp"
 
@@ -26,6 +29,16 @@ constexpr Duration spread_wait_max = seconds(60);
 constexpr Duration simulated_pause = seconds(1);
 /// Signers whose chain has not grown for so long after the last fault are taken to wait for ever.
 constexpr Duration signers_patience = seconds(20);
+
+/// Counts the results of the user's orders.
+struct OrderCounter final : sim::Observer {
+    sim::OrderCensus census;
+
+    void order_result(const sim::ObservedWorld& /*world*/,
+                      const sim::OrderResult& result) override {
+        census.add(result);
+    }
+};
 
 class Rounds {
 public:
@@ -54,6 +67,7 @@ public:
             world_.notify(observers_);
             world_.set_elapsed(fleet_.elapsed());
         }
+        for (sim::Observer* const observer : observers_) observer->finished(world_);
         return summarise(fleet_, payments_);
     }
 
@@ -63,11 +77,20 @@ private:
         for (sim::Observer* const observer : observers_) observer->round_started(world_, round);
         const Height before = world_.archive().blocks()[world_.common_tip()].height;
         const Duration begun = fleet_.elapsed();
-        if (auto paid = pay(); !paid) return paid;
+        const std::vector<sim::Round>& tables = world_.scenario().rounds;
+        const sim::Round table = round <= tables.size() ? tables[round - 1] : sim::Round{};
+        if (auto paid =
+                table.payments ? pay_listed(sim::payments_of_round(table, round - 1)) : pay_drawn();
+            !paid)
+            return paid;
         const Duration rest = begun + world_.scenario().workload.spread_time - fleet_.elapsed();
         if (auto paused = pause(has_faults() ? rest : Duration{}); !paused) return paused;
-        auto agreed = is_signed() ? await_signers() : mine(before);
-        if (!agreed) return agreed;
+        const auto is_mined =
+            table.miner ? mine_alone(sim::mining_of_round(table, round - 1), before) : false;
+        if (!is_mined) return unexpected{is_mined.error()};
+        if (!*is_mined) {
+            if (auto agreed = is_signed() ? await_signers() : mine(before); !agreed) return agreed;
+        }
         world_.notify(observers_);
         world_.set_elapsed(fleet_.elapsed());
         for (sim::Observer* const observer : observers_) observer->round_ended(world_, round);
@@ -110,6 +133,39 @@ private:
         return mine_above(fleet_, above, [] { return true; }, wait);
     }
 
+    /// Lets the named miner find one block. Returns whether all nodes agree on it.
+    Result<bool> mine_alone(const sim::Order& order, Height above) {
+        const ParticipantId who = std::get<sim::Action>(order.what).participant;
+        using enum sim::OrderRefusal;
+        if (is_signed()) return refuse(order, signed_network);
+        if (sim::hash_rates(world_.scenario())[who].per_million_seconds == 0)
+            return refuse(order, no_hash_rate);
+        for (bool is_found = false; !is_found;) {
+            if (auto waited = pause({}); !waited) return unexpected{waited.error()};
+            if (!fleet_.is_running(who)) return refuse(order, offline);
+            const auto tried = try_to_mine(fleet_, who);
+            if (!tried) return tried;
+            is_found = *tried;
+        }
+        report({.order = order});
+        Duration end = fleet_.elapsed() + spread_wait_max;
+        const auto waited = wait_until([&] {
+            if (faults_.any_to_come()) end = fleet_.elapsed() + spread_wait_max;
+            return world_.all_agree_above(above) || fleet_.elapsed() > end;
+        });
+        if (!waited) return unexpected{waited.error()};
+        return world_.all_agree_above(above) && (has_faults() || is_all_confirmed());
+    }
+
+    void report(const sim::OrderResult& result) {
+        for (sim::Observer* const observer : observers_) observer->order_result(world_, result);
+    }
+
+    bool refuse(const sim::Order& order, sim::OrderRefusal why) {
+        report({.order = order, .refusal = why});
+        return false;
+    }
+
     /// Gives nodes that a late repair has brought back some time to catch up, and then breaks a
     /// tie.
     Result<void> converge() {
@@ -134,8 +190,29 @@ private:
         });
     }
 
-    /// Makes all payments of the round, each at its time, and waits until all nodes have them.
-    Result<void> pay() {
+    /// Makes the listed payments of a round in their order, and waits until all nodes have them.
+    Result<void> pay_listed(std::span<const sim::Order> orders) {
+        std::vector<std::string> sent;
+        for (const sim::Order& order : orders) {
+            const auto& action = std::get<sim::Action>(order.what);
+            const auto id = try_to_send(fleet_, action);
+            if (!id) return unexpected{id.error()};
+            sim::OrderResult result{.order = order};
+            if (*id) {
+                sent.push_back(note_payment(action.participant, **id));
+            } else {
+                result.refusal = id->error();
+            }
+            if (result.refusal == sim::OrderRefusal::insufficient_funds) {
+                if (const auto funds = funds_of(fleet_, action.participant)) result.funds = *funds;
+            }
+            report(result);
+        }
+        return await_spreading(sent);
+    }
+
+    /// Makes the drawn payments of a round, each at its time, and waits until all nodes have them.
+    Result<void> pay_drawn() {
         auto planned = plan();
         if (!planned) return unexpected{planned.error()};
         std::ranges::stable_sort(*planned, {}, &sim::RoundPayment::delay);
@@ -145,13 +222,22 @@ private:
             const Duration left = payment.delay - (fleet_.elapsed() - begun);
             if (auto waited = pause(left); !waited) return waited;
             if (!fleet_.is_running(payment.payer)) continue;
-            auto id = send(fleet_, payment);
+            const auto id = send(fleet_, payment);
             if (!id) return unexpected{id.error()};
-            // At the end, all nodes that have it may be off.
-            if (has_faults()) fleet_.fetch_payment(payment.payer, *id);
-            sent.push_back(*std::move(id));
-            ++payments_;
+            sent.push_back(note_payment(payment.payer, *id));
         }
+        return await_spreading(sent);
+    }
+
+    /// Counts a payment that was made, and returns its id.
+    std::string note_payment(ParticipantId payer, std::string id) {
+        // At the end, all nodes that have it may be off.
+        if (has_faults()) fleet_.fetch_payment(payer, id);
+        ++payments_;
+        return id;
+    }
+
+    Result<void> await_spreading(std::span<const std::string> sent) {
         // Signers do not wait until a payment has spread, and a fault may keep it from spreading.
         if (is_signed() || has_faults()) return {};
         const auto have_spread = [&] {
@@ -202,7 +288,14 @@ Result<sim::Summary> run_rounds(Fleet& fleet, const sim::Graph& graph,
     if (fleet.world().archive().parameters().is_signed()) {
         if (auto paused = fleet.pause(listening_time); !paused) return unexpected{paused.error()};
     }
-    return Rounds{fleet, graph, observers, pay_others}.run();
+    OrderCounter orders;
+    std::vector<sim::Observer*> all = observers;
+    all.push_back(&orders);
+    auto summary = Rounds{fleet, graph, all, pay_others}.run();
+    if (!summary) return summary;
+    summary->refused_orders = orders.census.refused();
+    summary->deviations = orders.census.deviations();
+    return summary;
 }
 
 Error mine_on_demand(Fleet& fleet, const OtherPayments& pay_others) {

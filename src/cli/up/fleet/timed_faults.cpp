@@ -5,6 +5,7 @@
 
 #include "cli/up/fleet/node_clock.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
+#include "sim/faults/faults.hpp"
 
 namespace bezant::fleet {
 
@@ -15,15 +16,24 @@ TimedFaults::TimedFaults(Fleet& fleet, const sim::Graph& graph,
                          const std::vector<sim::Observer*>& observers)
     : fleet_(fleet), graph_(graph), observers_(observers), begun_(fleet.elapsed()) {
     const std::vector<sim::Fault>& faults = fleet.world().scenario().faults;
-    to_come_.assign(faults.begin(), faults.end());
-    std::ranges::stable_sort(to_come_, {}, &sim::Fault::at);
+    for (std::size_t table = 0; table < faults.size(); ++table) to_come_.push_back(table);
+    std::ranges::stable_sort(to_come_, {}, [&](std::size_t table) { return faults[table].at; });
 }
 
 Result<void> TimedFaults::strike_due() {
-    for (; any_to_come() && begun_ + to_come_.front().at <= fleet_.elapsed();
-         to_come_.pop_front()) {
+    for (; any_to_come(); to_come_.pop_front()) {
+        const sim::Fault& fault = fleet_.world().scenario().faults[to_come_.front()];
+        if (begun_ + fault.at > fleet_.elapsed()) break;
         fleet_.world().notify(observers_);
-        if (auto done = inflict(to_come_.front()); !done) return done;
+        sim::OrderResult result{.order = {sim::OrderSource::fault, to_come_.front(), fault}};
+        if (!would_change(fault, obstacles_,
+                          [&](sim::ParticipantId who) { return fleet_.is_running(who); })) {
+            result.refusal = sim::OrderRefusal::nothing_to_change;
+        } else if (auto done = inflict(fault); !done) {
+            return done;
+        }
+        for (sim::Observer* const observer : observers_)
+            observer->order_result(fleet_.world(), result);
     }
     return {};
 }

@@ -34,7 +34,7 @@ private:
     const sim::Graph& graph_;
     const std::vector<sim::Observer*>& observers_;
     Duration begun_;
-    std::deque<sim::Fault> to_come_;  ///< in order of time
+    std::deque<std::size_t> to_come_;  ///< the numbers of the tables, in order of time
     sim::Obstacles obstacles_{0};
     std::set<sim::Edge> ended_links_;
 };

@@ -70,19 +70,24 @@ std::string hash_digits(BlockHeader header, std::uint32_t nonce) {
     return to_hex_reversed(block_hash(header).view());
 }
 
-void print_brief_block(const Fields& fields, const ShownBlock& block, const NameOf& name_of) {
+void print_brief_head(const Fields& fields, std::string_view title, const ShownBlock& block,
+                      const NameOf& name_of, std::string_view reward) {
     const TextStyle& style = fields.style();
     const BlockHeader& header = block.header;
     const PublicKey& key = miner_key_of(block);
-    fields.title(fmt::format("Block {}", block.height.value), Tone::good,
-                 fmt::format("hash {}, points to {}, nonce {}",
+    fields.title(fmt::format("{} {}", title, block.height.value), Tone::good,
+                 fmt::format("hash {}, hash pointer {}, nonce {}",
                              short_digits(style, hash_digits(header, header.nonce)),
                              short_digits(style, to_hex_reversed(header.previous.view())),
                              grouped(header.nonce)));
     fields.text("miner",
-                fmt::format("{}, with the public key {}, earns {} BZT",
-                            name_of(public_key_hash(key)), short_digits(style, to_hex(key.view())),
-                            to_text(Amount{block.sums.issued.value + fees_of(block).value})));
+                fmt::format("{}, with the public key {}, earns {}", name_of(public_key_hash(key)),
+                            short_digits(style, to_hex(key.view())), reward));
+}
+
+void print_brief_block(const Fields& fields, const ShownBlock& block, const NameOf& name_of) {
+    const Amount reward{block.sums.issued.value + fees_of(block).value};
+    print_brief_head(fields, "Block", block, name_of, to_text(reward) + " BZT");
     print_payment_rows(fields, block.payments(), name_of, {});
 }
 

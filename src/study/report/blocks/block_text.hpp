@@ -37,8 +37,12 @@ struct ShownBlock {
 [[nodiscard]] std::string target_digits(const BlockHeader& header);
 [[nodiscard]] std::string hash_digits(BlockHeader header, std::uint32_t nonce);
 
-/// Prints a mined block: the beginnings of its hash, of the hash before it and of the miner's key,
-/// its nonce and reward, and a line for each payment.
+/// Prints two lines of a mined block: the beginnings of its hash, of its hash pointer and of the
+/// miner's key, its nonce, and what the miner earns.
+void print_brief_head(const Fields& fields, std::string_view title, const ShownBlock& block,
+                      const NameOf& name_of, std::string_view reward);
+
+/// Prints these for a block of the main chain, and a line for each payment.
 void print_brief_block(const Fields& fields, const ShownBlock& block, const NameOf& name_of);
 
 /// Prints the hash, the target and the other fields of the header. Where the hash need not meet a

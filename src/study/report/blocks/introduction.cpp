@@ -70,6 +70,23 @@ struct Introduction {
         fields.text("linked to", neighbours_of(who));
     }
 
+    /// An exercise can be checked by hand, so it says what everybody starts with.
+    void print_balances() const {
+        const sim::Scenario& scenario = people.world().scenario();
+        const auto& balances = scenario.network.balances;
+        if (!is_exercise(scenario)) return;
+        std::vector<std::string> parts;
+        for (const auto& [who, balance] : balances)
+            parts.push_back(fmt::format("{} {} BZT", people.name(who), to_text(balance)));
+        if (balances.size() < people.world().size())
+            parts.push_back(fmt::format(
+                "{} {} BZT", balances.empty() ? "each participant" : "each of the others",
+                to_text(scenario.network.allocation)));
+        out << wrapped(
+            style, "  ",
+            fmt::format("The start block gives {}.", listed(parts, participants_listed_max)));
+    }
+
     [[nodiscard]] std::string explanation() const {
         if (choice.is_story)
             return "Each owns coins, which are like banknotes of any value, in bezants (BZT). Each "
@@ -117,6 +134,7 @@ void print_introduction(std::ostream& out, const TextStyle& style, const People&
             introduction.print_fields(who);
         }
     }
+    introduction.print_balances();
     if (shown < all) {
         out << fmt::format("  and {} more; {} FOLDER writes all public keys to participants.json\n",
                            grouped(all - shown), choice.of_real_nodes ? "--data" : "--out");

@@ -3,12 +3,17 @@
 
 #include <fmt/format.h>
 
+#include "sim/attacks/support/branch.hpp"
 #include "sim/results/wording.hpp"
+#include "study/report/blocks/block_text.hpp"
 #include "study/report/document/page.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/population.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
+
+#include <ranges>
+#include <sstream>
 
 namespace bezant::report {
 
@@ -118,6 +123,36 @@ void add_balances(Page& page, const sim::Summary& summary, const People& people)
     page.table(table);
 }
 
+/// Adds the main chain of a run in rounds, which keeps all its blocks.
+void add_chain(Page& page, const People& people) {
+    constexpr std::uint32_t blocks_shown_max = 200;
+    const sim::ObservedWorld& world = people.world();
+    if (world.scenario().workload.kind != sim::WorkloadKind::rounds) return;
+    const auto chain = sim::branch_to(world.common_tip(), genesis_index, world.archive().blocks());
+    if (chain.empty()) return;
+    std::ostringstream text;
+    const Fields fields{text, TextStyle{}};
+    for (const BlockIndex block : chain | std::views::take(blocks_shown_max)) {
+        const ShownBlock shown = shown_block(world.archive(), block);
+        fields.title(fmt::format("Block {}", shown.height.value), Tone::good);
+        print_block_header(fields, shown, world.archive().parameters(), Detail::usual);
+        print_block_body(fields, shown, people.names_of_owners(), Detail::usual);
+    }
+    page.heading("The main chain");
+    page.literal(text.str());
+    if (chain.size() > blocks_shown_max)
+        page.paragraph("'bezant show --blocks' prints the further blocks of a ledger.");
+}
+
+void add_refused_orders(Page& page, const sim::Summary& summary, const Roster& people) {
+    if (summary.refused_orders.empty()) return;
+    page.heading("Refused orders");
+    Page::Table table;
+    for (const sim::OrderResult& each : summary.refused_orders)
+        table.rows.push_back({place_of(each.order), people.named(refusal_text(each))});
+    page.steps(table);
+}
+
 void add_source(Page& page, const RunSource& source, std::string_view digest) {
     page.heading("Repeat this run");
     page.paragraph("The same command gives the same run, event for event:");
@@ -156,7 +191,9 @@ std::string run_document(const sim::Summary& summary, const People& people,
     table.rows.push_back({"Events", grouped(summary.events)});
     page.table(table);
     add_charts(page, charts);
+    add_chain(page, people);
     add_balances(page, summary, people);
+    add_refused_orders(page, summary, people);
     add_counts(page, "Refused blocks and payments", "reason", summary.rejections);
     add_counts(page, "Disconnected peers", "misconduct", summary.dropped_peers);
     add_source(page, source, summary.digest);

@@ -42,7 +42,7 @@ public:
     sim::World* world() override { return &world_; }
     RunTables* run_tables() override { return tables_ ? &*tables_ : nullptr; }
     RunProgress progress() const override {
-        return {world_.progress(), world_.elapsed(), world_.events()};
+        return {world_.progress(), world_.elapsed(), world_.events(), world_.hashes_tried()};
     }
     const sim::Scenario& scenario() const override { return world_.scenario(); }
     sim::Topology network() const override {
@@ -58,9 +58,13 @@ public:
         return tables_ ? tables_->tables(world_, people()) : std::vector<Table>{};
     }
     RunOutcome finish(const std::function<void()>& now_and_then) override {
-        constexpr std::uint32_t steps_between = 4'096;  // most cost less than reading a clock
+        // Most steps cost less than reading a clock, but a fast miner's search takes long.
+        const sim::Scenario& run = world_.scenario();
+        const bool are_steps_long =
+            run.network.proof_of_work == ProofOfWork::searched && run.mining.hash_rate > 100'000;
+        const std::uint32_t skipped = are_steps_long ? 0 : 4'095;
         for (std::uint32_t steps = 1; world_.step(); ++steps)
-            if (steps % steps_between == 0 && now_and_then) now_and_then();
+            if ((steps & skipped) == 0 && now_and_then) now_and_then();
         summary_ = world_.finish();
         RunOutcome outcome = outcome_of(summary_);
         if (summary_ && summary_->agreement.tips != 1 && !summary_->agreement.is_halted) {

@@ -29,6 +29,7 @@ struct RunProgress {
     double share = 0;  ///< of the run that is done, from 0 to 1
     Duration elapsed;  ///< virtual time
     std::uint64_t events = 0;
+    std::uint64_t hashes = 0;  ///< that miners have really tried
 };
 
 /// How a run has ended.

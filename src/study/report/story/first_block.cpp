@@ -29,14 +29,14 @@ struct FirstBlock {
     std::string miner = people.name_of(public_key_hash(archive.outline(index).miner));
 
     void say(std::string_view verb, std::string_view text) const {
-        out << wrapped(style, fmt::format("  {:<8}", verb), text, Tone::accent);
+        out << wrapped(style, fmt::format("  {:<10}", verb), text, Tone::accent);
     }
     void step(std::string_view verb, std::string_view text) const {
         out << '\n';
         say(verb, text);
     }
     void row(std::string_view lead, std::string_view text) const {
-        out << wrapped(style, fmt::format("            {}", lead), text);
+        out << wrapped(style, fmt::format("              {}", lead), text);
     }
 
     void print_signing() const {
@@ -46,7 +46,7 @@ struct FirstBlock {
         say("Sign",
             fmt::format("{0} pays {1} {2} BZT, and signs the payment. Only {0}'s secret key can "
                         "make the signature {3}, and it fits only this payment. So nobody else "
-                        "can spend {0}'s coins, or change the amount.",
+                        "can spend {0}'s coins or alter it.",
                         story.payer, story.payee, to_text(story.amount),
                         short_digits(style, to_hex(signature.view()))));
     }
@@ -54,7 +54,7 @@ struct FirstBlock {
     void print_spreading() const {
         const auto way = ways.payments.find(archive.body(index)[1]);
         if (way == ways.payments.end()) return;
-        step("Spread", "Each neighbour checks the payment, and passes it on:");
+        step("Broadcast", "Each neighbour validates the payment, and passes it on:");
         const auto hops = way->second.by_hops();
         for (std::size_t hop = 0; hop < std::min(hops.size(), hops_told_max); ++hop)
             row(fmt::format("hop {}  ", hop + 1), way->second.text(hops[hop], people));
@@ -72,7 +72,7 @@ struct FirstBlock {
              fmt::format(
                  "Adding a block of payments to the ledger costs work, and so would altering one. "
                  "A block counts only if its hash, a fingerprint of all its bytes, is below a "
-                 "target. So everybody changes a number in the block, the "
+                 "target. So a miner changes a number in the block, the "
                  "nonce, again and again. {} succeeds:",
                  miner));
         print_number("target", target_digits(block.header), "");
@@ -87,8 +87,9 @@ struct FirstBlock {
 
     void print_chaining() const {
         step("Chain",
-             "Each block points to the hash of the one before it, back to a start block. The miner "
-             "earns new money, and a fee from each payer.");
+             "Each block has a hash pointer: the hash of the block before it, back to a start "
+             "block. "
+             "The miner earns new money, and the payers' fees.");
         print_brief_block({out, style}, block, people.names_of_owners());
     }
 
@@ -98,8 +99,8 @@ struct FirstBlock {
         if (history == nullptr || history->reached.empty() || way == ways.blocks.end()) return;
         const sim::ParticipantId neighbour = way->second.receivers.front();
         if (!history->reached[neighbour]) return;
-        step("Check", fmt::format("{} sends the block on. {} trusts nobody, and checks that", miner,
-                                  people.name(neighbour)));
+        step("Validate", fmt::format("{} broadcasts the block. {} trusts nobody, and checks that",
+                                     miner, people.name(neighbour)));
         for (const std::string& check : checks_of(block, archive.parameters()))
             row(style.unicode ? "✓ " : "+ ", check);
         say("", fmt::format("All check like this. The block reaches {} in {}.",

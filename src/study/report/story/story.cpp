@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <initializer_list>
 #include <utility>
 
 #include "core/base/hex.hpp"
@@ -24,6 +25,16 @@ constexpr std::uint32_t story_participants_min = 3;
 constexpr std::uint32_t story_rounds_min = 2;
 constexpr std::uint32_t story_rounds_max = 20;
 constexpr std::size_t story_name_width_max = 40;
+
+/// Flags, and what they are for.
+using NextSteps = std::initializer_list<std::pair<std::string_view, std::string_view>>;
+const NextSteps after_classroom{{"--view", "pay, mine and cheat yourself, in a browser"},
+                                {"--save mine.toml", "write this run as a file, and make it yours"},
+                                {"--attack majority", "let a cheat have most of the mining power"},
+                                {"--verbose", "see every key, hash and signature"}};
+const NextSteps after_exercise{{"--view", "watch it in a browser"},
+                               {"--verbose", "see every key and hash"},
+                               {"--out results", "keep ledger and tables"}};
 
 /// Prints the paragraphs of a section.
 struct Narrator {
@@ -82,7 +93,7 @@ struct Narrator {
                                  "one to {}: a double spend. Both signatures are good.",
                                  people.name(twice.cheat), to_text(twice.coin),
                                  people.name(first.payee), people.name(second.payee)));
-        say("Spread",
+        say("Relay",
             fmt::format(
                 "Everybody keeps the payment that arrives first: {} for {}, {} for {}. Only a "
                 "block can decide.",
@@ -120,30 +131,43 @@ bool does_work_protect(const sim::Scenario& scenario) {
     constexpr std::uint64_t hashes_min = 1'000;
     const std::vector<sim::HashRate> rates = sim::hash_rates(scenario);
     const auto [least, most] = std::ranges::minmax(rates, {}, &sim::HashRate::per_million_seconds);
-    return scenario.network.proof_of_work == ProofOfWork::searched &&
-           scenario.network.signers == 0 && scenario.network.rules == "classroom" &&
-           scenario.network.hashes_per_block.value_or(hashes_min) >= hashes_min &&
+    return scenario.network.hashes_per_block.value_or(hashes_min) >= hashes_min &&
            scenario.hash_rate_changes.empty() && least.per_million_seconds > 0 &&
            most.per_million_seconds < sim::sum_of(rates).per_million_seconds / 2;
 }
 
+bool is_disturbed(const sim::Scenario& scenario) {
+    return !scenario.faults.empty() || !scenario.actions.empty();
+}
+
 }  // namespace
+
+bool can_tell_cheats(const sim::Scenario& scenario) {
+    constexpr std::uint64_t hashes_max = std::uint64_t{1} << 24U;  // they repeat all mining
+    return !is_disturbed(scenario) && does_work_protect(scenario) &&
+           scenario.workload.rounds >= story_rounds_min &&
+           scenario.participants >= story_participants_min &&
+           scenario.network.hashes_per_block.value_or(0) <= hashes_max;
+}
 
 bool is_story(const sim::Scenario& scenario, std::span<const std::string> labels) {
     if (std::ranges::any_of(labels, [](const std::string& name) {
             return display_width(name) > story_name_width_max;
         }))
         return false;
-    const bool is_disturbed = scenario.attack.kind != sim::AttackKind::none ||
-                              !scenario.faults.empty() || !scenario.actions.empty() ||
-                              scenario.chaos.until > Duration{} ||
-                              scenario.churn.until > Duration{} || scenario.discovery.on;
-    const sim::WorkloadSettings& workload = scenario.workload;
-    return scenario.name == "classroom" && !is_disturbed && scenario.model == sim::Model::ledger &&
-           workload.kind == sim::WorkloadKind::rounds && workload.payments_per_round > 0 &&
-           workload.rounds >= story_rounds_min && workload.rounds <= story_rounds_max &&
-           scenario.participants >= story_participants_min &&
-           scenario.participants <= participants_listed_max && does_work_protect(scenario);
+    const sim::NetworkSettings& network = scenario.network;
+    const bool is_plain =
+        scenario.attack.kind == sim::AttackKind::none && scenario.chaos.until == Duration{} &&
+        scenario.churn.until == Duration{} && !scenario.discovery.on &&
+        scenario.model == sim::Model::ledger && network.proof_of_work == ProofOfWork::searched &&
+        network.signers == 0 && network.rules == "classroom" &&
+        scenario.workload.kind == sim::WorkloadKind::rounds &&
+        scenario.workload.rounds <= story_rounds_max &&
+        scenario.participants <= participants_listed_max;
+    const bool is_classroom =
+        scenario.name == "classroom" && scenario.workload.payments_per_round > 0 &&
+        (can_tell_cheats(scenario) || (network.difficulty && !is_disturbed(scenario)));
+    return is_plain && (is_exercise(scenario) || is_classroom);
 }
 
 std::string question_of(const sim::Scenario& scenario) {
@@ -183,9 +207,7 @@ void print_ending(std::ostream& out, const TextStyle& style, const People& peopl
     narrator.tell(ledger.by_participant);
     narrator.title("Try next");
     for (const auto& [flags, purpose] :
-         {std::pair{"--view", "pay, mine and cheat yourself, in a browser"},
-          {"--attack majority", "let a cheat have most of the mining power"},
-          {"--verbose", "see every key, hash and signature"}})
+         is_exercise(people.world().scenario()) ? after_exercise : after_classroom)
         out << wrapped(style, fmt::format("  {} {:<19}", command, flags), purpose, Tone::strong);
 }
 

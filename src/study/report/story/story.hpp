@@ -14,9 +14,12 @@
 
 namespace bezant::report {
 
-/// Whether a run is told as a story: the classroom, with any seed and network, as long as a few
-/// honest participants mine a few rounds with real work, and nothing disturbs them. `labels` are
-/// their names, or none; these must fit into the story's lines.
+/// Whether the two cheats fail in a story's network for the reasons that the story gives.
+[[nodiscard]] bool can_tell_cheats(const sim::Scenario& scenario);
+
+/// Whether a run is told as a story: an exercise or the undisturbed classroom, as long as a few
+/// honest participants mine a few rounds with real work. `labels` are their names, or none; these
+/// must fit into the story's lines.
 [[nodiscard]] bool is_story(const sim::Scenario& scenario, std::span<const std::string> labels);
 
 /// Returns the paragraph with which the story begins.

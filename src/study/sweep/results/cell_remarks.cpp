@@ -64,7 +64,7 @@ void read_no_theory(sqlite::Database& database, Remarks& remarks) {
 
 /// A kind of a later release keeps its name.
 std::string_view words_for_kind(std::string_view name) {
-    for (unsigned i = 0; i <= std::to_underlying(sim::DeviationKind::length); ++i) {
+    for (unsigned i = 0; i <= std::to_underlying(sim::DeviationKind::order); ++i) {
         const auto kind = static_cast<sim::DeviationKind>(i);
         if (to_text(kind) == name) return report::words_for(kind);
     }

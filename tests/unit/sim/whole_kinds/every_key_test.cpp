@@ -31,6 +31,7 @@ std::vector<std::string> values_of(const ScenarioKey& key) {
         {"topology.regions", {"internet_2015.toml"}},
         {"participants", {"11", "17"}},
         {"network.hashes_per_block", {"3000", "700000"}},
+        {"difficulty", {"2"}},
         {"mining.hash_rate", {"1300"}},
         {"network.block_interval_seconds", {"45"}},
         {"network.block_bytes_max", {"1000"}},
@@ -52,6 +53,7 @@ std::vector<std::string> values_of(const ScenarioKey& key) {
         {"hash rate law", {"zipf:1"}},
         {"text", {"weight"}}};
     if (by_key.contains(key.path)) return by_key.at(key.path);
+    if (key.type.starts_with("whole number")) return by_type.at("whole number");
     if (by_type.contains(key.type)) return by_type.at(key.type);
     std::vector<std::string> words;  // of a type such as: one of "a", "b"
     for (std::size_t at = key.type.find('"'); at != key.type.npos;

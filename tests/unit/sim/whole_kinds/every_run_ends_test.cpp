@@ -104,7 +104,7 @@ TEST(EveryRun, EndsInAgreementWhereBlocksComeFasterThanTheySpread) {
         const auto loaded =
             load_built_in("stormy", {"participants=12", "chaos.until=0", "workload.duration=20s",
                                      "workload.rounds=2", "network.hashes_per_block=300",
-                                     "link.latency=3s", kind});
+                                     "mining.hash_rate=1000", "link.latency=3s", kind});
         const Trial trial = try_out(loaded.value(), events_of_an_endless_run);
         ASSERT_FALSE(trial.failure) << kind << ": " << trial.failure->detail;
         EXPECT_TRUE(trial.is_sound);
