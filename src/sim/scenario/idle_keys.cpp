@@ -36,7 +36,7 @@ bool all_links(const Situation& at, Wanted wanted) {
     const Graph& graph = at.topology.graph;
     for (std::size_t i = 0; i < graph.edges().size(); ++i)
         if (!wanted(own_traits(at.topology, i, at.scenario))) return false;
-    return !at.scenario.discovery.on;
+    return !at.scenario.discovery.on && !at.scenario.attack.connections;  // both add links
 }
 
 bool has_own_latencies(const Situation& at) {
