@@ -120,9 +120,14 @@ bool rename_file(const std::filesystem::path& from, const std::filesystem::path&
 #endif
     // NFS and some other file systems cannot do this in one step. A link does
     // not replace an existing file either.
-    if (link(from.c_str(), to.c_str()) != 0) return false;
-    (void)unlink(from.c_str());
-    return true;
+    if (link(from.c_str(), to.c_str()) == 0) {
+        (void)unlink(from.c_str());
+        return true;
+    }
+    if (errno != EPERM && errno != ENOTSUP && errno != ENOSYS) return false;
+    // exFAT through FUSE has no links, so an empty file claims the name first.
+    const int claim = open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
+    return claim >= 0 && close(claim) == 0 && rename(from.c_str(), to.c_str()) == 0;
 }
 
 bool sync_file(const std::filesystem::path& path) {
