@@ -111,8 +111,18 @@ Result<void> add_caddy_site(const std::string& name, std::uint16_t port,
                         name, port),
             "choose another name, or remove that site")};
     }
+    // The service has the variables that other sites may use. Either way Caddy loads an unchanged
+    // file, too, and so tries again for a certificate.
+    if (run_tool({"systemctl", "is-active", "caddy"})) {
+        if (run_tool({"systemctl", "--no-ask-password", "reload", "caddy"}) ||
+            run_with_sudo({"systemctl", "reload", "caddy"}))
+            return {};
+        return unexpected{
+            environment_error("Caddy has not loaded its file",
+                              "run 'sudo systemctl reload caddy', and repeat the command")};
+    }
     const auto reloaded =
-        run_tool({"caddy", "reload", "--adapter", "caddyfile", "--config", caddyfile});
+        run_tool({"caddy", "reload", "--force", "--adapter", "caddyfile", "--config", caddyfile});
     if (reloaded) return {};
     return unexpected{environment_error(
         reloaded.error().what, "run 'sudo systemctl enable --now caddy', and repeat the command")};
