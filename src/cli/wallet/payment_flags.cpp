@@ -3,11 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "cli/client/secret_input.hpp"
+#include "cli/common/failure.hpp"
 #include "core/base/hex.hpp"
 #include "core/books/club/member_name.hpp"
 #include "core/text/table.hpp"
-#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -133,17 +132,6 @@ void add_idempotency_flag(CLI::App& app, std::string& key) {
         ->option_text("TEXT")
         ->check(allow("a text that is not empty",
                       [](const std::string& text) { return !text.empty(); }));
-}
-
-Result<void> ask_despite(const std::string& doubt, std::string_view question) {
-    print_warning(doubt);
-    return ask_to_go_on(question);
-}
-
-Result<void> ask_to_go_on(std::string_view question) {
-    if (!system::is_terminal(system::standard_input) || confirm(fmt::format("{} [y/N] ", question)))
-        return {};
-    return unexpected{usage_error("nothing was done", "answer y to go on")};
 }
 
 }  // namespace bezant::cli

@@ -47,6 +47,7 @@ struct Payee {
     std::string member{};  ///< the name by which the user has called the payee, if any
     /// The amount as it was typed, if BZT and a club's money read that text differently.
     std::string doubtful_amount{};
+    bool is_epoch_unknown = false;  ///< `open_to_pay` sets it
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Returns the address in a link. Any other text is returned as it is.
@@ -70,11 +71,5 @@ struct PaymentCost {
 
 /// Adds --idempotency-key.
 void add_idempotency_flag(CLI::App& app, std::string& key);
-
-/// Warns of a doubt. In a terminal it then asks, and fails unless the answer is yes.
-[[nodiscard]] Result<void> ask_despite(const std::string& doubt, std::string_view question);
-
-/// In a terminal it asks, and fails unless the answer is yes.
-[[nodiscard]] Result<void> ask_to_go_on(std::string_view question);
 
 }  // namespace bezant::cli

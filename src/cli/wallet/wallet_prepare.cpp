@@ -22,7 +22,6 @@ Result<void> prepare(const PrepareOptions& options) {
     if (!payee) return unexpected{payee.error()};
     const auto wallet = open_to_pay(flags.location, WalletUse::write, *payee);
     if (!wallet) return unexpected{wallet.error()};
-    const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
     const auto made = (*wallet)->prepare(flags, *payee);
     if (!made) return unexpected{made.error()};
     const auto& [payment, cost] = *made;
@@ -31,7 +30,7 @@ Result<void> prepare(const PrepareOptions& options) {
                  {{"address", payee->address},
                   {"amount", in_json(cost.amount)},
                   {"fee", in_json(cost.fee)},
-                  {"unknown_epoch", is_epoch_unknown}},
+                  {"unknown_epoch", payee->is_epoch_unknown}},
                  fmt::format("{}: {}; sign it with 'bezant wallet sign'\n", options.out,
                              cost_text(cost, *payee, (*wallet)->currency())));
     return {};
@@ -44,6 +43,8 @@ Command add_wallet_prepare(CLI::App& wallet) {
         wallet.add_subcommand("prepare", "Write an unsigned payment, to sign on another machine");
     const auto options = std::make_shared<PrepareOptions>();
     add_payment_flags(*app, options->payment);
+    options->payment.location.doubts.add_flag(
+        *app, {Doubt::unconfirmed, Doubt::left, Doubt::withdrawn, Doubt::other_signers});
     app->get_option("amount")->required();
     app->add_option("out", options->out, "File to write (.bzu); must not exist")->required();
     app->footer(

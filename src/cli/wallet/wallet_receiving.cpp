@@ -143,7 +143,8 @@ Result<void> list_requests(const WalletLocation& location) {
 Result<std::vector<Due>> read_dues(const ReceivingFlags& flags,
                                    const std::optional<Currency>& currency) {
     if (flags.table.empty()) return {};
-    const auto rows = read_members(flags.table, amount_from_text(flags.amount), currency);
+    const auto rows =
+        read_members(flags.table, amount_from_text(flags.amount), currency, flags.location.doubts);
     if (!rows) return unexpected{rows.error()};
     std::vector<Due> dues;
     for (const ListedRow& row : *rows) {
@@ -310,6 +311,7 @@ Command add_wallet_request(CLI::App& wallet) {
                  "Name of this use of the list, such as June. A repeat keeps its requests, and a "
                  "new name makes new ones");
     add_sheet_flag(*app, flags->sheet);
+    flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::sum_row});
     add_wallet_location(*app, flags->location);
     app->footer(
         "Example: bezant wallet request --wallet my.bzw --amount 20 --note \"dues of Mia\"");

@@ -34,7 +34,7 @@ struct TidyingOptions {
 
 /// Prints a payment as soon as the wallet has stored it, so that its id survives an interruption.
 /// A terminal has just shown its cost. A pipe or a file gets the whole receipt.
-void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unknown,
+void print_paid(const SignedPayment& paid, const Payee& payee,
                 const std::optional<Currency>& currency, bool is_json) {
     const std::string amount = money_text(paid.cost.amount, currency);
     if (paid.is_repeated) {
@@ -53,7 +53,7 @@ void print_paid(const SignedPayment& paid, const Payee& payee, bool is_epoch_unk
                   {"amount", in_json(paid.cost.amount)},
                   {"fee", in_json(paid.cost.fee)},
                   {"repeated", paid.is_repeated},
-                  {"unknown_epoch", is_epoch_unknown}},
+                  {"unknown_epoch", payee.is_epoch_unknown}},
                  (is_cost_shown ? "" : fmt::format("{}{} to {}\n", fee, amount, payee.address)) +
                      "payment " + id + '\n');
 }
@@ -76,7 +76,7 @@ void print_tidied(const SignedPayment& paid, const std::optional<Currency>& curr
 
 /// Signers confirm a payment within seconds. So if an equal one is pending, they are away, and the
 /// user may think that it has failed.
-Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee) {
+Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
     constexpr std::size_t newest = 25;
     if (payee.requested > Amount{} || !wallet.is_signed()) return {};
     for (const ListedPayment& each :
@@ -86,10 +86,12 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee) {
             continue;
         for (const ListedPayment::Party& paid : each.counterparts) {
             if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount)) {
-                return ask_despite(fmt::format("an equal payment of {} UTC is pending, and counts "
-                                               "as soon as the signers sign it",
-                                               statement_time(each.item.time)),
-                                   "Pay a second time?");
+                return doubts.settle(
+                    Doubt::repeat,
+                    fmt::format("an equal payment of {} UTC is pending, and counts "
+                                "as soon as the signers sign it",
+                                statement_time(each.item.time)),
+                    "Pay a second time?");
             }
         }
     }
@@ -118,17 +120,17 @@ Result<void> send(const SendOptions& options) {
     const auto wallet = open_to_pay(flags.location.with_link(flags.address), WalletUse::pay, *payee,
                                     options.idempotency_key);
     if (!wallet) return unexpected{wallet.error()};
-    const bool is_epoch_unknown = (*wallet)->warn_of_epoch(payee->epoch);
     const auto currency = (*wallet)->currency();
     if (options.idempotency_key.empty())
-        if (auto meant = check_not_retyped(**wallet, *payee); !meant) return meant;
+        if (auto meant = check_not_retyped(**wallet, *payee, flags.location.doubts); !meant)
+            return meant;
     if (currency && payee->amount == "all")
         if (auto gathered = gather_coins(**wallet); !gathered) return gathered;
     std::optional<SignedPayment> paid;
     auto sent =
         (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& made) {
             paid = made;
-            print_paid(made, *payee, is_epoch_unknown, currency, flags.location.is_json);
+            print_paid(made, *payee, currency, flags.location.is_json);
         });
     if (!sent || !paid) return sent;
     if (!paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
@@ -190,6 +192,9 @@ Command add_wallet_send(CLI::App& wallet) {
     const auto options = std::make_shared<SendOptions>();
     add_payment_flags(*app, options->payment);
     add_idempotency_flag(*app, options->idempotency_key);
+    options->payment.location.doubts.add_flag(
+        *app, {Doubt::repeat, Doubt::old_run, Doubt::sum_row, Doubt::unconfirmed, Doubt::left,
+               Doubt::withdrawn, Doubt::other_signers});
     app->add_option("--note,--comment", options->comment,
                     "What the payment is for; only your wallet keeps it (default: the link's note)")
         ->option_text("TEXT");

@@ -262,7 +262,7 @@ class Register(MembersTest):
         self.node.stop()
         self.start(signs=False)
         self.assertNotIn("equal payment", self.ada("send", mia, 3, "--json").stderr)
-        self.assertIn("an equal payment", self.ada("send", mia, 3, "--json").stderr)
+        self.assertIn("an equal payment", self.ada("send", mia, 3, "--json", code=USAGE).stderr)
 
     def test_all_could_not_be_paid_after_800_sales(self):
         bar = self.join("bar")

@@ -9,7 +9,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.light_wallets import PASSWORD, SERVING, invitation_of, url_of  # noqa: E402
 from support.nodes import Node, wait_until  # noqa: E402
-from support.program import ProgramTest, bezant  # noqa: E402
+from support.program import USAGE, ProgramTest, bezant  # noqa: E402
 
 WARNING = "the link is from signers that this wallet does not follow"
 MIA, ADA, BAR = ("--wallet", "mia.bzw"), ("--data", "ada/data"), ("--data", "bar/data")
@@ -48,13 +48,19 @@ class UnknownEpochTest(ProgramTest):
         return self.ask(BAR, "createrequest", 1)["link"]
 
     def assert_pays(self, *words, warns):
+        if warns:
+            wait_until(lambda: not self.ask(ADA, "getrawmempool"), "a block", poll=0.05)
+            before = self.ask(ADA, "getblockcount")
+            self.assert_refused(USAGE, "other-signers", "wallet", *words, *PASSWORD)
+            self.assertEqual((self.ask(ADA, "getblockcount"), self.ask(ADA, "getrawmempool")), (before, []))
+            words += ("--despite", "other-signers")
         result = bezant("wallet", *words, "--json", *PASSWORD, folder=self.folder)
         self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertEqual(WARNING in result.stderr.partition("paying ")[0], warns, result.stderr)
+        self.assertEqual(WARNING in " ".join(result.stderr.split()), warns, result.stderr)
         self.assertEqual(json.loads(result.stdout)["unknown_epoch"], warns)
         return result.stderr
 
-    def test_each_way_to_pay_warns_until_the_new_signers_are_accepted(self):
+    def test_each_way_to_pay_doubts_until_the_new_signers_are_accepted(self):
         # The bar replaces Ada while it does not reach her, and she goes on.
         self.bar.stop()
         self.ada.stop()

@@ -153,15 +153,11 @@ public:
         return not_understood("getinvitation");
     }
 
-    bool warn_of_epoch(const light::Fingerprint& epoch) override {
-        if (epoch.empty()) return false;
+    std::string epoch_warning(const light::Fingerprint& epoch) override {
+        if (epoch.empty()) return {};
         const auto answer = call(connection(), "checklink", Arguments{"#epoch=" + epoch});
-        // A released node lacks the method, and still pays.
-        if (!answer)
-            print_warning("the node has not checked the link's signers: " + answer.error().what);
-        const std::string warning = answer ? text_in(json_or_null(*answer), "warning") : "";
-        if (!warning.empty()) print_warning(warning);
-        return !warning.empty();
+        return answer ? text_in(json_or_null(*answer), "warning")
+                      : "the node has not checked the link's signers: " + answer.error().what;
     }
 
     Result<std::int64_t> rescan() override {

@@ -119,11 +119,10 @@ public:
 
     Result<light::Link> invitation() override { return invitation_of(wallet_); }
 
-    bool warn_of_epoch(const light::Fingerprint& epoch) override {
+    std::string epoch_warning(const light::Fingerprint& epoch) override {
         const auto warning =
             light::epoch_warning({.server = {}, .epoch = epoch}, wallet_, time_of_day());
-        if (warning) print_warning(light::terminal_text(*warning));
-        return warning.has_value();
+        return warning ? light::terminal_text(*warning) : "";
     }
 
     Result<std::int64_t> rescan() override {

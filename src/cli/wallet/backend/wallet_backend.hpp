@@ -86,8 +86,8 @@ public:
     [[nodiscard]] virtual Result<bool> owns(const std::string& address) = 0;
     /// Returns an invitation to the wallet's network. It fails for a node that serves no wallets.
     [[nodiscard]] virtual Result<light::Link> invitation() = 0;
-    /// Prints a warning if a link's epoch is unknown to the wallet, and returns whether it is.
-    virtual bool warn_of_epoch(const light::Fingerprint& epoch) = 0;
+    /// Returns a warning if a link's epoch is unknown to the wallet, and otherwise an empty text.
+    [[nodiscard]] virtual std::string epoch_warning(const light::Fingerprint& epoch) = 0;
     /// Reads the whole chain again, and returns its height.
     [[nodiscard]] virtual Result<std::int64_t> rescan() = 0;
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/client/node_call.hpp"
+#include "cli/wallet/doubts.hpp"
 #include "cli/wallet/wallet_access.hpp"
 
 namespace bezant::cli {
@@ -26,6 +27,7 @@ struct WalletLocation {
     std::vector<std::string> servers;
     std::string password_file;
     bool is_json = false;
+    Doubts doubts{};
     std::string link{};  ///< no flag: what the command pays or redeems, if that is a link
 
     [[nodiscard]] WalletLocation with_link(std::string text) const {

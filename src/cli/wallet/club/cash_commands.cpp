@@ -116,7 +116,8 @@ Result<void> top_up(const CashFlags& flags) {
     if (!plan) return unexpected{plan.error()};
     const StatementRow* const twin = twin_of(plan->payout, history, system::time_of_day());
     if (twin != nullptr && flags.key.empty()) {
-        if (auto agreed = ask_despite(
+        if (auto agreed = flags.location.doubts.settle(
+                Doubt::repeat,
                 fmt::format("{} has got an equal top-up on {} UTC", plan->payee, twin->time),
                 "Pay another one?");
             !agreed)
@@ -182,12 +183,20 @@ Result<void> note_cash(const CashFlags& flags) {
     const Cents cash = is_out ? -cents_of(amount) : cents_of(amount);
     const auto change =
         club.treasury().note_cash(cash, *member, flags.note, node::key_or_random(flags.key));
+    if (!change) return unexpected{change.error()};
+    const Doubts& doubts = flags.location.doubts;
+    Result<void> done;
     if (flags.key.empty() && club.treasury().has_cash_twin(cash, *member, system::time_of_day()))
-        print_warning("the register has got an entry of this amount within the last hour");
+        done = doubts.settle(Doubt::repeat,
+                             "the register has got an entry of this amount within the last hour",
+                             "Is this other cash?");
     if (const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
-        is_out && cents_of(amount) > box)
-        print_warning("by the books, the cash box holds only " + cents_text(box));
-    if (auto done = club.enter(change); !done) return done;
+        done && is_out && cents_of(amount) > box && !change->records.empty())
+        done = doubts.settle(Doubt::cash_box,
+                             "by the books, the cash box holds only " + cents_text(box),
+                             "Is the amount right?");
+    if (done) done = club.enter(change);
+    if (!done) return done;
     const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
     print_result(flags.location.is_json,
                  {{"cash_box", cents_in_json(box)}, {"repeated", change->records.empty()}},
@@ -228,6 +237,7 @@ Command add_wallet_top_up(CLI::App& wallet) {
     app->add_option("member", flags->subject, "Her name")->required();
     add_amount(*app, *flags);
     add_idempotency_flag(*app, flags->key);
+    flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::unconfirmed, Doubt::left});
     add_wallet_location(*app, flags->location);
     app->footer("The report counts it for the cash box.\nExample: bezant wallet top-up Mia 10");
     return {app, [flags] { return exit_code_of(top_up(*flags)); }};
@@ -262,6 +272,7 @@ Command add_wallet_cash_box(CLI::App& wallet) {
                     "What the cash is for; only treasurers can read it")
         ->option_text("TEXT");
     add_idempotency_flag(*app, flags->key);
+    flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::cash_box});
     add_wallet_location(*app, flags->location);
     app->footer("Example: bezant wallet cash-box add 5 --dues-of Mia");
     return {app, [flags] { return exit_code_of(note_cash(*flags)); }};

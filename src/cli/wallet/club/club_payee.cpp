@@ -45,7 +45,8 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     const auto charge = treasury.book().charges.find(address->topic);
     if (!is_dues || charge == treasury.book().charges.end()) return {};
     if (charge->second.withdrawn_at)
-        if (auto agreed = ask_despite("the treasurer has withdrawn these dues", "Pay them anyway?");
+        if (auto agreed = location.doubts.settle(
+                Doubt::withdrawn, "the treasurer has withdrawn these dues", "Pay them anyway?");
             !agreed)
             return agreed;
     const auto statement = wallet.statement();
@@ -79,8 +80,12 @@ Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee
         if (auto fits = check_network(payee.network, *genesis); !fits)
             return unexpected{fits.error()};
     }
+    const std::string other_signers = (*wallet)->epoch_warning(payee.epoch);
+    payee.is_epoch_unknown = !other_signers.empty();
     Result<void> checked;
-    if (currency && looks_like_name(payee.address))
+    if (payee.is_epoch_unknown)
+        checked = location.doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
+    if (currency && checked && looks_like_name(payee.address))
         checked = find_member(**wallet, location, payee);
     if (currency && checked) checked = check_with_books(**wallet, location, payee, idempotency_key);
     if (!checked) return unexpected{checked.error()};

@@ -2,6 +2,7 @@
 #include "cli/wallet/club/club_wallet.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -31,6 +32,7 @@ ClubWallet::ClubWallet(WalletBackend& wallet, const WalletLocation& location, Us
     : wallet_(wallet),
       use_(use),
       club_(std::move(club)),
+      doubts_(location.doubts),
       has_password_file_(!location.password_file.empty()),
       file_(wallet.file()) {
     if (file_.empty()) return;
@@ -228,18 +230,22 @@ Result<void> ClubWallet::enter(Result<RegisterChange> change, Asking asking) {
 Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> payees) {
     std::set<std::string> proposed;
     for (const KnownMember* each : payees) {
-        if (each->has_left) print_warning(each->shown() + " has left the club");
+        if (each->has_left)
+            if (auto meant = doubts_.settle(Doubt::left, each->shown() + " has left the club",
+                                            "Pay anyway?");
+                !meant)
+                return meant;
         if (!each->is_confirmed && treasury().may_enter()) proposed.insert(each->shown());
     }
     if (proposed.empty()) return {};
-    if (!is_at_terminal() || !can_enter()) {
-        for (const std::string& name : proposed) {
-            print_warning(
-                fmt::format("the address of {} is not confirmed; whoever has used her voucher gets "
-                            "the money, until you run 'bezant wallet register'",
-                            name));
-        }
-        return {};
+    if (doubts_.accepts(Doubt::unconfirmed) || !is_at_terminal() || !can_enter()) {
+        return doubts_.settle(
+            Doubt::unconfirmed,
+            fmt::format(
+                "the address of {} is not confirmed, so a stranger who has used the voucher "
+                "would get the money; 'bezant wallet register' confirms it",
+                fmt::join(proposed, ", ")),
+            "Pay anyway?");
     }
     if (auto ready = prepare_entry(); !ready) return ready;
     std::vector<const KnownMember*> people;

@@ -59,8 +59,8 @@ public:
     /// command that has planned it can be repeated.
     [[nodiscard]] Result<void> enter(Result<RegisterChange> change,
                                      Asking asking = Asking::at_terminal);
-    /// Before members are paid by name: a person confirms their proposed addresses, and a script
-    /// gets a warning.
+    /// Before members are paid by name: a person confirms their proposed addresses. One that stays
+    /// unconfirmed is a doubt, and so is a member who has left.
     [[nodiscard]] Result<void> confirm_addresses(std::span<const KnownMember* const> payees);
 
     ClubWallet(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
@@ -74,6 +74,7 @@ private:
     WalletBackend& wallet_;
     Use use_;
     ClubIdentity club_;
+    Doubts doubts_;
     bool has_password_file_;
     std::string file_;  ///< of the wallet; empty if it is not on this machine
     bool has_secret_ = false;

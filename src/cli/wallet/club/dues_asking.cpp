@@ -45,7 +45,8 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubWallet& club) {
 }
 
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
-                                                 ClubWallet* club, bool is_second_look) {
+                                                 ClubWallet* club, const Doubts& doubts,
+                                                 bool is_second_look) {
     auto all = requests_of(wallet, club);
     if (!all) return all;
     // Of two requests with one note, a member keeps the last.
@@ -63,6 +64,12 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
     if (!plan) return unexpected{plan.error()};
     say_aside(plan->remarks);
+    if (!is_second_look && !plan->similar_note.empty())
+        if (auto meant = doubts.settle(Doubt::repeat,
+                                       "there are dues with a similar name: " + plan->similar_note,
+                                       "Are these other dues?");
+            !meant)
+            return unexpected{meant.error()};
     if (!is_second_look && club != nullptr && club->can_enter() &&
         std::ranges::count(plan->kept, std::optional<std::size_t>{}) > 0)
         if (auto agreed = ask_to_go_on("Charge these dues?"); !agreed)
@@ -87,7 +94,7 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     if (!has_found_money || is_second_look) return requests;
     if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
         return unexpected{settled.error()};
-    return make_requests(list, wallet, club, true);
+    return make_requests(list, wallet, club, doubts, true);
 }
 
 }  // namespace
@@ -116,7 +123,7 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
     for (const Due& due : list.dues) add(sum, due.amount);
     say_aside(fmt::format("asking for {} in all, from {} of the list\n", money_text(sum, currency),
                           report::counted(list.dues.size(), "member", "members")));
-    auto requests = make_requests(list, wallet, club, false);
+    auto requests = make_requests(list, wallet, club, location.doubts, false);
     if (!requests || club == nullptr || !club->treasury().may_enter()) return requests;
     std::vector<RequestReport> unentered;
     for (const ListedRequest& each : *requests)

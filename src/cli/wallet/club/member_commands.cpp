@@ -103,6 +103,23 @@ Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) 
                                   "ask for the one that the other wallet shows to receive")};
 }
 
+Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner,
+                           const Treasury& treasury, const Doubts& doubts) {
+    const MemberList& members = treasury.members();
+    const KnownMember* const holder = members.at(owner);
+    if (const KnownMember* const other = members.resembling(name.text());
+        other != nullptr && other != holder && members.called(name.text()) == nullptr)
+        return doubts.settle(Doubt::similar_name, "there is a member called " + other->shown(),
+                             "Is this somebody else?");
+    const auto member = treasury.book().member_at.find(owner);
+    if (!treasury.is_treasurer() || member == treasury.book().member_at.end() ||
+        treasury.book().members.at(member->second).address == owner ||
+        members.called(name.text()) != holder)
+        return {};
+    return doubts.settle(Doubt::lost_wallet, "that wallet was reported as lost, or was replaced",
+                         "Is it safe again?");
+}
+
 /// Without the password, or while the signers are away, only this device learns the name.
 Result<void> name_address(const MemberFlags& flags, const MemberName& name,
                           const OpenClub& opened) {
@@ -117,6 +134,9 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
         (holder == nullptr || folded(holder->shown()) != name.key()))
         return unexpected{input_error(
             "this address is not proposed for " + quoted_name(flags.other), "leave --not out")};
+    if (auto meant = settle_naming(name, given->owner, club.treasury(), flags.location.doubts);
+        !meant)
+        return meant;
     bool is_entered = false;
     if (club.can_enter()) {
         auto done = club.prepare_entry();
@@ -292,6 +312,7 @@ Command add_wallet_name(CLI::App& wallet) {
                       "She has lost her wallet, so pay her nothing until she has a new address")
             ->excludes(address, was);
     app->add_flag("--left", flags->has_left, "She has left the club")->excludes(address, was, lost);
+    flags->location.doubts.add_flag(*app, {Doubt::similar_name, Doubt::lost_wallet});
     add_wallet_location(*app, flags->location);
     app->footer("Example: bezant wallet name Mia tbzt1example");
     return {app, [flags] { return exit_code_of(name_member(*flags)); }};

@@ -54,16 +54,19 @@ bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
     return false;
 }
 
-/// Asks whether a last row with the sum of the others is a member, and removes it if not. Without a
-/// terminal the row stays, and its label decides. Returns whether a person has called it a member.
-bool settle_sum_row(std::vector<TableRow>& rows, const std::string& path, std::string_view unit) {
+/// Asks whether a last row with the sum of the others is a member, and removes it if not. Returns
+/// whether a person has called it a member; otherwise a label such as "Total" still refuses it.
+Result<bool> settle_sum_row(std::vector<TableRow>& rows, const std::string& path,
+                            std::string_view unit, const Doubts& doubts) {
     if (!ends_with_sum(rows, unit)) return false;
     const std::string& label = rows.back().cells[0];
     const std::string what = fmt::format("{}:{}: {} has the sum of all other rows", path,
                                          rows.back().line, json_text(json::value(label)));
-    if (!system::is_terminal(system::standard_input)) {
-        if (!is_total_label(label)) print_warning(what + ", and counts as a member");
-        return false;
+    if (doubts.accepts(Doubt::sum_row) || !system::is_terminal(system::standard_input)) {
+        if (is_total_label(label)) return false;
+        const auto meant =
+            doubts.settle(Doubt::sum_row, what + ", but would count as a member", {});
+        return meant ? Result<bool>{false} : unexpected{meant.error()};
     }
     say_aside(what + ".\n");
     if (confirm("Is that a member? [y/N] ")) return true;
@@ -114,7 +117,7 @@ Result<Table> table_in(const std::string& text, const Cells& columns,
 
 Result<std::vector<ListedRow>> read_rows(
     const std::string& path, const Cells& columns, const std::optional<Currency>& currency,
-    const std::function<Result<light::Link>(const Cells&)>& read) {
+    const Doubts& doubts, const std::function<Result<light::Link>(const Cells&)>& read) {
     const auto file = system::read_file(path, table_bytes_max);
     if (!file) return unexpected{file.error()};
     const auto row_at = [&](std::size_t line) {
@@ -124,11 +127,12 @@ Result<std::vector<ListedRow>> read_rows(
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
-    const bool is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency));
+    const auto is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency), doubts);
+    if (!is_last_a_member) return unexpected{is_last_a_member.error()};
     std::vector<ListedRow> rows;
     for (const TableRow& each : table->rows) {
         ListedRow& row = rows.emplace_back(row_at(each.line));
-        if (is_total_label(each.cells[0]) && !(is_last_a_member && &each == &table->rows.back()))
+        if (is_total_label(each.cells[0]) && !(*is_last_a_member && &each == &table->rows.back()))
             return row.refusal("this row is a total", "remove it");
         const auto link = read(each.cells);
         if (!link) return row.refusal(link.error().what, link.error().advice);
@@ -175,18 +179,20 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
 }  // namespace
 
 Result<std::vector<ListedRow>> read_payees(const std::string& path,
-                                           const std::optional<Currency>& currency) {
+                                           const std::optional<Currency>& currency,
+                                           const Doubts& doubts) {
     Cells columns{"address", "amount", "note"};
     if (currency) columns.emplace_back("name");
-    return read_rows(path, columns, currency,
+    return read_rows(path, columns, currency, doubts,
                      [&](const Cells& cells) { return payee_in_cells(cells, currency); });
 }
 
 Result<std::vector<ListedRow>> read_members(const std::string& path, std::optional<Amount> amount,
-                                            const std::optional<Currency>& currency) {
+                                            const std::optional<Currency>& currency,
+                                            const Doubts& doubts) {
     std::set<std::string> names;
     return read_rows(
-        path, {"name", "amount"}, currency, [&](const Cells& cells) -> Result<light::Link> {
+        path, {"name", "amount"}, currency, doubts, [&](const Cells& cells) -> Result<light::Link> {
             const auto read = MemberName::of(cells[0]);
             if (!read) return unexpected{read.error()};
             const std::string& name = read->text();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "cli/wallet/doubts.hpp"
 #include "core/light/link.hpp"
 
 namespace bezant::cli {
@@ -23,11 +24,13 @@ inline constexpr std::size_t payees_max = 1'000;
 /// Reads the columns address, amount and note. Addresses are in lower case, and not yet checked.
 /// With a currency, a row may have the `name` of a member in place of an address.
 [[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path,
-                                                         const std::optional<Currency>& currency);
+                                                         const std::optional<Currency>& currency,
+                                                         const Doubts& doubts);
 /// Reads the columns name and amount, for at most `payees_max` different names. `amount` replaces
 /// that column.
 [[nodiscard]] Result<std::vector<ListedRow>> read_members(const std::string& path,
                                                           std::optional<Amount> amount,
-                                                          const std::optional<Currency>& currency);
+                                                          const std::optional<Currency>& currency,
+                                                          const Doubts& doubts);
 
 }  // namespace bezant::cli

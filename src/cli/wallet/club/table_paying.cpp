@@ -58,14 +58,6 @@ Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
             print_warning(row.where + ": this is the wallet's own address, so the money stays");
         if (!*is_own) foreign.push_back(row);
     }
-    // A payee's rows with ids belong together. If any row is dust, the first payment must be the
-    // one that is refused.
-    if (wallet.currency() && foreign.size() > payees_max / 2) {
-        std::ranges::stable_sort(foreign, {},
-                                 [](const ListedRow& row) { return owner_in(row.link.address); });
-    } else if (foreign.size() > payees_max) {
-        std::ranges::stable_sort(foreign, {}, [](const ListedRow& row) { return row.link.amount; });
-    }
     return foreign;
 }
 
@@ -103,18 +95,34 @@ std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     return count == 0 ? most : count;
 }
 
-Result<void> confirm_plan(const TablePlan& plan, WalletBackend& wallet,
-                          const std::function<Result<TablePlan>()>& replan) {
-    if (plan.twin) {
+Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signers,
+                           const Doubts& doubts) {
+    Result<void> settled;
+    if (!plan.old_time.empty())
+        settled = doubts.settle(
+            Doubt::old_run,
+            fmt::format("a run of this name has paid rows of this table on {} UTC, so they would "
+                        "be skipped; for a new year, add the year to the name",
+                        plan.old_time),
+            "Is this still that run?");
+    if (settled && plan.twin) {
         const std::string run = plan.twin->run.empty()
                                     ? "another run"
                                     : "the run " + json_text(json::value(plan.twin->run));
-        if (auto agreed = ask_despite(
-                fmt::format("{} has paid exactly these rows on {} UTC", run, plan.twin->time),
-                "Is this a new run?");
-            !agreed)
-            return agreed;
+        settled = doubts.settle(Doubt::repeat,
+                                fmt::format("{} has {} on {} UTC", run,
+                                            plan.is_twin_by_name ? "a similar name, and has paid"
+                                                                 : "paid exactly these rows",
+                                            plan.twin->time),
+                                "Is this a new run?");
     }
+    if (settled && !other_signers.empty())
+        settled = doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
+    return settled;
+}
+
+Result<void> confirm_plan(const TablePlan& plan, WalletBackend& wallet,
+                          const std::function<Result<TablePlan>()>& replan) {
     if (auto agreed = ask_to_go_on("Pay?"); !agreed) return agreed;
     if (auto unlocked = wallet.unlock(); !unlocked) return unlocked;
     // Another device may have paid while the user has read and typed.
@@ -160,7 +168,7 @@ CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help)
 Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
     const auto opened = open_backend(flags.location, WalletUse::pay);
     const auto currency = opened ? (*opened)->currency() : std::nullopt;
-    auto all = read_payees(path, currency);
+    auto all = read_payees(path, currency, flags.location.doubts);
     if (!all) return unexpected{all.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
@@ -174,18 +182,23 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     const auto plan = replan();
     if (!plan) return unexpected{plan.error()};
     std::vector<Payout> payouts;
-    bool is_epoch_unknown = false;
+    std::map<std::size_t, std::string> lines;  // in the order of the table
+    std::string other_signers;
     for (const std::size_t position : plan->rows) {
-        if (wallet.warn_of_epoch((*rows)[position].link.epoch)) is_epoch_unknown = true;
         const ListedRow& row = (*rows)[position];
+        if (other_signers.empty()) other_signers = wallet.epoch_warning(row.link.epoch);
         Payout& payout = payouts.emplace_back(payout_of(row));
         if (!plan->ids.empty()) payout.id = plan->ids[payouts.size() - 1];
-        say_aside(fmt::format("{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
-                              row.member.empty() ? payout.address : row.member, payout.note));
+        lines[position] =
+            fmt::format("{:>12} {} to {}  {}\n", to_text(payout.amount), unit_of(currency),
+                        row.member.empty() ? payout.address : row.member, payout.note);
     }
+    for (const auto& [position, line] : lines) say_aside(line);
     const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
                                             payouts.size(), all->size());
     say_aside(fmt::format("{}paying {}\n", plan->remarks, summary));
+    if (auto meant = settle_doubts(*plan, other_signers, flags.location.doubts); !meant)
+        return meant;
     if (auto agreed = payouts.empty() ? Result<void>{} : confirm_plan(*plan, wallet, replan);
         !agreed)
         return agreed;
@@ -198,7 +211,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
                   {"amount", in_json(plan->sum)},
                   {"rows", payouts.size()},
                   {"skipped", all->size() - payouts.size()},
-                  {"unknown_epoch", is_epoch_unknown}},
+                  {"unknown_epoch", !other_signers.empty()}},
                  "paid " + summary + '\n');
     if (!flags.location.is_json) say_finality(wallet, *ids);
     return {};

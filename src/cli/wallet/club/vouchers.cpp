@@ -99,6 +99,10 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
 /// member had earlier for that of a new one.
 Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
     std::set<MemberId> ids;
+    std::map<std::string, std::string> outlines;
+    if (issuer.club)
+        for (const KnownMember& each : issuer.club->treasury().members().all())
+            outlines.emplace(outline_of(each.name), each.name);
     for (const ListedRow& row : rows) {
         VoucherOrder& order =
             issuer.orders.emplace_back(row.where, row.link.name, row.link.amount.value());
@@ -108,7 +112,13 @@ Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, boo
         if (!member && !may_repeat)
             return row.refusal(member.error().what,
                                member.error().advice + " or, for another person, add --again");
-        if (member.value_or(nullptr) != nullptr) order.name = (*member)->shown();
+        if (member.value_or(nullptr) != nullptr) {
+            order.name = (*member)->shown();
+        } else if (const auto [like, is_new] = outlines.emplace(outline_of(order.name), order.name);
+                   !is_new && !may_repeat) {
+            return row.refusal(like->second + " may be the same name, in another spelling",
+                               "correct the row or, for another person, add --again");
+        }
         order.member = treasury.member_id(row.link.name);
         if (!ids.insert(order.member).second)
             return row.refusal(order.name + " is in the list twice", "remove one row");
@@ -177,7 +187,8 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     if (auto found = flags.location.find_file(); !found) return found;
     const auto file = node::read_wallet_file(flags.location.wallet);
     const auto rows = read_members(
-        flags.list, {}, file ? network_of(flags.location.wallet, *file).currency : std::nullopt);
+        flags.list, {}, file ? network_of(flags.location.wallet, *file).currency : std::nullopt,
+        flags.location.doubts);
     if (!rows) return unexpected{rows.error()};
     if (auto writable = check_sheet(flags.sheet); !writable) return writable;
     auto issuer = open_issuer(flags.location);
@@ -278,6 +289,8 @@ Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
         if (std::ranges::count(chosen, found->number, &IssuedVoucher::number) == 0)
             chosen.push_back(*found);
     }
+    // The order of the payments is public, and must not follow the names.
+    std::ranges::sort(chosen, {}, &IssuedVoucher::number);
     return chosen;
 }
 
@@ -343,7 +356,8 @@ Result<void> redeem_voucher(const WalletLocation& location, const std::string& t
         return unexpected{
             input_error("the voucher is for another network",
                         "make a wallet for it: bezant wallet create FILE --server 'LINK'")};
-    (*wallet)->warn_of_epoch(link->epoch);
+    if (const std::string warning = (*wallet)->epoch_warning(link->epoch); !warning.empty())
+        print_warning(warning);
     const auto payee = redeeming_address(**wallet);
     if (!payee) return unexpected{payee.error()};
     const std::string own_server = (*wallet)->invitation().value_or(light::Link{}).server;
@@ -376,6 +390,7 @@ Command add_wallet_vouchers(CLI::App& wallet) {
         "--again", flags->may_repeat,
         "Go on although the wallet has lost the names of earlier vouchers, or one is similar");
     add_fee_flags(*app, flags->fee);
+    flags->location.doubts.add_flag(*app, {Doubt::sum_row});
     add_wallet_location(*app, flags->location);
     app->footer(
         "A name gets one voucher, however often this is repeated.\nExample: bezant wallet vouchers "

@@ -122,9 +122,8 @@ private:
         if (known != nullptr && !known->has_left && known->address != order_.card)
             return refusal(phrase("there is a member called {name}"),
                            phrase("choose another name"));
-        for (const KnownMember& other : treasury_.members().all())
-            if (&other != known && outline_of(other.name) == outline_of(order_.text))
-                warn(phrase("There is a member called {other}.", {{"other", other.shown()}}));
+        if (const KnownMember* const other = treasury_.members().resembling(order_.text))
+            warn(phrase("There is a member called {other}.", {{"other", other->shown()}}));
         if (known != nullptr)
             warn(
                 phrase("{name} was a member before, and still has the old debts. If this is "
@@ -253,6 +252,8 @@ private:
             return refusal(
                 phrase("dues called {text} were withdrawn, had another amount, or are long past"),
                 phrase("choose another name"));
+        if (!plan->similar_note.empty())
+            warn(phrase("There are dues with a similar name. Go on only if these are other dues."));
         std::vector<RequestReport> requests;
         for (std::size_t i = 0; i < dues.size(); ++i) {
             if (differs(plan->kept[i]))

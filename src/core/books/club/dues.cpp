@@ -25,9 +25,10 @@ Result<void> check_kept(const Due& due, const KnownRequest& request, const RunTe
     const std::string naming = run.name.empty()
                                    ? "for new dues, name their run, such as --run June"
                                    : "for a new year, add the year to the name of the run";
-    if (request.has_money && request.time < unix_seconds(run.earliest(now))) {
-        return refusal(fmt::format("{} has paid a request with this note, of {}", due.member,
-                                   statement_time(request.time)),
+    if ((request.has_money || !run.name.empty()) &&
+        request.time < unix_seconds(run.earliest(now))) {
+        return refusal(fmt::format("{} has {}a request with this note, of {}", due.member,
+                                   request.has_money ? "paid " : "", statement_time(request.time)),
                        naming + "; 'bezant wallet requests' has the old links");
     }
     if (request.amount == due.amount) return {};
@@ -92,11 +93,16 @@ Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownReque
         });
         return found == end ? positions.end() : found;
     };
+    std::map<std::string, std::string_view> notes;  // by their outlines
+    for (const KnownRequest& each : known) notes[outline_of(each.note)] = each.note;
     DuesPlan plan;
     std::uint32_t needed = 0;
     for (const Due& due : dues) {
         const auto found = find(due);
         if (found == positions.end()) {
+            const auto like = notes.find(outline_of(terms_of(due, note, run).note));
+            if (like != notes.end() && like->second.ends_with(": " + due.member))
+                plan.similar_note = like->second;
             plan.kept.emplace_back();
             ++needed;
             continue;

@@ -47,6 +47,9 @@ struct DuesPlan {
     /// For each row the position of the known request that it keeps; nothing if it needs a new one.
     std::vector<std::optional<std::size_t>> kept;
     std::string remarks;  ///< a line for each row that keeps its request
+    /// The note of a known request that is merely similar to a new one for the same member;
+    /// otherwise empty. A person must confirm that these are other dues.
+    std::string similar_note{};
 };
 
 /// A list leaves so many addresses, so that the wallet can still ask for money or take a voucher
@@ -54,8 +57,8 @@ struct DuesPlan {
 inline constexpr std::uint32_t spare_requests = 20;
 
 /// Lets a member keep a known request with her note; of several, the last. It fails if that has
-/// another amount, or has got money and is too old for a repeat (RunTerms::earliest). It also fails
-/// if the wallet could not make all new requests.
+/// another amount, or is too old for a repeat (RunTerms::earliest) and has got money or a named
+/// run. It also fails if the wallet could not make all new requests.
 [[nodiscard]] Result<DuesPlan> plan_dues(std::span<const Due> dues,
                                          std::span<const KnownRequest> known,
                                          const std::string& note, const RunTerms& run,

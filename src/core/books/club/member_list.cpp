@@ -271,6 +271,15 @@ const KnownMember* MemberList::called(std::string_view name) const {
     return found ? &people_[*found] : nullptr;
 }
 
+const KnownMember* MemberList::resembling(std::string_view name) const {
+    const std::string outline = outline_of(name);
+    const KnownMember* const same = called(name);
+    const auto found = std::ranges::find_if(people_, [&](const KnownMember& each) {
+        return &each != same && outline_of(each.name) == outline;
+    });
+    return found == people_.end() ? nullptr : &*found;
+}
+
 const KnownMember* MemberList::once_called(std::string_view name) const {
     const auto found = index_of(name, true);
     return found ? &people_[*found] : nullptr;

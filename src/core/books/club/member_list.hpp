@@ -60,6 +60,9 @@ public:
     [[nodiscard]] Result<const KnownMember*> payee(std::string_view name) const;
     /// Returns who has a name or alias, even if another address has it, too; null if nobody does.
     [[nodiscard]] const KnownMember* called(std::string_view name) const;
+    /// Returns somebody whose name differs from this one, but has its `outline_of`; null if nobody
+    /// does. It reads all members.
+    [[nodiscard]] const KnownMember* resembling(std::string_view name) const;
     /// Returns who has a name or had it; null if nobody did.
     [[nodiscard]] const KnownMember* once_called(std::string_view name) const;
     [[nodiscard]] const KnownMember* with_id(const MemberId& id) const;

@@ -6,10 +6,12 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/replace.hpp>
 #include <cstdlib>
 #include <memory>
 
 #include "core/base/text_encoding.hpp"
+#include "core/text/table.hpp"
 
 namespace bezant {
 
@@ -63,8 +65,10 @@ std::string decomposed(std::string_view text) { return mapped(text, UTF8PROC_DEC
 
 std::string outline_of(std::string_view name) {
     std::string left;
-    for (const char each :
-         mapped(folded(name), UTF8PROC_COMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_LUMP)) {
+    std::string plain = mapped(folded(name), UTF8PROC_COMPOSE | UTF8PROC_STRIPMARK | UTF8PROC_LUMP);
+    // In Turkish, I is the capital of the dotless i.
+    boost::replace_all(plain, "ı", "i");
+    for (const char each : plain) {
         const bool is_umlaut =
             each == 'e' && !left.empty() && std::string_view{"aou"}.contains(left.back());
         if (!is_umlaut && !std::string_view{" .,'`\"-_"}.contains(each)) left += each;
@@ -78,6 +82,11 @@ std::string run_spelling(std::string_view run) {
     for (std::size_t at = 1; at + 1 < text.size(); ++at)
         if (text[at] == ' ' && is_digit(at - 1) && is_digit(at + 1)) text[at] = '_';
     return text;
+}
+
+bool are_similar_runs(std::string_view one, std::string_view other) {
+    return likeness_of(run_spelling(one)) != likeness_of(run_spelling(other)) &&
+           outline_of(one) == outline_of(other);
 }
 
 bool looks_like_link(std::string_view text) {

@@ -25,6 +25,9 @@ namespace bezant {
 /// between digits counts. Other names in ASCII have the ids that they had in 0.3.0.
 [[nodiscard]] std::string run_spelling(std::string_view run);
 
+/// Whether two names of runs have one outline, but give different ids.
+[[nodiscard]] bool are_similar_runs(std::string_view one, std::string_view other);
+
 /// Whether a text in the place of a payee is meant as a link.
 [[nodiscard]] bool looks_like_link(std::string_view text);
 

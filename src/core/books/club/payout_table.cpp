@@ -75,14 +75,17 @@ std::string text_of_payout(const StatementRow& paid, const RunFacts& facts) {
                        paid.time, json_text(json::value(paid.note)));
 }
 
+PublicKeyHash owner_of(const Payout& payout) {
+    return address_from_text(payout.address, prefix_of_address(payout.address)).value().owner;
+}
+
 /// Returns the ids of the unpaid rows: the first ones of their payees that no payout has.
 std::vector<OrderId> ids_of_unpaid(std::span<const ListedPayout> table, const TablePlan& plan,
                                    const WalletStatement& statement, const std::string& run) {
     std::vector<Output> rows;
     for (const std::size_t position : plan.rows) {
         const Payout& payout = table[position].payout;
-        const std::string_view prefix = prefix_of_address(payout.address);
-        rows.push_back({payout.amount, address_from_text(payout.address, prefix).value().owner});
+        rows.push_back({payout.amount, owner_of(payout)});
     }
     return ids_of_rows(run_spelling(run), rows, used_ids(statement));
 }
@@ -117,12 +120,7 @@ Result<void> check_novelty(std::span<const ListedPayout> table, const TablePlan&
     return {};
 }
 
-Error error_of_old_match(const std::string& where, const StatementRow& paid, const RunTerms& run) {
-    if (!run.name.empty()) {
-        return {.where = where,
-                .what = fmt::format("a run of this name has paid this row on {}", paid.time),
-                .advice = "for a new year, add the year to the name"};
-    }
+Error error_of_old_match(const std::string& where, const StatementRow& paid) {
     return {.where = where,
             .what = fmt::format("this row was paid on {}, so the wallet cannot tell a repeat from "
                                 "a new month",
@@ -201,6 +199,30 @@ std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, con
     return std::nullopt;
 }
 
+/// Returns a row of a run whose name is merely similar to this one; nothing if there is none.
+std::optional<StatementRow> similar_run_of(const std::string& name,
+                                           const WalletStatement& statement) {
+    std::set<std::string_view> seen{""};
+    for (const StatementRow& row : std::views::reverse(statement))
+        if (row.is_outgoing && !has_failed(row.status) && seen.insert(row.run).second &&
+            are_similar_runs(row.run, name))
+            return row;
+    return std::nullopt;
+}
+
+void sort_for_paying(TablePlan& plan, std::span<const ListedPayout> table, const RunFacts& facts) {
+    std::vector<std::tuple<Amount, PublicKeyHash, Amount, std::string, std::size_t>> sorted;
+    for (std::size_t i = 0; i < plan.rows.size(); ++i) {
+        const Payout& payout = table[plan.rows[i]].payout;
+        sorted.emplace_back(facts.currency ? Amount{} : payout.amount, owner_of(payout),
+                            payout.amount, std::move(plan.identities[i]), plan.rows[i]);
+    }
+    std::ranges::sort(sorted);
+    for (std::size_t i = 0; i < sorted.size(); ++i)
+        std::tie(std::ignore, std::ignore, std::ignore, plan.identities[i], plan.rows[i]) =
+            std::move(sorted[i]);
+}
+
 Result<void> check_unnamed(std::span<const ListedPayout> table, const EarlierPayouts& unmatched,
                            bool may_repeat, const RunFacts& facts, const TablePlan& plan) {
     if (!facts.has_undone_blocks) return check_novelty(table, plan, unmatched, may_repeat, facts);
@@ -251,8 +273,9 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
         if (const auto found = newest_like(payout, earlier, facts); found != earlier.end()) {
             const StatementRow& paid = *found->second;
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
-            if (paid.time < earliest && (run.name.empty() || !facts.has_signed_blocks))
-                return unexpected{error_of_old_match(where, paid, run)};
+            if (paid.time < earliest && run.name.empty())
+                return unexpected{error_of_old_match(where, paid)};
+            if (paid.time < earliest) plan.old_time = paid.time;
             const bool is_blind = paid.note.empty() && !payout.note.empty();
             plan.remarks +=
                 fmt::format("{}: paid on {}, {}{}\n", where, paid.time, status_text(paid),
@@ -273,7 +296,11 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                              ? check_unnamed(table, earlier, run.may_repeat, facts, plan)
                              : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
-    plan.twin = twin_run_of(table, plan, statement, facts);
+    const bool is_new_run = plan.rows.size() == table.size() && !run.name.empty();
+    if (is_new_run) plan.twin = similar_run_of(run.name, statement);
+    plan.is_twin_by_name = plan.twin.has_value();
+    if (!plan.twin) plan.twin = twin_run_of(table, plan, statement, facts);
+    sort_for_paying(plan, table, facts);
     if (facts.currency) plan.ids = ids_of_unpaid(table, plan, statement, run.name);
     if (facts.has_undone_blocks && !facts.currency)
         plan.remarks +=

@@ -33,16 +33,23 @@ struct ListedPayout {
 
 /// The rows of a table that the statement lacks.
 struct TablePlan {
-    std::vector<std::size_t> rows;  ///< their positions in the table
+    /// Their positions in the table, in the order of paying. That order is public, so it follows
+    /// only from what the payment shows anyway. With a currency, a payee's rows are together.
+    /// Without one the smallest comes first, so that dust refuses the first payment.
+    std::vector<std::size_t> rows;
     /// A text for each that tells it from all other rows of the table, also from equal ones. It
     /// stays the same if rows are reordered or others are paid, and differs between runs.
     std::vector<std::string> identities;
     std::vector<OrderId> ids;  ///< of each, on a network with a currency
     Amount sum;
     std::string remarks;  ///< lines about rows that are skipped or in the table twice
-    /// A payout of another run of the last 20 days that equals the whole table. A person should
-    /// confirm that she has not just named that run in another way.
+    /// A payout of another run that has a similar name, or that has paid the whole table in the
+    /// last 20 days. A person must confirm that she has not just named that run in another way.
     std::optional<StatementRow> twin{};
+    bool is_twin_by_name = false;
+    /// The time of a skipped row's payout that is too old for a repeat of its named run; otherwise
+    /// empty. The name may be last year's, or the block misdated, so a person must decide.
+    std::string old_time{};
 
     /// Returns the idempotency key for paying `count` of these rows, from the one at `first`.
     [[nodiscard]] std::string idempotency_key(std::size_t first, std::size_t count) const;
@@ -54,8 +61,7 @@ struct TablePlan {
 ///
 /// It fails if a matched payment is stuck, if the wallet has too little money, and if it cannot
 /// tell whether a row was paid:
-/// - a matched payout is too old for a repeat (RunTerms::earliest), unless the run has a name, and
-/// blocks are signed;
+/// - a matched payout is too old for a repeat (RunTerms::earliest), and the run has no name;
 /// - the row is unpaid and for a single request, whose address has got anything;
 /// - with a name, the row is unpaid, and the run has a payout that the table lacks. Or its address
 ///   got the same amount lately outside any run, unless the treasurer `may_repeat`;

@@ -25,8 +25,7 @@ struct RunFacts {
     /// Its chain has a forced handover. A payment of the blocks that this undid can still come
     /// back, also if the wallet is from a backup and knows nothing of it.
     bool has_undone_blocks = false;
-    /// No rule checks the dates of signed blocks, so these never make a paid row count as an old
-    /// one.
+    /// No rule checks the dates of signed blocks, so a payout that seems old may be a recent one.
     bool has_signed_blocks = false;
     std::uint32_t requests_left = UINT32_MAX;  ///< see UserWallet::requests_left
     std::uint32_t gap_limit = 0;

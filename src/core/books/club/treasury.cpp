@@ -104,7 +104,17 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
                                   "run 'bezant wallet rescan'; if this stays, use another server")};
 }
 
+// The order of records is public, and must not follow the names or a table. Ids come from a secret
+// key, so their order tells nothing. One member's records keep theirs, and so do all others.
 std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) const {
+    const auto place = [](const auto& record) -> std::pair<bool, MemberId> {
+        if constexpr (requires { record.member; })
+            return {false, record.member};
+        else
+            return {true, {}};
+    };
+    std::ranges::stable_sort(records, {},
+                             [&](const RegisterRecord& each) { return std::visit(place, each); });
     const EntryRows entry = entry_after(book().head, records);
     records.erase(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(entry.records));
     std::vector<Payout> payouts;

@@ -93,8 +93,6 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
             change.records.emplace_back(PayeeRecord{id, *person->address});
         change.records.emplace_back(PayeeRecord{id, owner});
         describe(change, fmt::format("{} is paid at {}", name.text(), text_of({owner})));
-        if (book().member_at.contains(owner))
-            describe(change, "CAUTION: that wallet was reported as lost, or was replaced");
         if (has_other)
             describe(change, fmt::format("{} is her former wallet, and can serve nobody else",
                                          text_of({*person->address})));
@@ -173,7 +171,7 @@ Result<RegisterChange> Treasury::confirm(std::span<const KnownMember* const> peo
 
 void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChange& change) const {
     std::map<std::pair<std::string, std::string>, std::vector<ChargeRecord::Line>> runs;
-    std::vector<RegisterRecord> withdrawals;
+    std::vector<WithdrawalRecord> withdrawals;
     for (const RequestReport& request : requests) {
         const auto known = book().charges.find(request.topic);
         const bool is_charged = known != book().charges.end();
@@ -189,11 +187,14 @@ void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChan
                 {id, request.request.amount, request.topic});
         }
         if (is_withdrawn && !(is_charged && known->second.withdrawn_at)) {
-            withdrawals.emplace_back(WithdrawalRecord{request.address()});
+            withdrawals.push_back({request.address()});
             describe(change, json_text(json::value(request.note)) + " is withdrawn");
         }
     }
-    for (const auto& [title, lines] : runs) {
+    // The order of records is public, and must not follow the names or a table.
+    std::ranges::sort(withdrawals, {}, &WithdrawalRecord::request);
+    for (auto& [title, lines] : runs) {
+        std::ranges::stable_sort(lines, {}, &ChargeRecord::Line::member);
         for (std::size_t at = 0; at < lines.size(); at += charge_lines_max) {
             const auto part =
                 std::span{lines}.subspan(at, std::min(charge_lines_max, lines.size() - at));
@@ -207,7 +208,7 @@ void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChan
                         lines.size(), lines.size() == 1 ? "" : "s", to_text(least.amount),
                         least.amount == most.amount ? "" : " to " + to_text(most.amount)));
     }
-    std::ranges::move(withdrawals, std::back_inserter(change.records));
+    change.records.insert(change.records.end(), withdrawals.begin(), withdrawals.end());
 }
 
 RegisterChange Treasury::charge(std::span<const RequestReport> requests) const {

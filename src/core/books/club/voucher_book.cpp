@@ -155,15 +155,25 @@ std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> order
     std::vector<Payout> payouts;
     if (!currency_)
         payouts.push_back({address_of(salt, prefix_), voucher_salt_amount, "salt of vouchers"});
-    for (std::uint32_t index = 0; index < orders.size(); ++index) {
-        Amount amount = orders[index].amount;
+    // The order of outputs is public, and must not follow the list. Only the issuer has the seed.
+    std::multimap<Hash256, const VoucherOrder*> shuffled;
+    for (const VoucherOrder& each : orders)
+        shuffled.emplace(tagged_hasher("bezant/voucher/order")
+                             .update(seed_.view())
+                             .update(salt.view())
+                             .update(as_bytes(each.name))
+                             .finish(),
+                         &each);
+    std::uint32_t index = 0;
+    for (const auto& [rank, order] : shuffled) {
+        Amount amount = order->amount;
         add(amount, reserve());
-        const auto secret = voucher_secret(seed_, currency_ ? salt_in(topic) : salt, index);
+        const auto secret = voucher_secret(seed_, currency_ ? salt_in(topic) : salt, index++);
         payouts.push_back({address_of(Address{voucher_owner(secret), topic}, prefix_), amount,
-                           std::string{voucher_note} + orders[index].name});
+                           std::string{voucher_note} + order->name});
         std::optional<OrderId>& id = payouts.back().id;
         for (std::uint16_t number = 0; currency_ && (!id || used_ids_.contains(*id)); ++number)
-            id = id_of_voucher(orders[index].member, number);
+            id = id_of_voucher(order->member, number);
     }
     return payouts;
 }

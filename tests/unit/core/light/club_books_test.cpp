@@ -159,11 +159,13 @@ TEST(ClubBooks, ATableStopsWhereItCannotTellARepeatFromANewMonth) {
     EXPECT_EQ(rows_to_pay({}, 1), 0U);
     EXPECT_EQ(rows_to_pay({}, 31), std::nullopt);
     EXPECT_EQ(rows_to_pay({"May"}, 31), 0U);
-    EXPECT_EQ(rows_to_pay({"May"}, 365), std::nullopt);
+    EXPECT_EQ(treasurer.plan(table, {"May"}, 31)->old_time, "");
+    EXPECT_NE(treasurer.plan(table, {"May"}, 365)->old_time, "");
     const RunFacts misdated{.now = treasurer.world.now + seconds(86'400) * 400,
                             .has_signed_blocks = true};
-    EXPECT_TRUE(plan_table(table, treasurer.statement(), {"May"}, misdated).value().rows.empty())
-        << "a signer's wrong clock has led to the advice to pay again";
+    const TablePlan late = plan_table(table, treasurer.statement(), {"May"}, misdated).value();
+    EXPECT_TRUE(late.rows.empty()) << "a signer's wrong clock must not lead to paying again";
+    EXPECT_NE(late.old_time, "") << "next year's run has skipped its rows without a doubt";
     EXPECT_EQ(rows_to_pay({"June"}, 31), 2U);
     table[1].payout.amount = bezants(8);
     EXPECT_EQ(rows_to_pay({.may_repeat = true}, 31), std::nullopt);

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/doubts.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "cli/client/secret_input.hpp"
+#include "cli/common/flag_values.hpp"
+#include "system/os/terminal.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr auto doubt_names = std::to_array<std::string_view>(
+    {"repeat", "old-run", "sum-row", "unconfirmed", "left", "lost-wallet", "similar-name",
+     "withdrawn", "cash-box", "other-signers"});
+static_assert(doubt_names.size() == std::to_underlying(Doubt::other_signers) + 1);
+
+std::string_view name_of(Doubt kind) { return doubt_names.at(std::to_underlying(kind)); }
+
+}  // namespace
+
+void Doubts::add_flag(CLI::App& app, const std::vector<Doubt>& kinds) {
+    std::vector<std::string_view> names(kinds.size());
+    std::ranges::transform(kinds, names.begin(), name_of);
+    const std::string list = fmt::format("{}", fmt::join(names, ", "));
+    app.add_option("--despite", accepted_,
+                   "Go on without asking despite a doubt of this kind; may be repeated: " + list)
+        ->option_text("KIND")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->check(allow("one of " + list, [names](const std::string& name) {
+            return std::ranges::count(names, name) > 0;
+        }));
+}
+
+bool Doubts::accepts(Doubt kind) const { return std::ranges::count(accepted_, name_of(kind)) > 0; }
+
+Result<void> Doubts::settle(Doubt kind, const std::string& what, std::string_view question) const {
+    if (!accepts(kind) && !system::is_terminal(system::standard_input))
+        return unexpected{usage_error(
+            what,
+            fmt::format("nothing was done; to go on anyway, add --despite {}", name_of(kind)))};
+    print_warning(what);
+    return accepts(kind) ? Result<void>{} : ask_to_go_on(question);
+}
+
+Result<void> ask_to_go_on(std::string_view question) {
+    if (!system::is_terminal(system::standard_input) || confirm(fmt::format("{} [y/N] ", question)))
+        return {};
+    return unexpected{usage_error("nothing was done", "answer y to go on")};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.hpp"
+
+namespace bezant::cli {
+
+/// A reason to think that an order is not what its user means (docs/wallet-reference.md, "Doubts").
+enum class Doubt : std::uint8_t {
+    repeat,
+    old_run,
+    sum_row,
+    unconfirmed,
+    left,
+    lost_wallet,
+    similar_name,
+    withdrawn,
+    cash_box,
+    other_signers,
+};
+
+/// Decides whether a command goes on despite a doubt. Only a person or the flag --despite can say
+/// so, because nobody reads a script's warnings, and a final payment cannot be taken back.
+class Doubts {
+public:
+    /// Adds --despite, with the kinds that this command can have.
+    void add_flag(CLI::App& app, const std::vector<Doubt>& kinds);
+
+    [[nodiscard]] bool accepts(Doubt kind) const;
+    /// Succeeds, after a warning, if the flag accepts this kind or if the user at a terminal
+    /// answers the question with yes. The caller must not have paid or entered anything yet.
+    [[nodiscard]] Result<void> settle(Doubt kind, const std::string& what,
+                                      std::string_view question) const;
+
+private:
+    std::vector<std::string> accepted_;
+};
+
+/// Asks for a plain confirmation. It fails if a terminal does not answer yes, and passes without
+/// a terminal.
+[[nodiscard]] Result<void> ask_to_go_on(std::string_view question);
+
+}  // namespace bezant::cli
