@@ -64,7 +64,8 @@ class NewUser(unittest.TestCase):
         found, status, send = (command.text for command in guide["Found a club"] + guide["Without a printer"])
         club = self.start(found)
         for question, answer in (("or an invitation: ", "Chess Club"), ("Pawn: ", "Pawn"), ("Found it", "y"),
-                                 ("New password: ", PASSWORD), ("Repeat the new password: ", PASSWORD), ("seed phrase down: ", "")):
+                                 ("New password: ", PASSWORD), ("Repeat the new password: ", PASSWORD), ("seed phrase down: ", ""),
+                                 ("Enter for none: ", "")):
             club.answer(question, answer)
         invitation, below = club.wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()
         self.assertIn("█", below)

@@ -70,6 +70,14 @@ Result<void> make_private_folder(const std::filesystem::path& folder) {
     }
 }
 
+void close_to_others(const std::filesystem::path& folder) {
+    using std::filesystem::perms;
+    std::error_code ignored;
+    if ((std::filesystem::status(folder, ignored).permissions() & perms::others_all) != perms::none)
+        std::filesystem::permissions(folder, perms::group_all | perms::others_all,
+                                     std::filesystem::perm_options::remove, ignored);
+}
+
 Result<void> rename_folder(const std::filesystem::path& from, const std::filesystem::path& to) {
     if (rename_file(from, to, Existing::replace) && sync_folder(folder_of(to))) return {};
     return unexpected{system_error(from, "rename the folder")};

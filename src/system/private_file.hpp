@@ -17,6 +17,10 @@ namespace bezant::system {
 /// succeeds, the folder is on the disk.
 [[nodiscard]] Result<void> make_private_folder(const std::filesystem::path& folder);
 
+/// Makes a folder private if all users may use it, as after a restore that has lost the modes.
+/// Access for its group alone stays. A file system without modes is left as it is.
+void close_to_others(const std::filesystem::path& folder);
+
 /// Renames a folder within its parent. When this succeeds, the new name is on the disk.
 [[nodiscard]] Result<void> rename_folder(const std::filesystem::path& from,
                                          const std::filesystem::path& to);

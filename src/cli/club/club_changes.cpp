@@ -29,7 +29,8 @@ Result<void> confirm_public(const ClubSettings& before, const ClubSettings& afte
     if (before.value_of("public") == after.value_of("public")) return {};
     say_aside(
         fmt::format("Anybody who finds https://{} can read the whole ledger: each address's "
-                    "balance, and the time and amount of each payment. Tell the members.\n",
+                    "balance, and the time and amount of each payment. Its certificate publishes "
+                    "that name at once. Tell the members.\n",
                     *name));
     if (!asks || !system::is_terminal(system::standard_input) ||
         confirm("Make the club public? [y/N] "))
@@ -89,6 +90,24 @@ Result<void> check_copy_place(const std::filesystem::path& copy,
     return unexpected{
         environment_error(fmt::format("--copy: there is no folder {}", copy.parent_path().string()),
                           "plug the stick in, and check its path")};
+}
+
+Result<void> offer_copy(ClubSettings& settings, const std::filesystem::path& club) {
+    say_aside(
+        "If this disk dies, all payments since your last backup are lost. A second copy, such as "
+        "on a stick, keeps them.\n");
+    for (;;) {
+        const std::string typed =
+            ask_line("Folder for a second copy, or Enter for none: ").value_or("");
+        if (typed.empty()) return {};
+        const std::filesystem::path copy = whole_path_of(typed);
+        auto usable = check_copy_place(copy, club);
+        if (usable && system::is_taken(copy / node::copy_network_name))
+            usable = unexpected{
+                usage_error(typed + " is the copy of another club", "name another folder")};
+        if (usable) return settings.change({{"copy", {copy.string()}}});
+        print_warning(to_text(usable.error()));
+    }
 }
 
 Result<void> begin_copy(const std::filesystem::path& copy, const std::filesystem::path& club) {

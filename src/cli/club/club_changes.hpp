@@ -30,4 +30,7 @@ void warn_of_left_site(const ClubSettings& before, const ClubSettings& after);
 [[nodiscard]] Result<void> begin_copy(const std::filesystem::path& copy,
                                       const std::filesystem::path& club);
 
+/// Asks the founder at the terminal for the folder of a second copy, and sets it if she names one.
+[[nodiscard]] Result<void> offer_copy(ClubSettings& settings, const std::filesystem::path& club);
+
 }  // namespace bezant::cli

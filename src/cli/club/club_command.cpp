@@ -19,10 +19,12 @@
 #include "cli/node/wallet_serving.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "core/version/version.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "system/file_lock.hpp"
 #include "system/files.hpp"
 #include "system/os/machine.hpp"
+#include "system/private_file.hpp"
 
 namespace bezant::cli {
 
@@ -127,10 +129,26 @@ Result<PreparedClub> plan_club(const ClubFlags& flags) {
     return club;
 }
 
+/// A node that has never run has no members yet, so nobody loses access. The setting also stays if
+/// this command fails.
+Result<void> serve_locally(PreparedClub& club) {
+    if (club.before.has("plain-http")) return {};
+    const SettingChanges local{{"plain-http", {"local"}}};
+    auto done = club.before.change(local);
+    if (done) done = club.before.write();
+    return done && !club.after.has("plain-http") ? club.after.change(local) : done;
+}
+
 /// Founds or joins the club if need be, and writes its settings.
 Result<void> write_club(const ClubFlags& flags, PreparedClub& club) {
     const std::vector<std::string> invitation = club.before.values_of("join");
+    const bool is_founding = !system::is_taken(flags.file(club_network_name));
     auto done = make_club(flags.origin, club.before, club.node.connect, club.new_copy());
+    if (done) system::close_to_others(flags.origin.folder);
+    if (done && !system::is_taken(flags.file("store"))) done = serve_locally(club);
+    if (done && is_founding && flags.origin.join.empty() && !club.before.has("join") &&
+        !club.after.has("copy") && asks_questions(flags.origin))
+        done = offer_copy(club.after, flags.origin.folder);
     club.has_new_invitation = club.before.values_of("join") != invitation;
     if (done) done = club.after.change({{"join", club.before.values_of("join")}});
     if (done && !club.new_copy().empty()) done = begin_copy(club.new_copy(), flags.origin.folder);
@@ -211,11 +229,22 @@ bool runs_in_terminal(const ClubFlags& flags, const ClubService& service) {
     return system::FileLock::note_of_user(flags.file(club_key_name)) && !service.is_running();
 }
 
+/// Whether the folder's node runs, and is not this program, as after an upgrade in place.
+bool runs_other_version(const ClubFlags& flags) {
+    NodeLocation location;
+    location.data = flags.origin.folder.string();
+    auto node = connect_to_node(location);
+    const auto about = node ? call(*node, "getnetworkinfo") : unexpected{node.error()};
+    return about && text_in(json_or_null(*about), "subversion") !=
+                        fmt::format("/Bezant:{}/", program_version());
+}
+
 Result<void> run_as_service(const ClubFlags& flags, const PreparedClub& club,
                             const ClubService& service) {
     const bool is_new = !service.is_enabled();
-    auto done = flags.installs_service ? service.install() : Result<void>{};
-    if (done) done = service.start(flags.installs_service || club.is_changed());
+    const bool installs = flags.installs_service || service.names_other_program();
+    auto done = installs ? service.install() : Result<void>{};
+    if (done) done = service.start(installs || club.is_changed() || runs_other_version(flags));
     if (!done && is_new) service.disable();
     if (!done) return done;
     remember_club(flags.origin.folder);
@@ -226,7 +255,9 @@ Result<void> run_as_service(const ClubFlags& flags, const PreparedClub& club,
 Result<void> show_settings(const ClubFlags& flags, const PreparedClub& club,
                            const ClubService& service) {
     const bool restarts = club.is_changed() && service.is_running();
-    if (auto started = restarts ? service.start(true) : Result<void>{}; !started) return started;
+    auto started = restarts && service.names_other_program() ? service.install() : Result<void>{};
+    if (started && restarts) started = service.start(true);
+    if (!started) return started;
     fmt::print(
         "# {}\n{}", club.after.path().string(),
         club.after.is_empty() ? "# All settings are the usual ones.\n" : club.after.summary());

@@ -114,7 +114,7 @@ Result<void> found_or_ask(ClubOrigin& origin, const std::filesystem::path& copy)
             fmt::format("{} has a ledger, but no {}", origin.folder.string(), club_network_name),
             "put that file back from a backup or another machine, or add --join 'INVITATION'")};
     }
-    const bool asks = can_ask() && !is_scripted(origin);
+    const bool asks = asks_questions(origin);
     std::string& title = origin.currency.title;
     const bool is_asked = title.empty();
     auto done = confirm_second_club(origin);
@@ -227,6 +227,8 @@ Result<void> check_not_copy(const std::filesystem::path& folder) {
 }
 
 }  // namespace
+
+bool asks_questions(const ClubOrigin& origin) { return can_ask() && !is_scripted(origin); }
 
 bool is_network_file(const std::string& join) {
     return join.ends_with(".toml") && !join.contains('#');

@@ -34,4 +34,7 @@ struct ClubOrigin {
                                      const std::vector<std::string>& named_peers,
                                      const std::filesystem::path& copy);
 
+/// Whether the founding asks questions: at a terminal, unless flags answer them all.
+[[nodiscard]] bool asks_questions(const ClubOrigin& origin);
+
 }  // namespace bezant::cli

@@ -108,6 +108,14 @@ bool ClubService::is_enabled() const {
 
 bool ClubService::is_running() const { return is_enabled() && systemctl({"is-active", name_}, {}); }
 
+bool ClubService::names_other_program() const {
+    const auto program = system::program_path();
+    const auto unit = system::read_file(units_folder() / (name_ + ".service"), 100'000);
+    return program && unit && folder_of_unit(name_) == folder_ &&
+           !std::string{unit->begin(), unit->end()}.contains(
+               "\nExecStart=" + unit_word(program->string(), "%") + ' ');
+}
+
 void ClubService::disable() const { std::ignore = systemctl({"disable", "--now", name_}, {}); }
 
 Result<void> ClubService::install() const {

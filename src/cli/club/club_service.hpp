@@ -22,6 +22,9 @@ public:
     [[nodiscard]] bool is_enabled() const;
     [[nodiscard]] bool is_running() const;
 
+    /// Whether its unit, which `install` has written, starts another file than this program.
+    [[nodiscard]] bool names_other_program() const;
+
     /// Writes the unit for the running program, and enables it.
     [[nodiscard]] Result<void> install() const;
     /// Stops it, and lets it start no more.

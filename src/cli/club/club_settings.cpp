@@ -26,7 +26,7 @@ constexpr const char* settings_head =
 
 constexpr auto kept_keys = std::to_array<std::string_view>(
     {"listen", "advertise", "rpc-listen", "serve-wallets", "wallets-url", "wallets-page", "public",
-     "keep-plain", "copy", "peer"});
+     "keep-plain", "plain-http", "copy", "peer"});
 /// These override a safeguard or are of one run, or the folder itself decides them.
 constexpr auto unsettable_keys = std::to_array<std::string_view>(
     {"only-node", "core-files", "until-input-ends", "data", "network", "join", "connect"});

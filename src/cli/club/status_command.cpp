@@ -78,6 +78,8 @@ json::array problems_in(const NodeAnswers& answers) {
         if (warning.is_string() &&
             (advice.empty() || !std::string_view{warning.get_string()}.contains(advice)))
             problems.push_back(warning);
+    if (const std::string reserve = text_in(answers.coins, "warning"); !reserve.empty())
+        problems.emplace_back(reserve);
     return problems;
 }
 

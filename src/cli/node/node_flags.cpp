@@ -159,6 +159,10 @@ void add_serving_flags(CLI::App& app, NodeFlags& flags) {
     option("--serve-wallets", flags.serve_wallets, "ADDRESS",
            "Serve light wallets at this address, such as 0.0.0.0:7434, and print "
            "their invitation. Needs --index. Nothing is encrypted");
+    option("--plain-http", flags.plain_http, "WHO",
+           "Which wallets are served without --public: 'local' for private addresses and this "
+           "machine's subnets, or 'all' (default: all; a new club has local)")
+        ->check(allow_one_of(std::vector<std::string>{"local", "all"}));
     option("--wallets-url", flags.wallets_url, "URL",
            "Invite wallets to this URL, at which a proxy passes their requests on (default: the "
            "address of --serve-wallets)");

@@ -58,6 +58,7 @@ struct NodeFlags {
     std::string invited_page;  ///< no flag: the page of the invitation
     std::string public_name;
     bool keeps_plain = false;
+    std::string plain_http;
     std::string log_level = "info";
     std::string log_file;
     std::string record_file;

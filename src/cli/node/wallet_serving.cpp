@@ -68,7 +68,7 @@ std::vector<std::string> own_urls(const NetworkAddress& listening) {
 void make_public(const NodeFlags& flags, serving::WalletServerOptions& options) {
     const Host any = options.address.host == Host{} ? Host{} : ipv4_host(0, 0, 0, 0);
     options.address.host = flags.keeps_plain ? any : ipv4_host(127, 0, 0, 1);
-    options.serves_internet = false;
+    options.clients = serving::PlainClients::with_private_address;
     options.urls = [url = "https://" + public_name_in(flags.public_name).value()](
                        const NetworkAddress& listening) {
         std::vector<std::string> urls;
@@ -90,6 +90,7 @@ Result<serving::WalletServerOptions> server_options_of(const NodeFlags& flags,
     }
     serving::WalletServerOptions options{.address = *address, .urls = own_urls};
     if (!url.empty()) options.urls = [url](const NetworkAddress&) { return std::vector{url}; };
+    if (flags.plain_http == "local") options.clients = serving::PlainClients::local;
     if (!flags.public_name.empty()) make_public(flags, options);
     const auto room = room_for_wallets(flags);
     if (!room) return unexpected{room.error()};

@@ -74,7 +74,8 @@ Result<AnswerForm, RpcError> form_of(const json::object& request) {
 
 }  // namespace
 
-boost::asio::awaitable<Dispatcher::Reply> Dispatcher::answer(std::string_view request) {
+boost::asio::awaitable<Dispatcher::Reply> Dispatcher::answer(std::string_view request,
+                                                             Caller* caller) {
     const auto value = json_from_text(request, json_depth_max);
     Reply reply;
     std::optional<json::value> answer;
@@ -83,16 +84,17 @@ boost::asio::awaitable<Dispatcher::Reply> Dispatcher::answer(std::string_view re
         answer = refusal_in_json(
             fail(ErrorCode::parse_error, "the request is not valid JSON: " + value.error().advice));
     } else if (const auto* batch = array_in(*value)) {
-        answer = co_await answer_batch(*batch, reply.afterwards);
+        answer = co_await answer_batch(*batch, reply.afterwards, caller);
     } else {
-        answer = co_await answer_one(*value, reply.afterwards);
+        answer = co_await answer_one(*value, reply.afterwards, caller);
     }
     if (answer) reply.text = json_text(*answer, Doubles::shortest);
     co_return reply;
 }
 
 Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_batch(const json::array& batch,
-                                                                      Afterwards& afterwards) {
+                                                                      Afterwards& afterwards,
+                                                                      Caller* caller) {
     if (batch.empty() || batch.size() > calls_per_batch_max) {
         statistics_.count(malformed_call, false);
         co_return refusal_in_json(fail(
@@ -107,7 +109,7 @@ Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_batch(const json
         if (i % signatures_together == 0) verify_payments(std::span{batch}.subspan(i));
         std::optional<json::value> answer;
         if (all.bytes() <= answer_bytes_max) {
-            answer = co_await answer_one(request, afterwards);
+            answer = co_await answer_one(request, afterwards, caller);
         } else {
             answer = refusal_in_json(fail(ErrorCode::miscellaneous,
                                           "the earlier answers of this batch have reached the size "
@@ -128,7 +130,8 @@ void Dispatcher::verify_payments(std::span<const json::value> calls) {
 }
 
 Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_one(const json::value& request,
-                                                                    Afterwards& afterwards) {
+                                                                    Afterwards& afterwards,
+                                                                    Caller* caller) {
     const auto* object = request.if_object();
     if (object == nullptr) {
         statistics_.count(malformed_call, false);
@@ -139,14 +142,14 @@ Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_one(const json::
         statistics_.count(malformed_call, false);
         co_return refusal_in_json(unexpected{form.error()});
     }
-    Answer answer = co_await call(*object, !form->version_2, afterwards);
+    Answer answer = co_await call(*object, !form->version_2, afterwards, caller);
     const std::string warning = take_warning(afterwards);
     if (form->notification) co_return std::nullopt;
     co_return answer_in_json(std::move(answer), *form, warning);
 }
 
 Dispatcher::Task<Answer> Dispatcher::call(const json::object& request, bool is_version_1,
-                                          Afterwards& afterwards) {
+                                          Afterwards& afterwards, Caller* caller) {
     const json::value* name = request.if_contains("method");
     if (name == nullptr || !name->is_string()) {
         statistics_.count(malformed_call, false);
@@ -159,14 +162,15 @@ Dispatcher::Task<Answer> Dispatcher::call(const json::object& request, bool is_v
     }
     static const json::value no_arguments;
     const json::value* given = request.if_contains("params");
-    const Answer answer =
-        co_await run(*method, given != nullptr ? *given : no_arguments, is_version_1, afterwards);
+    const Answer answer = co_await run(*method, given != nullptr ? *given : no_arguments,
+                                       is_version_1, afterwards, caller);
     statistics_.count(method->name, answer.has_value());
     co_return answer;
 }
 
 Dispatcher::Task<Answer> Dispatcher::run(const Method& method, const json::value& given,
-                                         bool is_version_1, Afterwards& afterwards) {
+                                         bool is_version_1, Afterwards& afterwards,
+                                         Caller* caller) {
     const auto named =
         named_in_bitcoind_order(method.parameters, method.bitcoind_order, given, is_version_1);
     const auto arguments = bind_arguments(method.parameters, named ? *named : given);
@@ -175,7 +179,7 @@ Dispatcher::Task<Answer> Dispatcher::run(const Method& method, const json::value
         co_return unexpected{fits.error()};
     afterwards.warning = arguments->warning();
     const Call call{node_,  *arguments, statistics_,  afterwards, mining_,
-                    watch_, workers_,   is_version_1, wallets_};
+                    watch_, workers_,   is_version_1, wallets_,   caller};
     if (const auto* at_once = std::get_if<SyncFunction>(&method.run)) co_return (*at_once)(call);
     co_return co_await std::get<AsyncFunction>(method.run)(call);
 }

@@ -35,13 +35,16 @@ public:
     };
 
     /// Answers a request, which may be a batch. Some methods wait or search, so this can take a
-    /// minute and more. The dispatcher and the text of the request must exist until it is done.
-    [[nodiscard]] boost::asio::awaitable<Reply> answer(std::string_view request);
+    /// minute and more. The dispatcher and the text of the request must exist until it is done,
+    /// and so must the caller, if there is one.
+    [[nodiscard]] boost::asio::awaitable<Reply> answer(std::string_view request,
+                                                       Caller* caller = nullptr);
 
     /// Waits until the tip changes, for a minute at most. Returns false if `close` was called
-    /// meanwhile.
-    [[nodiscard]] boost::asio::awaitable<bool> wait_for_tip() {
-        return watch_.wait_for_tip(template_age_max(long_poll_max, node_.archive().parameters()));
+    /// meanwhile, or the caller has hung up.
+    [[nodiscard]] boost::asio::awaitable<bool> wait_for_tip(Caller& caller) {
+        return watch_.wait_for_tip(template_age_max(long_poll_max, node_.archive().parameters()),
+                                   &caller);
     }
 
     /// Ends all methods that wait or search. The node is not used any more after this.
@@ -52,14 +55,16 @@ private:
     using Task = boost::asio::awaitable<Value>;
 
     [[nodiscard]] Task<std::optional<json::value>> answer_batch(const json::array& batch,
-                                                                Afterwards& afterwards);
+                                                                Afterwards& afterwards,
+                                                                Caller* caller);
     void verify_payments(std::span<const json::value> calls);
     [[nodiscard]] Task<std::optional<json::value>> answer_one(const json::value& request,
-                                                              Afterwards& afterwards);
+                                                              Afterwards& afterwards,
+                                                              Caller* caller);
     [[nodiscard]] Task<Answer> call(const json::object& request, bool is_version_1,
-                                    Afterwards& afterwards);
+                                    Afterwards& afterwards, Caller* caller);
     [[nodiscard]] Task<Answer> run(const Method& method, const json::value& given,
-                                   bool is_version_1, Afterwards& afterwards);
+                                   bool is_version_1, Afterwards& afterwards, Caller* caller);
 
     node::RunningNode& node_;
     Statistics& statistics_;

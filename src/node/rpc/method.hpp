@@ -45,6 +45,7 @@ struct Call {
     /// The call has the form of JSON-RPC 1, which programs written for bitcoind use.
     bool is_version_1 = false;
     const ServedWallets* wallets = nullptr;  ///< null if the node serves none
+    Caller* caller = nullptr;                ///< for a long wait; null if it cannot hang up
 };
 
 using Answer = Result<json::value, RpcError>;

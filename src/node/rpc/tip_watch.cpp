@@ -34,13 +34,17 @@ asio::awaitable<bool> TipWatch::yield() {
     co_return node_ != nullptr;
 }
 
-asio::awaitable<bool> TipWatch::wait_for_tip(Duration length_max) {
-    if (node_ == nullptr) co_return false;
+asio::awaitable<bool> TipWatch::wait_for_tip(Duration length_max, Caller* caller) {
+    Caller nobody;
+    if (caller == nullptr) caller = &nobody;
+    if (node_ == nullptr || caller->has_hung_up_) co_return false;
     const auto executor = co_await asio::this_coro::executor;
     asio::steady_timer timer{executor, std::chrono::microseconds{length_max.microseconds}};
     const Waiter waiter{*this, timer};
+    caller->timer_ = &timer;
     co_await timer.async_wait(asio::as_tuple(asio::use_awaitable));
-    co_return node_ != nullptr;
+    caller->timer_ = nullptr;
+    co_return node_ != nullptr && !caller->has_hung_up_;
 }
 
 void TipWatch::close() {

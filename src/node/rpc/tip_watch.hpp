@@ -16,6 +16,26 @@
 
 namespace bezant::rpc {
 
+/// The error of a call whose wait for the tip has returned false.
+inline constexpr const char* ended_wait =
+    "the node is stopping, or the caller has closed its connection";
+
+/// The sender of a request, as long as that is answered.
+class Caller {
+public:
+    /// Ends its present wait for the tip, and all later ones.
+    void hang_up() {
+        has_hung_up_ = true;
+        if (timer_ != nullptr) timer_->cancel();
+    }
+
+private:
+    friend class TipWatch;
+
+    bool has_hung_up_ = false;
+    boost::asio::steady_timer* timer_ = nullptr;  ///< of its present wait
+};
+
 /// Lets methods wait or compute without blocking the node's only thread. It listens to the node
 /// only while a method waits for the tip.
 class TipWatch final : public node::NodeListener {
@@ -31,8 +51,10 @@ public:
     [[nodiscard]] boost::asio::awaitable<bool> yield();
 
     /// Waits until the tip changes, but no longer than `length_max`. Returns false if `close` was
-    /// called meanwhile: the node may then be gone.
-    [[nodiscard]] boost::asio::awaitable<bool> wait_for_tip(Duration length_max);
+    /// called meanwhile: the node may then be gone. It also does once the caller, if there is one,
+    /// has hung up.
+    [[nodiscard]] boost::asio::awaitable<bool> wait_for_tip(Duration length_max,
+                                                            Caller* caller = nullptr);
 
     /// Runs slow work on a background thread. There is only one such thread, so that callers cannot
     /// occupy all processors and memory. Returns nothing if `close` was called meanwhile. `work`

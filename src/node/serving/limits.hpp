@@ -34,4 +34,12 @@ inline constexpr std::size_t page_blocks_max = 200;
 inline constexpr std::size_t page_block_bytes_max = 1'000'000;
 inline constexpr std::size_t page_lookups_max = 2'000;
 
+/// Which clients the port for wallets serves. It has no TLS, and a proxy on this machine has a
+/// private address.
+enum class PlainClients : std::uint8_t {
+    all,
+    local,  ///< private addresses, and those in one of this machine's subnets
+    with_private_address,
+};
+
 }  // namespace bezant::serving

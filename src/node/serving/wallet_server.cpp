@@ -20,7 +20,7 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
     server->has_desk_ = node.archive().parameters().currency && !options.files.empty();
     server->service_ = service.get();
     service->site().invitation = [own = server.get()] { return own->invitations().front(); };
-    if (!options.serves_internet) service->serve_only_own_network();
+    service->admit_only(options.clients);
     auto http = system::HttpServer::start(loop, std::move(service),
                                           {.addresses = {options.address},
                                            .allow_remote = true,
@@ -28,8 +28,7 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
                                            .body_bytes_max = light::request_bytes_max,
                                            .held_bytes_max = held_bytes_max,
                                            .head_wait_max = sending_time_max,
-                                           .body_wait_max = sending_time_max,
-                                           .reports_hang_ups = true});
+                                           .body_wait_max = sending_time_max});
     if (!http) return unexpected{http.error()};
     server->server_ = *std::move(http);
     return server;

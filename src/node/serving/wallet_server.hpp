@@ -21,7 +21,7 @@ struct WalletServerOptions {
     std::function<std::vector<std::string>(const NetworkAddress&)> urls;
     /// The URL of another server whose page the links name; empty for this one's own.
     std::string page{};
-    bool serves_internet = true;  ///< if not, clients with public addresses are refused
+    PlainClients clients = PlainClients::all;
     WalletFiles files{};
     std::size_t connections_max = serving::connections_max;
 };

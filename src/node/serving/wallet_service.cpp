@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/wallet_service.hpp"
 
+#include "system/os/machine.hpp"
+
 namespace bezant::serving {
 
 namespace {
@@ -73,9 +75,17 @@ WalletService::WalletService(const boost::asio::any_io_executor& executor, node:
 
 std::optional<system::HttpResponse> WalletService::refuse(const system::RequestHead& head) const {
     const std::string_view path = path_in(head);
-    if (!serves_internet_ &&
-        reach_of_url(to_text(NetworkAddress{head.client, 0})) == UrlReach::internet)
-        return system::HttpResponse{.status = 403, .body = "use this club's https address\n"};
+    if (clients_ != PlainClients::all &&
+        reach_of_url(to_text(NetworkAddress{head.client, 0})) == UrlReach::internet) {
+        if (clients_ == PlainClients::with_private_address)
+            return system::HttpResponse{.status = 403, .body = "use this club's https address\n"};
+        if (!system::is_in_own_subnet(head.client.bytes))
+            return system::HttpResponse{
+                .status = 403,
+                .body =
+                    "this club serves only its own network; its founder can change that with "
+                    "--public NAME, or without encryption with --set plain-http=all\n"};
+    }
     if (const std::string_view query = head.target.substr(path.size());
         path == light::request_path && query.starts_with(trial_query_start) &&
         query != own_trial_query_)

@@ -7,6 +7,7 @@
 #include "node/rpc/served_wallets.hpp"
 #include "node/serving/answers.hpp"
 #include "node/serving/desk_status.hpp"
+#include "node/serving/limits.hpp"
 #include "node/serving/news_watch.hpp"
 #include "node/serving/thread_share.hpp"
 #include "node/serving/wallet_site.hpp"
@@ -22,8 +23,7 @@ public:
                   const WalletFiles& files);
 
     [[nodiscard]] WalletSite& site() { return site_; }
-    /// From now on it refuses clients that have public addresses.
-    void serve_only_own_network() { serves_internet_ = false; }
+    void admit_only(PlainClients clients) { clients_ = clients; }
     /// Whether a wallet has asked from another machine, and so not through a proxy on this one.
     [[nodiscard]] bool is_used_directly() const { return is_used_directly_; }
 
@@ -32,6 +32,7 @@ public:
     [[nodiscard]] node::Task<system::HttpResponse> answer(const system::RequestHead& head,
                                                           std::string_view body) override;
     void hung_up(const system::RequestHead& head) override;
+    [[nodiscard]] bool allows_pipelining() const override { return false; }
     void close() override;
 
     [[nodiscard]] const Answers& answers() const { return answers_; }
@@ -58,7 +59,7 @@ private:
     std::map<const system::RequestHead*, Pause*> visits_;
     rpc::ServedWallets::Counts counts_;
     std::string own_trial_query_;
-    bool serves_internet_ = true;
+    PlainClients clients_ = PlainClients::all;
     bool is_used_directly_ = false;
 };
 

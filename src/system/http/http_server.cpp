@@ -248,7 +248,7 @@ private:
         auto watched = watch_for_hang_up(head, form);
         HttpResponse response = co_await server_.service->answer(head, parser.get().body());
         beast::error_code ignored;
-        if (watched) stream_.socket().cancel(ignored);
+        stream_.socket().cancel(ignored);
         watched.reset();
         if (server_.stopped) co_return false;
         hold(parser.get().body().size() + response.body.size());
@@ -260,12 +260,13 @@ private:
     /// Tells the service of a hang-up as long as the result exists. The socket must be cancelled
     /// before that ends, because it is the buffer.
     std::shared_ptr<char> watch_for_hang_up(const RequestHead& head, AnswerForm& form) {
-        if (!server_.options.reports_hang_ups) return nullptr;
         auto byte = std::make_shared<char>();
         stream_.socket().async_receive(asio::buffer(byte.get(), 1), Tcp::socket::message_peek,
                                        [this, &head, &form, watched = std::weak_ptr{byte}](
-                                           const beast::error_code&, std::size_t) {
+                                           const beast::error_code& ended, std::size_t) {
                                            if (watched.expired() || server_.stopped) return;
+                                           if (!ended && server_.service->allows_pipelining())
+                                               return;
                                            form.keep_alive = false;
                                            server_.service->hung_up(head);
                                        });

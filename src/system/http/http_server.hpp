@@ -42,8 +42,6 @@ struct HttpServerOptions {
     Duration answer_wait_max = seconds(60);
     /// Is told of a wrong password, at most once a minute, with the number of all so far.
     std::function<void(const Host&, std::uint64_t)> guessed{};
-    /// Whether `HttpService::hung_up` is called.
-    bool reports_hang_ups = false;
 };
 
 /// Answers HTTP requests on an event loop.

@@ -72,9 +72,11 @@ public:
     [[nodiscard]] virtual boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,
                                                                       std::string_view body) = 0;
 
-    /// With `HttpServerOptions::reports_hang_ups`: the connection has ended, or its client has sent
-    /// more, while `answer` waits with this head.
+    /// The connection has ended while `answer` waits with this head.
     virtual void hung_up(const RequestHead& /*head*/) {}
+    /// Whether a client may send its next request while `answer` waits. That hides a hang-up, so
+    /// otherwise it counts as one.
+    [[nodiscard]] virtual bool allows_pipelining() const { return true; }
 
     /// Whether this request, which `refuse` has let pass, makes the connection a WebSocket.
     [[nodiscard]] virtual bool is_upgrade(const UpgradeRequest& /*request*/) const { return false; }

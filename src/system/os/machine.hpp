@@ -3,6 +3,7 @@
 
 // What a process asks of its machine.
 
+#include <array>
 #include <cstdint>
 #include <filesystem>
 #include <span>
@@ -61,6 +62,10 @@ struct OwnAddress {
     friend auto operator<=>(const OwnAddress&, const OwnAddress&) = default;
 };
 [[nodiscard]] std::vector<OwnAddress> own_addresses();
+
+/// Whether a host is in the subnet of one of this machine's addresses. The 16 bytes are those of
+/// IPv6, or of ::ffff:a.b.c.d. It exists only where full nodes run.
+[[nodiscard]] bool is_in_own_subnet(const std::array<std::uint8_t, 16>& host);
 
 /// The authorities that the system trusts for TLS: a file in PEM, or certificates in DER.
 struct Authorities {

@@ -1,16 +1,20 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """`bezant club` and `bezant status` (docs/start-network.md)."""
+import base64
+import contextlib
+import http.client
 import json
 import os
 import shutil
+import socket
 import sys
 import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-from support.club_folders import FOUNDING, ClubFolderTest  # noqa: E402
+from support.club_folders import FOUNDING, LOOPBACK, ClubFolderTest  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
 from support.program import ENVIRONMENT, GOOD, INPUT, USAGE  # noqa: E402
 from terminal import Terminal  # noqa: E402
@@ -59,8 +63,9 @@ class ClubCommand(ClubFolderTest):
     def test_a_restart_forgot_the_addresses_but_must_forget_only_node(self):
         url = "https://127.0.0.1:1"
         self.stop(self.running("ada", *FOUNDING, node=("--wallets-url", url, "--only-node", "--connect", "127.0.0.1:2")))
-        self.assertEqual(self.settings(), ['listen = ["127.0.0.1:0"]', 'peer = ["127.0.0.1:2"]', 'rpc-listen = ["127.0.0.1:0"]',
-                                           'serve-wallets = "127.0.0.1:0"', f'wallets-url = "{url}"'])
+        self.assertEqual(self.settings(), ['listen = ["127.0.0.1:0"]', 'peer = ["127.0.0.1:2"]', 'plain-http = "local"',
+                                           'rpc-listen = ["127.0.0.1:0"]', 'serve-wallets = "127.0.0.1:0"',
+                                           f'wallets-url = "{url}"'])
         self.running("ada", loopback=())
         self.assertTrue(self.ask("ada", "getinvitation")["invitation"].startswith(url + "/#"))
         self.assertEqual(self.ask("ada", "getaddednodeinfo")[0]["addednode"], "127.0.0.1:2")
@@ -94,6 +99,36 @@ class ClubCommand(ClubFolderTest):
         self.running("ben")
         self.assertIn(f'join = "{invitation}"', self.good("ben", "club", "ben/chess", "--settings"))
         self.assertTrue(self.well("ben").split()[-1].startswith(invitation))
+
+    def test_the_founding_offers_a_second_copy_and_a_restore_gets_its_modes_back(self):
+        founding = self.at_terminal("club ada/chess --name Chess --unit Pawn -- " + " ".join(LOOPBACK))
+        for prompt, text in ((r"Found it\?", "y"), ("New password", "correct horse"), ("Repeat the", "correct horse"),
+                             ("Press Enter", ""), ("Enter for none", "unplugged/chess"),
+                             (r"plug\s+the\s+stick[\s\S]*Enter for none", "stick")):
+            founding.answer(prompt, text)
+        founding.wait_for("Invitation for wallets")
+        self.assertTrue((self.folder / "stick/network.toml").exists())
+        (self.folder / "ada/chess").chmod(0o755)
+        self.assertIn(f'copy = "{self.folder}/stick"', self.settings())
+        self.assertEqual((self.folder / "ada/chess").stat().st_mode & 0o777, 0o700)
+
+    def test_a_club_that_has_run_without_the_setting_keeps_serving_everybody(self):
+        self.stop(self.running("ada", *FOUNDING))
+        self.settings("--set", "plain-http=")
+        self.stop(self.running("ada"))
+        self.assertNotIn("plain-http", "".join(self.settings()))
+
+    def test_callers_that_have_hung_up_held_all_connections(self):
+        self.running("ada", *FOUNDING)
+        port = int((self.folder / "ada/chess/rpc.address").read_text().split()[0].rpartition(":")[2])
+        login = base64.b64encode((self.folder / "ada/chess/.cookie").read_bytes().strip()).decode()
+        for number in range(200):
+            call = {"id": 1, "method": "waitfornewblock"}
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port)) as caller:
+                caller.request("POST", "/", json.dumps([call, call] if number % 2 else call), {"Authorization": f"Basic {login}"})
+                caller.sock.shutdown(socket.SHUT_WR)
+                self.assertIn(b"closed its connection", caller.getresponse().read())
+        self.well("ada")
 
     def test_a_slip_founded_a_second_club(self):
         self.running("ada", *FOUNDING)

@@ -157,9 +157,18 @@ std::optional<HttpResponse> HttpService::refuse(const RequestHead& head) const {
 
 boost::asio::awaitable<HttpResponse> HttpService::answer(const RequestHead& head,
                                                          std::string_view body) {
-    if (path_of(head.target) == "/" && head.method == "POST") co_return co_await answer_call(body);
-    if (path_of(head.target) == long_poll_path) co_return co_await answer_long_poll(body);
-    co_return read(path_of(head.target));
+    const std::string_view path = path_of(head.target);
+    const bool is_long_poll = path == long_poll_path;
+    if (!is_long_poll && (path != "/" || head.method != "POST")) co_return read(path);
+    Caller& caller = callers_[&head] = {};
+    auto answering = is_long_poll ? answer_long_poll(body, caller) : answer_call(body, caller);
+    HttpResponse response = co_await std::move(answering);
+    callers_.erase(&head);
+    co_return response;
+}
+
+void HttpService::hung_up(const RequestHead& head) {
+    if (const auto found = callers_.find(&head); found != callers_.end()) found->second.hang_up();
 }
 
 HttpResponse HttpService::read(std::string_view target) const {
@@ -181,8 +190,9 @@ HttpResponse HttpService::read(std::string_view target) const {
     return {.content_type = found->content_type, .body = std::move(found->body)};
 }
 
-boost::asio::awaitable<HttpResponse> HttpService::answer_call(std::string_view body) {
-    Dispatcher::Reply reply = co_await dispatcher_.answer(body);
+boost::asio::awaitable<HttpResponse> HttpService::answer_call(std::string_view body,
+                                                              Caller& caller) {
+    Dispatcher::Reply reply = co_await dispatcher_.answer(body, &caller);
     HttpResponse response;
     if (reply.afterwards.stop_node) response.afterwards = [this] { node_.stop(); };
     response.more_headers = std::move(reply.afterwards.headers);
@@ -193,13 +203,14 @@ boost::asio::awaitable<HttpResponse> HttpService::answer_call(std::string_view b
 }
 
 /// Answers a call as `answer_call` does. If it asks for work by getwork, it waits first.
-boost::asio::awaitable<HttpResponse> HttpService::answer_long_poll(std::string_view body) {
+boost::asio::awaitable<HttpResponse> HttpService::answer_long_poll(std::string_view body,
+                                                                   Caller& caller) {
     const std::string_view request = body.empty() ? getwork_request : body;
     if (asks_for_work(request)) {
-        const bool is_open = co_await dispatcher_.wait_for_tip();
-        if (!is_open) co_return refusal(503, "the node is stopping");
+        const bool is_open = co_await dispatcher_.wait_for_tip(caller);
+        if (!is_open) co_return refusal(503, ended_wait);
     }
-    co_return co_await answer_call(request);
+    co_return co_await answer_call(request, caller);
 }
 
 }  // namespace bezant::rpc

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include <map>
+
 #include "node/rpc/dispatcher.hpp"
 #include "node/rpc/http/event_feed.hpp"
 #include "node/rpc/http/rpc_user.hpp"
@@ -59,6 +61,8 @@ public:
     [[nodiscard]] boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,
                                                               std::string_view body) override;
 
+    void hung_up(const RequestHead& head) override;
+
     /// Whether the request is for a WebSocket with events.
     [[nodiscard]] bool is_upgrade(const system::UpgradeRequest& request) const override;
     [[nodiscard]] boost::asio::awaitable<void> upgrade(
@@ -69,8 +73,10 @@ public:
 
 private:
     [[nodiscard]] std::optional<HttpResponse> refuse_page(const RequestHead& head) const;
-    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_call(std::string_view body);
-    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_long_poll(std::string_view body);
+    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_call(std::string_view body,
+                                                                   Caller& caller);
+    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_long_poll(std::string_view body,
+                                                                        Caller& caller);
     [[nodiscard]] HttpResponse read(std::string_view target) const;
 
     node::RunningNode& node_;
@@ -82,6 +88,7 @@ private:
     EventLimits event_limits_;
     Statistics statistics_;
     Dispatcher dispatcher_;
+    std::map<const RequestHead*, Caller> callers_;  ///< of the requests that are being answered
     std::shared_ptr<EventFeed> feed_;
     TrafficCounter traffic_;
 };

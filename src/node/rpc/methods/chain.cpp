@@ -71,9 +71,9 @@ boost::asio::awaitable<Answer> wait_for_new_block(const Call& call) {
     const bool has_moved = call.arguments.has(1) && call.arguments.hash<BlockHash>(1) !=
                                                         entry_of(call, chain_of(call).tip()).hash;
     if (!has_moved) {
-        const bool is_open =
-            co_await call.watch.wait_for_tip(timeout == 0 ? without_end : milliseconds(timeout));
-        if (!is_open) co_return fail(ErrorCode::miscellaneous, "the node is stopping");
+        const bool is_open = co_await call.watch.wait_for_tip(
+            timeout == 0 ? without_end : milliseconds(timeout), call.caller);
+        if (!is_open) co_return fail(ErrorCode::miscellaneous, ended_wait);
     }
     const BlockNode& tip = entry_of(call, chain_of(call).tip());
     json::object answer;

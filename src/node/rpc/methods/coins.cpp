@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
 #include <boost/json.hpp>
 
 #include "core/books/club/register.hpp"
@@ -72,7 +74,17 @@ Answer get_tx_out_set_info(const Call& call) {
                         {"total_amount", in_json(sum)}};
     if (!is_club) return object;
     sum.value -= held[board].value;
-    for (const Register::Term& term : register_in(with_entries, call.node).terms)
+    const Register book = register_in(with_entries, call.node);
+    const Amount reserve = held[book.treasurer()];
+    object["in_reserve"] = in_json(reserve);
+    // Below that, the larger entries of the register cannot be paid.
+    if (reserve < bezants(1))
+        object["warning"] = fmt::format(
+            "the treasurer's wallet has only {}, so she can neither top up nor change the "
+            "register: "
+            "let the bar or a member pay her, for example by 'bezant wallet cash-out'",
+            money_text(reserve, rules.currency));
+    for (const Register::Term& term : book.terms)
         sum.value -= std::exchange(held[term.treasurer], {}).value;
     object["in_circulation"] = in_json(sum);
     return object;
@@ -110,7 +122,8 @@ std::vector<Method> coin_methods() {
          "the same tip have the same hash. On a [network with a "
          "unit](node-reference.md#a-clubs-own-money), "
          "`in_circulation` is all money but that of the present and former treasurers, and what "
-         "entries of the register have cost.",
+         "entries of the register have cost. `in_reserve` is that of the present treasurer, and a "
+         "`warning` says if it is below 1.00.",
          {},
          "",
          get_tx_out_set_info},

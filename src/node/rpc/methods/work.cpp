@@ -59,8 +59,8 @@ awaitable<Answer> get_block_template(const Call& call) {
     }
     if (is_on_tip(call, text_member(request, "longpollid", "none"))) {
         const bool is_open = co_await call.watch.wait_for_tip(
-            template_age_max(long_poll_max, call.node.archive().parameters()));
-        if (!is_open) co_return fail(ErrorCode::miscellaneous, "the node is stopping");
+            template_age_max(long_poll_max, call.node.archive().parameters()), call.caller);
+        if (!is_open) co_return fail(ErrorCode::miscellaneous, ended_wait);
     }
     if (call.node.withholds_work()) co_return no_work_yet(call);
     WorkSources& mining = call.mining;

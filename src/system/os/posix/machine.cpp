@@ -140,6 +140,19 @@ std::string host_text(const sockaddr& any) {
            ']';
 }
 
+/// Returns the bytes of an address or a mask. Those of IPv4 follow ten times `filler` and ffff.
+std::array<std::uint8_t, 16> mapped_bytes(const sockaddr& any, int family, std::uint8_t filler) {
+    std::array<std::uint8_t, 16> bytes{};
+    if (family == AF_INET6) {
+        std::memcpy(bytes.data(), &reinterpret_cast<const sockaddr_in6&>(any).sin6_addr, 16);
+        return bytes;
+    }
+    bytes.fill(filler);
+    bytes[10] = bytes[11] = 0xff;
+    std::memcpy(&bytes[12], &reinterpret_cast<const sockaddr_in&>(any).sin_addr, 4);
+    return bytes;
+}
+
 }  // namespace
 
 std::vector<OwnAddress> own_addresses() {
@@ -160,6 +173,24 @@ std::vector<OwnAddress> own_addresses() {
     if (!std::ranges::all_of(found, &OwnAddress::is_ipv6))
         std::erase_if(found, std::mem_fn(&OwnAddress::is_ipv6));
     return found;
+}
+
+bool is_in_own_subnet(const std::array<std::uint8_t, 16>& host) {
+    ifaddrs* first = nullptr;
+    if (getifaddrs(&first) != 0) return false;
+    bool is_in = false;
+    for (const ifaddrs* each = first; each != nullptr && !is_in; each = each->ifa_next) {
+        if (each->ifa_addr == nullptr || each->ifa_netmask == nullptr) continue;
+        const int family = each->ifa_addr->sa_family;
+        if (family != AF_INET && family != AF_INET6) continue;
+        const auto own = mapped_bytes(*each->ifa_addr, family, 0);
+        const auto mask = mapped_bytes(*each->ifa_netmask, family, 0xff);
+        is_in = true;
+        for (std::size_t i = 0; i < host.size(); ++i)
+            is_in = is_in && ((host.at(i) ^ own.at(i)) & mask.at(i)) == 0;
+    }
+    freeifaddrs(first);
+    return is_in;
 }
 
 Authorities trusted_authorities() {
