@@ -11,7 +11,8 @@ from support.program import SOURCE, USAGE, ProgramTest, bezant
 
 EXERCISE = SOURCE / "docs/exercise.toml"
 UNITS = 100_000_000
-BLOCK = re.compile(r"^  (?:Block|Stale) (\d+) +hash (\w+)\W+ hash pointer (\w+)\W+ nonce [\d,]+\n +miner +(\w+), with the public key", re.M)
+BLOCK = re.compile(r"^  (?:Block|Stale) (\d+) +hash (\w+)\W+ hash pointer (\w+)\W+ nonce [\d,]+\n"
+                   r" +miner +(\w+), with the public key", re.M)
 
 
 def counted_by_hand(text):
@@ -49,7 +50,8 @@ class Exercise(ProgramTest):
     def test_the_report_has_every_block_also_stale_ones_and_those_after_the_last_round(self):
         late = 'action=[{kind="mine", at=500, participant="Bob"}, {kind="mine", at=500, participant="Judy"}]'
         for seed in range(1, 7):
-            printed = self.run_good("simulate", "--seed", seed, "--save", "plain.toml", "--out", "out", "--set", "link.latency=300ms")
+            printed = self.run_good("simulate", "--seed", seed, "--save", "plain.toml", "--out", "out",
+                                    "--set", "link.latency=300ms")
             if seed % 2:
                 printed = self.run_good("simulate", "plain.toml", "--out", "out", "--set", late)
             with open(self.folder / "out/blocks.csv", newline="") as table:
@@ -57,7 +59,8 @@ class Exercise(ProgramTest):
             self.assertEqual(sorted(block[:2] for block in BLOCK.findall(printed)), mined, seed)
 
     def test_a_refused_order_is_named_in_report_warning_summary_and_events(self):
-        done = bezant("simulate", EXERCISE, "--set", 'mining.miners=["Ana", "Ben", "Dara", "Ines"]', "--out", "out", folder=self.folder)
+        done = bezant("simulate", EXERCISE, "--set", 'mining.miners=["Ana", "Ben", "Dara", "Ines"]', "--out", "out",
+                      folder=self.folder)
         for text in (done.stdout, done.stderr):
             self.assertIn("Femi cannot mine: Femi has no hash rate", " ".join(text.split()))
         events = [json.loads(line) for line in (self.folder / "out/events.jsonl").read_text().splitlines()]

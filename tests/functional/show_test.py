@@ -136,7 +136,7 @@ class ShowTest(ProgramTest):
     def test_what_fits_nothing_or_several_is_explained(self):
         self.simulate("--seed", 1)
         address = self.show("Bob")["addresses"][0]
-        stale = re.search(r"found another block \d+, (\w+…)", self.report)[1]
+        stale = re.search(r"Stale \d+ +hash (\w+…)", self.report)[1]
         for word, message in ((99, f"write a height from 0 to {len(self.chain) - 1}"), ("01", "too short"),
                               (stale, "without stale blocks"), ("Alcie", "did you mean 'Alice'?"), ("#10", "'#0' to '#9'"),
                               ("", "no participant"), ("a\x1b[2J", "'a?[2J'"), ("0004", "is block 3"),

@@ -129,7 +129,7 @@ class VisibleRunTest(ProgramTest):
         self.assert_refused(USAGE, "--verbose", "up", "--verbose", "--json")
         few = ["--verbose", "--participants", 60, "--set", "workload.blocks=2"]
         self.assertIn("--verbose changes nothing", bezant("simulate", "internet", *few).stderr)
-        self.assertIn("bezant show", bezant("simulate", "compact", *few).stderr)
+        self.assertRegex(self.run_good("simulate", "compact", *few), r"Block 2\n +hash")
 
     def test_reports_stay_within_80_columns(self):
         attacks = ("double-spend", "forge", "tamper", "inflate", "majority")

@@ -36,7 +36,7 @@ class Place:
 
     def __init__(self, run):
         self.run, self.round, self.seconds = run, 0, None
-        self.height = self.block = self.rival = self.payment = None
+        self.height = self.block = self.listed = self.rival = self.payment = None
 
     def events(self, *kinds, **members):
         events = self.run.rounds[self.round] if self.seconds is None else filter(self.is_now, self.run.events)
@@ -70,9 +70,9 @@ class Place:
 
 # Rounds
 
-@claim("rounds", r"Block <N> hash <H>, points to <H>, nonce <N>")
+@claim("rounds", r"Block <N> hash <H>, hash pointer <H>, nonce <N>")
 def block_line(at, height, digits, previous, nonce):
-    at.block = at.run.block(digits)
+    at.block = at.listed = at.run.block(digits)
     written = [block for block in read_ledger(at.run.ledger_bytes) if block.hash == at.block["hash"]]
     return (at.block["height"] == height and at.run.parents[at.block["hash"]].startswith(previous)
             and at.block["hash"] in at.run.chain(at.run.common_tip(at.round))
@@ -91,18 +91,31 @@ def payment_line(at, digits, payer, payee, amount, fee):
     [row] = [row for name, row in at.run.payments.items() if name.startswith(digits)]
     return ((at.run.name_of(row["payer"]), int(row["fee"])) == (payer, units(fee))
             and (payee == payer or (at.run.name_of(row["payee"]), int(row["amount"])) == (payee, units(amount)))
-            and (row["block"] == at.block["block"] or at.block["main_chain"] == "0"))
+            and (row["block"] == at.listed["block"] or at.listed["main_chain"] == "0"))
 
 
-claim("rounds", "payments none")(lambda at: at.block["payments"] == "0")
+claim("rounds", "payments none")(lambda at: at.listed["payments"] == "0")
 
 
-@claim("rounds", r"Fork <P> found another block <N>, <H>, and <N>(?: participants?)? followed it")
-def fork(at, name, height, digits, followers):
-    at.rival = at.run.block(digits)
+@claim("rounds", r"Fork <P> found another block <N>, and <N>(?: participants?)? followed it")
+def fork(at, name, height, followers):
+    [at.rival] = [row for row in at.run.blocks.values() if row != at.block and row["height"] == height
+                  and at.has(name, "block_mined", block=row["hash"])]
     moved = {event["participant"] for event in at.events("tip_moved") if at.rival["hash"] in at.run.chain(event["block"])}
-    return (at.has(name, "block_mined", block=at.rival["hash"]) and at.rival["height"] == at.block["height"] == height
-            and at.rival != at.block and len(moved) == number(followers))
+    return at.block["height"] == height and len(moved) == number(followers)
+
+
+@claim("rounds", r"Stale <N> hash <H>, hash pointer <H>, nonce <N>")
+def stale_line(at, height, digits, previous, _):
+    at.listed = at.run.block(digits)
+    return at.listed["height"] == height and at.run.parents[at.listed["hash"]].startswith(previous)
+
+
+@claim("rounds", r"miner <P>, with the public key <H>, earns nothing")
+def stale_miner_line(at, name, key):
+    person = at.run.people[int(at.listed["miner"])]
+    return (person["name"], person["publickey"][:12]) == (name, key) and at.listed["hash"] not in at.run.chain(
+        at.run.common_tip(at.round))
 
 
 claim("rounds", r"Fork Another branch has replaced the chain from block <N> on")(
@@ -114,7 +127,9 @@ claim("rounds", r"Then the chain with <P>'s block grew longer, and won")(
     lambda at, name: at.run.name_of(at.block["miner"]) == name
     and len(at.run.chain(at.run.common_tip(at.round))) > int(at.rival["height"]))
 claim("rounds", r"Now the chain has <P>'s block")(lambda at, name: at.run.name_of(at.block["miner"]) == name)
-claim("rounds", "The losing block is stale, and earns nothing")(lambda at: not at.on(at.rival))
+claim("rounds", "payments the same as in block <N>")(
+    lambda at, height: (at.listed["payments"], at.listed["bytes"], height)
+    == (at.block["payments"], at.block["bytes"], at.block["height"]))
 
 
 def unconfirmed_at_finder(at):
@@ -161,7 +176,7 @@ claim("rounds", r"Double spend <PS> saw two payments of the same coin, and kept 
 
 @claim("rounds", r"hash ([0-9a-f]{64})")
 def hash_line(at, digits):
-    at.block = at.run.block(digits)
+    at.block = at.listed = at.run.block(digits)
     return at.block["height"] == at.height and digits in at.run.chain(at.run.common_tip(at.round))
 
 
@@ -240,7 +255,7 @@ def checking(at, name):
     return (at.run.name_of(at.block["miner"]), name) in at.run.way("block", at.block["block"])[1] and not at.events(*REFUSALS)
 
 
-claim("rounds", r"Check <P> sends the block on")(lambda at, name: at.run.name_of(at.block["miner"]) == name)
+claim("rounds", r"Validate <P> broadcasts the block")(lambda at, name: at.run.name_of(at.block["miner"]) == name)
 claim("rounds", r"✓ the hash fits the reward and the <N> payments?")(
     lambda at, count: at.block["payments"] == count)
 claim("rounds", r"✓ the payments spend <N> coins? that nobody has spent before")(
@@ -255,9 +270,9 @@ def reach(at, others, hops):
     return (sum(map(len, way.values())), len(way)) == (number(others), number(hops))
 
 
-explanation("rounds", r"So nobody else can spend <P>'s coins, or change the amount", "Spread Each neighbour checks the payment.*",
+explanation("rounds", r"So nobody else can spend <P>'s coins or alter it", "Broadcast Each neighbour validates the payment.*",
             "Mine Adding a block of payments.*", "A block counts only if its hash.*",
-            "So everybody changes.*", "Chain Each block points to the hash.*", "The miner earns new money.*",
+            "So a miner changes.*", "Chain Each block has a hash pointer.*", "The miner earns new money.*",
             "All check like this", "✓ (the target|the previous block|the miner's signature|the owner|no payment).*")
 
 
@@ -280,7 +295,7 @@ claim("story", r"The altered chain has <N> blocks?, and the true one <N>")(
     == (altered, number(true)))
 claim("story", r"Result The <N> others keep the true chain: only a longer one replaces it")(
     lambda at, others: number(others) == len(at.run.names) - 1)
-claim("story", r"Spread Everybody keeps the payment that arrives first: <N> for <P>, <N> for <P>")(
+claim("story", r"Relay Everybody keeps the payment that arrives first: <N> for <P>, <N> for <P>")(
     lambda at, first, one, second, other: number(first) + number(second) == len(at.run.names) and one != other)
 claim("story", r"Result <P> mines block <N>, which pays <P>, and all <N> accept it")(
     lambda at, _, height, __, everybody: number(height) == at.run.summary["blocks"]["main_chain"] + 1
