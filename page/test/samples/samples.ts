@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The samples that the scripts make*.ts have written with the programs of 28a4b0d, 50e74a1 and 5295e556 (tests/samples/README.md).
+// The samples that the scripts make*.ts have written with the programs of 28a4b0d, 50e74a1, 5295e556 and 61000c81 (tests/samples/README.md).
 import { chmodSync, cpSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
@@ -9,6 +9,7 @@ import type { ChromiumPhone } from "../wallet/phone";
 export const samples = resolve("../tests/samples/28a4b0d");
 export const signedSamples = resolve("../tests/samples/50e74a1");
 export const roundsSamples = resolve("../tests/samples/5295e556");
+export const cardSamples = resolve("../tests/samples/61000c81");
 export const sampleOf = <Value>(name: string, folder = samples): Value => JSON.parse(readFileSync(join(folder, name), "utf8")) as Value;
 
 /** A record of IndexedDB, with `file` and `memory` in Base64. */
@@ -42,6 +43,36 @@ export interface RoundsLinks {
   requests: Record<"paidByPhone" | "anyAmountOfMia" | "openOfPhone" | "standingOfPhone" | "bar" | "duesOfMia" | "duesOfZoe" | "duesOfJoerg", string>;
 }
 
+export interface CardLinks {
+  invitation: string;
+  desk: string;
+  /** As they were printed. */
+  cards: Record<"mia" | "bar" | "joerg" | "lostByZoe" | "zoe" | "blank", Record<"publicLink" | "secretLink" | "code" | "words", string>>;
+  signs: Record<"oldBeer" | "beer" | "cola", string>;
+  voucher: string;
+}
+
+/** All that a browser stores for an origin. In the records of IndexedDB, each array of bytes is `{ base64 }`. */
+export interface BrowserStorage {
+  records: unknown[];
+  local: Record<string, string>;
+}
+
+export interface BrowserSample {
+  storage: BrowserStorage;
+  /** The entry of the browser's history for an order that was carried out. */
+  paidOrder: unknown;
+}
+
+export interface CardSample extends BrowserSample {
+  statement: string;
+}
+
+export interface DeskSample extends BrowserSample {
+  password: string;
+  report: string;
+}
+
 /** Gives the founder the sample's network and chain. Git does not keep the modes of keys. */
 export function copyClub({ folder }: Founder, source = samples): void {
   cpSync(source, folder, { recursive: true });
@@ -67,6 +98,34 @@ export function storedRecord(page: Page, record?: PhoneRecord): Promise<PhoneRec
   }, record);
 }
 
+/** As `storedRecord`, for all records and `localStorage`. */
+export function storageOf(page: Page, storage?: BrowserStorage): Promise<BrowserStorage> {
+  return page.evaluate(async (given) => {
+    const result = <Value>(request: IDBRequest<Value>): Promise<Value> => new Promise((done) => (request.onsuccess = () => done(request.result)));
+    const withBytes = (_: string, value: { base64?: string } | null): unknown =>
+      value?.base64 === undefined ? value : Uint8Array.from(atob(value.base64), (letter) => letter.charCodeAt(0));
+    const withText = (_: string, value: unknown): unknown =>
+      value instanceof Uint8Array ? { base64: btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join("")) } : value;
+    const opening = indexedDB.open("bezant-wallet", 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore("wallets", { keyPath: "network" });
+    const database = await result(opening);
+    for (const record of given?.records ?? []) database.transaction("wallets", "readwrite").objectStore("wallets").put(JSON.parse(JSON.stringify(record), withBytes));
+    Object.assign(localStorage, given?.local);
+    const stored = await result(database.transaction("wallets").objectStore("wallets").getAll());
+    database.close();
+    return { records: JSON.parse(JSON.stringify(stored, withText)) as unknown[], local: { ...localStorage } };
+  }, storage);
+}
+
+/** Goes from the desk's first screen to the report and back, and gives that text file. */
+export async function reportOf(desk: ChromiumPhone): Promise<string> {
+  await desk.press("Report");
+  const [download] = await Promise.all([desk.page.waitForEvent("download"), desk.press("Save the report")]);
+  const text = readFileSync(await download.path(), "utf8");
+  await desk.press("Close");
+  return text;
+}
+
 /** Goes from home to the statement and back, and gives that CSV file. */
 export async function statementOf(phone: ChromiumPhone): Promise<string> {
   await phone.press("Settings");
@@ -75,4 +134,10 @@ export async function statementOf(phone: ChromiumPhone): Promise<string> {
   const text = readFileSync(await (await download).path(), "utf8");
   await phone.press("Close");
   return text;
+}
+
+/** Gives these columns of a statement, whose cells have no commas. Later releases may add columns. */
+export function columnsOf(statement: string, names: string[]): string[][] {
+  const [head, ...rows] = statement.trim().split(/\r?\n/).map((line) => line.split(","));
+  return rows.map((row) => names.map((name) => row[head.indexOf(name)]));
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Browser } from "playwright-core";
 import { eventually, openBrowser } from "../browser/visit";
-import { copyClub, roundsSamples, sampleOf, signedSamples, statementOf, storedRecord } from "../samples/samples";
+import { columnsOf, copyClub, roundsSamples, sampleOf, signedSamples, statementOf, storedRecord } from "../samples/samples";
 import type { Links, PhoneRecord, PhoneSample, RoundsLinks, SignedLinks, SignedPhoneSample } from "../samples/samples";
 import { Founder } from "./founder";
 import { ChromiumPhone, less, phoneSize } from "./phone";
@@ -20,12 +20,6 @@ async function phoneWith(record: PhoneRecord, browser: Browser, origin: string):
   await phone.open(`${origin}/wallet.css`);
   await storedRecord(phone.page, record);
   return phone;
-}
-
-/** Gives these columns of a statement, whose cells have no commas. Later releases may add columns. */
-function columnsOf(statement: string, names: string[]): string[][] {
-  const [head, ...rows] = statement.trim().split(/\r?\n/).map((line) => line.split(","));
-  return rows.map((row) => names.map((name) => row[head.indexOf(name)]));
 }
 
 async function assertStatementAndWords(phone: ChromiumPhone, sample: SignedPhoneSample): Promise<void> {
