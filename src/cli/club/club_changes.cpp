@@ -99,9 +99,12 @@ Result<void> offer_copy(ClubSettings& settings, const std::filesystem::path& clu
     for (;;) {
         const std::string typed =
             ask_line("Folder for a second copy, or Enter for none: ").value_or("");
-        if (typed.empty()) return {};
+        if (typed.empty() || typed == "n" || typed == "no") return {};
         const std::filesystem::path copy = whole_path_of(typed);
         auto usable = check_copy_place(copy, club);
+        if (!typed.contains('/'))
+            usable = unexpected{
+                usage_error(typed + " is no path", "write one such as /media/stick/chess")};
         if (usable && system::is_taken(copy / node::copy_network_name))
             usable = unexpected{
                 usage_error(typed + " is the copy of another club", "name another folder")};

@@ -145,7 +145,9 @@ Result<void> write_club(const ClubFlags& flags, PreparedClub& club) {
     const bool is_founding = !system::is_taken(flags.file(club_network_name));
     auto done = make_club(flags.origin, club.before, club.node.connect, club.new_copy());
     if (done) system::close_to_others(flags.origin.folder);
-    if (done && !system::is_taken(flags.file("store"))) done = serve_locally(club);
+    if (done && !system::is_taken(flags.file("store")) &&
+        !system::is_taken(flags.file("identity.key")))
+        done = serve_locally(club);
     if (done && is_founding && flags.origin.join.empty() && !club.before.has("join") &&
         !club.after.has("copy") && asks_questions(flags.origin))
         done = offer_copy(club.after, flags.origin.folder);

@@ -39,6 +39,10 @@ void Doubts::add_flag(CLI::App& app, const std::vector<Doubt>& kinds) {
         }));
 }
 
+void Doubts::accept_all() {
+    accepted_ = std::vector<std::string>(doubt_names.begin(), doubt_names.end());
+}
+
 bool Doubts::accepts(Doubt kind) const { return std::ranges::count(accepted_, name_of(kind)) > 0; }
 
 Result<void> Doubts::settle(Doubt kind, const std::string& what, std::string_view question) const {

@@ -32,6 +32,7 @@ public:
     /// Adds --despite, with the kinds that this command can have.
     void add_flag(CLI::App& app, const std::vector<Doubt>& kinds);
 
+    void accept_all();
     [[nodiscard]] bool accepts(Doubt kind) const;
     /// Succeeds, after a warning, if the flag accepts this kind or if the user at a terminal
     /// answers the question with yes. The caller must not have paid or entered anything yet.

@@ -106,6 +106,7 @@ Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_batch(const json
         const json::value& request = batch[i];
         const bool is_open = co_await watch_.yield();
         if (!is_open) co_return std::nullopt;
+        if (caller != nullptr && caller->has_missed_tip()) break;
         if (i % signatures_together == 0) verify_payments(std::span{batch}.subspan(i));
         std::optional<json::value> answer;
         if (all.bytes() <= answer_bytes_max) {

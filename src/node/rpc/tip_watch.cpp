@@ -37,6 +37,7 @@ asio::awaitable<bool> TipWatch::yield() {
 asio::awaitable<bool> TipWatch::wait_for_tip(Duration length_max, Caller* caller) {
     Caller nobody;
     if (caller == nullptr) caller = &nobody;
+    caller->has_waited_ = true;
     if (node_ == nullptr || caller->has_hung_up_) co_return false;
     const auto executor = co_await asio::this_coro::executor;
     asio::steady_timer timer{executor, std::chrono::microseconds{length_max.microseconds}};

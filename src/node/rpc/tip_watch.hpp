@@ -28,11 +28,15 @@ public:
         has_hung_up_ = true;
         if (timer_ != nullptr) timer_->cancel();
     }
+    [[nodiscard]] bool has_hung_up() const { return has_hung_up_; }
+    /// Whether the hang-up has cut a wait short. The rest of a batch must not run then.
+    [[nodiscard]] bool has_missed_tip() const { return has_hung_up_ && has_waited_; }
 
 private:
     friend class TipWatch;
 
     bool has_hung_up_ = false;
+    bool has_waited_ = false;
     boost::asio::steady_timer* timer_ = nullptr;  ///< of its present wait
 };
 

@@ -50,9 +50,13 @@ class Doubts(MembersTest):
         self.ada("register", "--yes")
         self.settled("similar-name", "name", "YILDIZ", self.join("other"))
         self.ada("name", "Mia", "--lost")
-        self.settled("lost-wallet", "name", "Mia", self.addresses["Mia"])
-        self.ada("name", "Mia", "--left")
-        self.settled("left", "send", "Mia", 1)
+        self.settled("lost-wallet", "name", "Mia Roth", self.addresses["Mia"])
+        self.write("name,amount", "Mia Roth,2")
+        repeats = [("top-up", "Mia Roth", 5, "--idempotency-key", "cash"), ("send", "Mia Roth", 6, "--idempotency-key", "prize"),
+                   (*TABLE, "May")]
+        for words in (*repeats, ("name", "Mia Roth", "--left"), *repeats):
+            self.ada(*words)
+        self.settled("left", "send", "Mia Roth", 1)
         self.write("name,amount", "Işık,5", "IŞIK,5")
         self.assertIn("--again", self.ada("vouchers", "t.csv", code=INPUT).stderr)
 
@@ -71,9 +75,13 @@ class Doubts(MembersTest):
         self.settled("repeat", *TABLE, "Jnue")
         self.write("name,amount", "Ben,12", "Cy,4")
         self.settled("repeat", *TABLE, "MAYIS")
+        self.write("name,amount", "Ben,12", "Cy,4", "Cy,1")
+        self.settled("repeat", *TABLE, "Mays")
+        self.write("name", "Ben", "Cy")
         links = {each["member"]: each["link"] for each in self.listed(ADA, *DUES, "Kasım")}
         self.settled("repeat", *DUES, "KASIM")
         self.ada("withdraw", "--run", "Kasım")
+        self.assertIn("nobody is charged", self.ada(*DUES, "Kasım", code=INPUT).stderr)
         self.settled("withdrawn", "send", links["Ben"], wallet="Ben")
         self.write("name,amount", "Dee,20", "Eve,20", "Totale,40")
         self.settled("sum-row", "vouchers", "t.csv")

@@ -29,7 +29,7 @@ class Members(MembersTest):
         self.assertEqual(self.balance("Jon"), 20)
         self.ada("name", "Mia", self.addresses["Mia"])
         self.write("name,amount,address", "Jon,1,", "Mia,2,", f"The coach,3,{self.join('coach')}")
-        self.ada("send", "--table", "t.csv", "--run", "May")
+        self.ada("send", "--table", "t.csv", "--run", "May", "--despite", "unconfirmed")
         self.assertEqual([self.balance(name) for name in ("Jon", "Mia", "other", "coach")], [21, 22, 0, 3])
 
     def test_a_mark_for_thousands_paid_a_thousandth(self):
@@ -39,7 +39,7 @@ class Members(MembersTest):
         self.assert_refused(USAGE, "may mean 100.00 or 100000.00",
                             "club", "poor", "--name", "Poor", "--unit", "Pawn", "--money", "100.000")
         self.assertIn("amount=1000.50", self.ada("request", "--amount", "1.000,50").stdout)
-        self.ada("send", "Mia", "2,50")
+        self.ada("send", "Mia", "2,50", "--despite", "unconfirmed")
         self.assertIn("not empty", self.ada("send", "Mia", "1", "--idempotency-key", "", code=USAGE).stderr)
         self.assertEqual(self.balance("Mia"), Decimal("22.50"))
 
@@ -57,7 +57,7 @@ class Members(MembersTest):
             terminal.answer(r"Is that a member\?", answer)
             terminal.wait_for(f"to pay for: {count}")
             terminal.close()
-        self.assertIn("counts as a member", " ".join(self.ada("vouchers", "t.csv").stderr.split()))
+        self.assertIn("--despite sum-row", self.ada("vouchers", "t.csv", code=USAGE).stderr)
 
     def test_a_wallet_with_two_vouchers_has_neither_name_until_the_treasurer_decides(self):
         self.admit("Mia", absent=["Zoe"])

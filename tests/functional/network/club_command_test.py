@@ -104,7 +104,7 @@ class ClubCommand(ClubFolderTest):
         founding = self.at_terminal("club ada/chess --name Chess --unit Pawn -- " + " ".join(LOOPBACK))
         for prompt, text in ((r"Found it\?", "y"), ("New password", "correct horse"), ("Repeat the", "correct horse"),
                              ("Press Enter", ""), ("Enter for none", "unplugged/chess"),
-                             (r"plug\s+the\s+stick[\s\S]*Enter for none", "stick")):
+                             (r"plug\s+the\s+stick[\s\S]*Enter for none", "./stick")):
             founding.answer(prompt, text)
         founding.wait_for("Invitation for wallets")
         self.assertTrue((self.folder / "stick/network.toml").exists())

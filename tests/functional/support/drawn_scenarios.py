@@ -13,6 +13,7 @@ VALUES = {
     "names": [list("ABCDEFGH")], "model": ["ledger"], "encode_messages": [True], "checkers": [False],
     "virtual_time_max": ["3650 d"], "accept_deviations": [[]], "network.signers": [0], "network.currency": [False],
     "network.rules": ["test", "local"], "network.proof_of_work": ["sampled"], "network.hashes_per_block": [20_000, 200_000],
+    "difficulty": [4], "payments": ["payments.csv"],
     "network.schedule": ["fixed", "asert", "retarget", "realtime", "bounded"],
     "network.block_interval_seconds": [20, 60, 600],
     "network.half_life_seconds": [600], "network.retarget_blocks": [3, 50], "network.subsidy": [0, 50],
@@ -83,6 +84,10 @@ def without_conflicts(settings):
     """Leaves out keys with which the scenario would be refused."""
     if "network.block_interval_seconds" in settings and settings["network.hashes_per_block"] == BASE["network.hashes_per_block"]:
         settings = without(settings, "network.hashes_per_block")
+    if "difficulty" in settings:
+        settings = without(settings, "network.hashes_per_block")
+    # A table of payments needs rounds, which these scenarios seldom have. exercise_test.py has them.
+    settings = without(settings, "payments")
     if "link.latency" in settings:
         settings = without(settings, "link.latency_")
     settings = without(settings, "topology.generator" if "topology.file" in settings else "topology.hash_rate_attribute")

@@ -94,11 +94,15 @@ Result<void> refund_sale(const CashFlags& flags) {
     return pay_once(*plan, opened, flags.location.is_json, "goes back", "has already gone back");
 }
 
-/// Returns the member whom the treasurer is to pay, once her address is confirmed.
-Result<const KnownMember*> member_to_pay(const std::string& name, ClubWallet& club) {
+/// Returns the member whom the treasurer is to pay, once her address is confirmed. A top-up
+/// whose key has paid already has no doubt.
+Result<const KnownMember*> member_to_pay(const std::string& name, const std::string& key,
+                                         ClubWallet& club) {
     if (auto ready = club.prepare_entry(); !ready) return unexpected{ready.error()};
     const auto member = club.treasury().members().payee(name);
-    if (!member) return member;
+    if (!member || (!key.empty() &&
+                    has_paid(club.treasury().with_history(club.statement()), id_of_top_up(key))))
+        return member;
     if (auto confirmed = club.confirm_addresses({&*member, 1}); !confirmed)
         return unexpected{confirmed.error()};
     return club.treasury().members().payee(name);
@@ -108,7 +112,7 @@ Result<void> top_up(const CashFlags& flags) {
     const auto begun = open_with_amount(flags, WalletUse::pay);
     if (!begun) return unexpected{begun.error()};
     const auto& [opened, amount] = *begun;
-    const auto member = member_to_pay(flags.subject, *opened.club);
+    const auto member = member_to_pay(flags.subject, flags.key, *opened.club);
     if (!member) return unexpected{member.error()};
     const WalletStatement history = opened.club->treasury().with_history(opened.club->statement());
     const std::string key = node::key_or_random(flags.key);

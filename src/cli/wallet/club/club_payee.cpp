@@ -66,7 +66,7 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
 
 }  // namespace
 
-Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee& payee,
+Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee,
                             const std::string& idempotency_key) {
     auto wallet = open_backend(location, use);
     if (!wallet) return wallet;
@@ -80,6 +80,10 @@ Result<Backend> open_to_pay(const WalletLocation& location, WalletUse use, Payee
         if (auto fits = check_network(payee.network, *genesis); !fits)
             return unexpected{fits.error()};
     }
+    // A repeat pays nothing, so nothing about it is in doubt.
+    if (currency && !idempotency_key.empty() &&
+        has_paid((*wallet)->statement().value_or(WalletStatement{}), id_of_key(idempotency_key, 0)))
+        location.doubts.accept_all();
     const std::string other_signers = (*wallet)->epoch_warning(payee.epoch);
     payee.is_epoch_unknown = !other_signers.empty();
     Result<void> checked;

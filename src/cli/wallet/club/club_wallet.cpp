@@ -228,6 +228,9 @@ Result<void> ClubWallet::enter(Result<RegisterChange> change, Asking asking) {
 }
 
 Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> payees) {
+    // Without a register, an address that the treasurer has typed cannot be confirmed any further.
+    std::set<std::optional<PublicKeyHash>> by_voucher;
+    for (const ClubBooks::Funding& each : treasury().books().vouchers) by_voucher.insert(each.user);
     std::set<std::string> proposed;
     for (const KnownMember* each : payees) {
         if (each->has_left)
@@ -235,7 +238,9 @@ Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> p
                                             "Pay anyway?");
                 !meant)
                 return meant;
-        if (!each->is_confirmed && treasury().may_enter()) proposed.insert(each->shown());
+        if (!each->is_confirmed && treasury().is_treasurer() &&
+            (treasury().may_enter() || by_voucher.contains(each->address)))
+            proposed.insert(each->shown());
     }
     if (proposed.empty()) return {};
     if (doubts_.accepts(Doubt::unconfirmed) || !is_at_terminal() || !can_enter()) {

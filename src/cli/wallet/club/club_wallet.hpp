@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
+
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/books/club/club_report.hpp"
 #include "core/books/club/treasury.hpp"
@@ -10,6 +12,13 @@ namespace bezant::cli {
 /// Returns the path of the file that caches a wallet's books.
 [[nodiscard]] inline std::string books_file_of(const std::string& wallet) {
     return wallet + ".books";
+}
+
+/// Whether a payment with this id is confirmed or pending.
+[[nodiscard]] inline bool has_paid(const WalletStatement& statement, const OrderId& id) {
+    return std::ranges::any_of(statement, [&](const StatementRow& row) {
+        return row.is_outgoing && !has_failed(row.status) && std::ranges::count(row.ids, id) > 0;
+    });
 }
 
 /// A wallet on a network with a currency, with its club's books. It brings the facts to a Treasury,

@@ -90,6 +90,9 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
             say_aside(fmt::format("{}: that request was withdrawn, and is left out\n", due.where));
         if (made->report.state != RequestState::withdrawn) requests.push_back(*made);
     }
+    if (requests.empty() && !list.dues.empty())
+        return unexpected{input_error("all of these dues were withdrawn, so nobody is charged",
+                                      "for new dues, give their run a new name")};
     // A restored wallet has just learned that it made these requests before, perhaps last year.
     if (!has_found_money || is_second_look) return requests;
     if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)

@@ -103,19 +103,24 @@ Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) 
                                   "ask for the one that the other wallet shows to receive")};
 }
 
+/// `person` is who gets the name; null for a new member.
+Result<void> settle_similar_name(const MemberName& name, const KnownMember* person,
+                                 const MemberList& members, const Doubts& doubts) {
+    const KnownMember* const other = members.resembling(name.text());
+    if (other == nullptr || other == person || members.called(name.text()) != nullptr) return {};
+    return doubts.settle(Doubt::similar_name, "there is a member called " + other->shown(),
+                         "Is this somebody else?");
+}
+
 Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner,
                            const Treasury& treasury, const Doubts& doubts) {
-    const MemberList& members = treasury.members();
-    const KnownMember* const holder = members.at(owner);
-    if (const KnownMember* const other = members.resembling(name.text());
-        other != nullptr && other != holder && members.called(name.text()) == nullptr)
-        return doubts.settle(Doubt::similar_name, "there is a member called " + other->shown(),
-                             "Is this somebody else?");
+    const KnownMember* const holder = treasury.members().at(owner);
+    const KnownMember* const named = treasury.members().called(name.text());
     const auto member = treasury.book().member_at.find(owner);
-    if (!treasury.is_treasurer() || member == treasury.book().member_at.end() ||
-        treasury.book().members.at(member->second).address == owner ||
-        members.called(name.text()) != holder)
-        return {};
+    const bool is_lost = treasury.is_treasurer() && member != treasury.book().member_at.end() &&
+                         treasury.book().members.at(member->second).address != owner;
+    auto meant = settle_similar_name(name, holder, treasury.members(), doubts);
+    if (!meant || !is_lost || (named != nullptr && named != holder)) return meant;
     return doubts.settle(Doubt::lost_wallet, "that wallet was reported as lost, or was replaced",
                          "Is it safe again?");
 }
@@ -182,6 +187,9 @@ Result<void> name_member(const MemberFlags& flags) {
                             : treasury.members().known(
                                   flags.former_name.empty() ? name->text() : flags.former_name);
     if (!member) return unexpected{member.error()};
+    if (auto meant = settle_similar_name(*name, *member, treasury.members(), flags.location.doubts);
+        !meant)
+        return meant;
     auto change = flags.has_lost   ? treasury.lose_wallet(**member)
                   : flags.has_left ? treasury.leave(**member)
                                    : treasury.rename(**member, *name);

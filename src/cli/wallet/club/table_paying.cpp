@@ -23,15 +23,24 @@ PublicKeyHash owner_in(const std::string& address) {
 
 /// Gives each row that has only a member's name her address.
 Result<void> find_members(std::vector<ListedRow>& rows, ClubWallet& club) {
-    std::vector<const KnownMember*> members;
     for (ListedRow& row : rows) {
         if (row.member.empty()) continue;
         const auto member = club.treasury().members().payee(row.member);
         if (!member) return row.refusal(member.error().what, member.error().advice);
         row.link.address =
             address_of((*member)->address.value(), club.treasury().books().club.prefix);
-        members.push_back(*member);
     }
+    return {};
+}
+
+/// Only unpaid rows can be in doubt, so a repeat passes.
+Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan& plan,
+                             ClubWallet& club) {
+    std::vector<const KnownMember*> members;
+    for (const std::size_t position : plan.rows)
+        if (const auto member = club.treasury().members().payee(rows[position].member);
+            member && !rows[position].member.empty())
+            members.push_back(*member);
     return club.confirm_addresses(members);
 }
 
@@ -101,20 +110,20 @@ Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signe
     if (!plan.old_time.empty())
         settled = doubts.settle(
             Doubt::old_run,
-            fmt::format("a run of this name has paid rows of this table on {} UTC, so they would "
-                        "be skipped; for a new year, add the year to the name",
+            fmt::format("rows of this table were paid on {} UTC, and would be skipped; for new "
+                        "payments, give their run a new name, such as --run \"June 2027\"",
                         plan.old_time),
             "Is this still that run?");
     if (settled && plan.twin) {
         const std::string run = plan.twin->run.empty()
                                     ? "another run"
                                     : "the run " + json_text(json::value(plan.twin->run));
-        settled = doubts.settle(Doubt::repeat,
-                                fmt::format("{} has {} on {} UTC", run,
-                                            plan.is_twin_by_name ? "a similar name, and has paid"
-                                                                 : "paid exactly these rows",
-                                            plan.twin->time),
-                                "Is this a new run?");
+        settled = doubts.settle(
+            Doubt::repeat,
+            fmt::format("{} has {} on {} UTC", run,
+                        plan.is_twin_by_name ? "a similar name, and has paid" : "paid these rows",
+                        plan.twin->time),
+            "Is this a new run?");
     }
     if (settled && !other_signers.empty())
         settled = doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
@@ -181,6 +190,8 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     const auto replan = [&] { return plan_rows(*rows, wallet, club->get(), run); };
     const auto plan = replan();
     if (!plan) return unexpected{plan.error()};
+    if (auto meant = currency ? confirm_members(*rows, *plan, **club) : Result<void>{}; !meant)
+        return meant;
     std::vector<Payout> payouts;
     std::map<std::size_t, std::string> lines;  // in the order of the table
     std::string other_signers;

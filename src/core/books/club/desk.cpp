@@ -165,6 +165,9 @@ private:
     Step rename_member() {
         const auto name = MemberName::of(order_.text);
         if (!name) return unexpected{name.error()};
+        if (const KnownMember* const other = treasury_.members().resembling(order_.text);
+            other != nullptr && other != member_)
+            warn(phrase("There is a member called {other}.", {{"other", other->shown()}}));
         say(phrase("{name} is called {text} from now on."));
         return enter(treasury_.rename(*member_, *name));
     }

@@ -176,8 +176,8 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
     return check_nameless_payouts(table, plan, all, facts);
 }
 
-/// Returns a row of a recent run that has paid exactly these payees these amounts; nothing if there
-/// is none, or if a part of the table is paid.
+/// Returns a row of a recent run that has paid these rows, or two or more of them and no others;
+/// nothing if there is none, or if a part of the table is paid.
 std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, const TablePlan& plan,
                                         const WalletStatement& statement, const RunFacts& facts) {
     constexpr std::size_t run_id_bytes = 8;
@@ -195,7 +195,9 @@ std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, con
     Rows wanted;
     for (const ListedPayout& each : table) wanted.emplace(each.payout.address, each.payout.amount);
     for (const auto& [name, run] : runs)
-        if (!name.empty() && run.first == wanted) return *run.second;
+        if (!name.empty() && (run.first == wanted ||
+                              (run.first.size() > 1 && std::ranges::includes(wanted, run.first))))
+            return *run.second;
     return std::nullopt;
 }
 
@@ -246,7 +248,7 @@ SendOrder order_for(std::span<const Payout> payouts, std::string_view prefix) {
     return order;
 }
 
-// Wallets have stored such keys, so neither this hash nor the identities may change.
+// The key only stops two commands that pay at once. The statement tells which rows were paid.
 std::string TablePlan::idempotency_key(std::size_t first, std::size_t count) const {
     Sha256 key;
     for (const std::string& identity : std::span{identities}.subspan(first, count))
@@ -261,6 +263,7 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                                       "add one, such as --run June")};
     EarlierPayouts earlier = earlier_payouts(statement, run.name, facts);
     const std::string earliest = statement_time(unix_seconds(run.earliest(facts.now)));
+    const std::string yesterday = statement_time(unix_seconds(facts.now - seconds(86'400)));
     const std::string of_run = run.name.empty() ? "" : likeness_of(run.name) + '\n';
     TablePlan plan;
     std::map<std::string, std::size_t> times;
@@ -275,7 +278,7 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
             if (paid.time < earliest && run.name.empty())
                 return unexpected{error_of_old_match(where, paid)};
-            if (paid.time < earliest) plan.old_time = paid.time;
+            if (paid.time < (run.name.empty() ? yesterday : earliest)) plan.old_time = paid.time;
             const bool is_blind = paid.note.empty() && !payout.note.empty();
             plan.remarks +=
                 fmt::format("{}: paid on {}, {}{}\n", where, paid.time, status_text(paid),

@@ -24,13 +24,14 @@ using stratum::BlockVerdict;
 /// How many nonces are tried for a block if the caller sets no limit. It is bitcoind's default.
 constexpr std::uint64_t tries_per_block = 1'000'000;
 
-/// Searches until it finds a block. Returns nothing if all tries are used up or the node stops.
+/// Searches until it finds a block. Returns nothing if all tries are used up, the node stops, or
+/// the caller has hung up.
 awaitable<std::optional<Block>> search_block(const Call& call, BlockSearch& search) {
     while (!search.is_exhausted()) {
         std::optional<Block> found = search.step();
         const bool is_open = co_await call.watch.yield();
         if (!is_open) co_return std::nullopt;
-        if (found) co_return found;
+        if (found || (call.caller != nullptr && call.caller->has_hung_up())) co_return found;
     }
     co_return std::nullopt;
 }
