@@ -101,6 +101,7 @@ TlsContext::TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKe
     : identity_(SigningKey::from_seed(key).public_key()),
       allowed_(std::move(allowed)),
       refused_(std::move(refused)),
+      serial_(serial),
       context_(boost::asio::ssl::context::tls) {
     set_certificate(key, serial);
     require_newest_version();
@@ -157,7 +158,7 @@ void TlsContext::note_caller(const SSL* session) {
 
 bool TlsContext::is_own_connection(TlsStream& stream, bool outbound) {
     const bool was_noted = std::erase(callers_, random_of_caller(stream.native_handle())) != 0;
-    return was_noted == outbound;
+    return serial_ == 1 ? was_noted == outbound : peer_serial(stream) == serial_;
 }
 
 std::optional<PublicKey> peer_identity(TlsStream& stream) {

@@ -41,7 +41,8 @@ public:
     /// Remembers the random number of a caller's hello, for `is_own_connection`.
     void note_caller(const SSL* session);
     /// Whether a peer with this node's key is this node, and not a copy of it. Each end asks once,
-    /// when its handshake has ended; the caller's ends first.
+    /// when its handshake has ended; the caller's ends first. A stranger can mislead that, unless
+    /// the serial number is not 1, and so was drawn for this run.
     [[nodiscard]] bool is_own_connection(TlsStream& stream, bool outbound);
 
 private:
@@ -52,6 +53,7 @@ private:
     PublicKey identity_;
     std::optional<std::vector<PublicKey>> allowed_;
     Refused refused_;
+    std::uint64_t serial_;
     std::deque<Hash256> callers_;  ///< the latest, without those that were this node
     boost::asio::ssl::context context_;
 };
