@@ -14,8 +14,16 @@ std::vector<StandingCondition> conditions_of(const Participant& participant,
                                              const DiskFaults& disks) {
     std::vector<StandingCondition> all;
     if (const SignedChain* const chain = participant.signed_chain()) {
-        for (const Condition& each : chain->conditions(now))
+        for (const Condition& each : chain->conditions(now)) {
+            const CopyState copy =
+                each.kind == ConditionKind::only_copy ? disks.copy_state : CopyState::none;
+            if (copy == CopyState::current) continue;
             all.push_back({each.kind, each.machines, advice_on(each, *chain, now)});
+            if (copy == CopyState::on_same_disk)
+                all.back().advice +=
+                    ". The folder of --copy is on this disk, so it helps only if it is synced to "
+                    "another place";
+        }
         if (!disks.copy.empty()) all.push_back({ConditionKind::copy, {}, disks.copy});
         std::ranges::stable_sort(all, {}, &StandingCondition::kind);
         return all;

@@ -29,9 +29,17 @@ struct StandingCondition {
     }
 };
 
+/// What the folder of `--copy` is worth if the node's disk dies now.
+enum class CopyState : std::uint8_t {
+    none,  ///< there is no such folder, or it lacks blocks
+    on_same_disk,
+    current,
+};
+
 struct DiskFaults {
     bool is_low = false;  ///< the disk of the node's data or of its key is nearly full
     std::string copy{};   ///< the advice on its second copy of the blocks, if that fails
+    CopyState copy_state = CopyState::none;
 };
 
 /// Returns the list that `bezant status`, the log, the explorer, /health and the metrics show. The

@@ -71,14 +71,14 @@ NetworkAddress address_to_advertise(const Acceptors& acceptors) {
 
 DriverOptions driver_options(const NodeOptions& options, const Acceptors& acceptors,
                              const Log& log) {
-    DriverOptions chosen{.participant = options.participant,
-                         .store_folder = store_folder(options).string(),
-                         .hashes_per_second = options.hashes_per_second,
-                         .hurries_when_overdue = options.hurries_when_overdue,
-                         .role = options.role,
-                         .are_peers_named = options.are_peers_named,
-                         .keeps_copy = options.copy.has_value(),
-                         .signing = {options.folder, options.signing_key}};
+    DriverOptions chosen{
+        .participant = options.participant,
+        .store_folder = store_folder(options).string(),
+        .hashes_per_second = options.hashes_per_second,
+        .hurries_when_overdue = options.hurries_when_overdue,
+        .role = options.role,
+        .are_peers_named = options.are_peers_named,
+        .signing = {options.folder, options.signing_key, options.copy.has_value()}};
     chosen.has_met_other_miner = [&log] {
         log.of(LogCategory::node)
             .warn(

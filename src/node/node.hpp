@@ -77,7 +77,8 @@ public:
     }
     [[nodiscard]] NodeRole role() const override { return driver_->role(); }
     [[nodiscard]] DiskFaults disk_faults() const override {
-        return {is_disk_low_.value_or(false), copy_ ? copy_->fault() : ""};
+        return {is_disk_low_.value_or(false), copy_ ? copy_->fault() : "",
+                copy_ ? copy_->state() : CopyState::none};
     }
     [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }

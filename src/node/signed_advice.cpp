@@ -119,18 +119,19 @@ std::string advice_without_known_peer(const SignedChain& chain) {
         return "this signer has just started, and waits for its copy, which may have later blocks. "
                "If this node is not from a backup, or the copy is lost, run 'bezant signers "
                "resume'";
-    if (awaited.empty() && copy == CopyWait::restored) {
-        return fmt::format(
-            "this folder was restored or moved, and has now all blocks of its copy, up to block "
-            "{}. Make sure that no newer copy exists, that a synced drive has all its files, and "
-            "that this key runs nowhere else. Then run 'bezant signers resume'",
-            chain.certified().tip().height.value);
-    }
     return fmt::format(
         "this signer has just started, and waits for a node that may have later blocks{}: start or "
         "connect one. If this node is not from a backup, or no other is left, run 'bezant signers "
         "resume'",
         awaited.empty() ? "" : ", such as " + names_of(chain, awaited));
+}
+
+std::string advice_on_old_record(const SignedChain& chain, std::string_view why) {
+    return fmt::format(
+        "this key does not sign, because {}. This node has the blocks up to {}: connect any node, "
+        "stick or synced drive that may have later ones. Stop and delete any other copy of the "
+        "key. Then run 'bezant signers resume'",
+        why, chain.certified().tip().height.value);
 }
 
 std::string advice_on_split(const SignedChain& chain) {
@@ -187,9 +188,12 @@ std::string advice_on_stall(StallReason reason, const SignedChain& chain) {
                    "files was damaged. Make sure that it runs nowhere else, connect to the other "
                    "nodes, and run 'bezant signers resume'";
         case StallReason::unknown_vote:
-            return "this key does not sign, because it has a vote that its record lacked: it is "
-                   "from a backup, or runs on two machines. Delete any other copy, connect to the "
-                   "other nodes, and run 'bezant signers resume'";
+            return advice_on_old_record(
+                chain,
+                "it has signed something that its record lacked: it was restored or moved, or runs "
+                "on two machines");
+        case StallReason::restored:
+            return advice_on_old_record(chain, "its folder was restored or moved");
         case StallReason::split:
             return advice_on_split(chain);
         case StallReason::absent_signers:
@@ -246,10 +250,12 @@ std::string advice_on_second_chain(ConditionKind kind, const std::string& names)
 std::string advice_on(StallReason reason, const SignedChain& chain) {
     const bool warns =
         chain.recovery().is_record_in_doubt() && last_resort_of(reason) == WayOut::resume;
-    return advice_on_stall(reason, chain) +
-           (warns ? ". This key's record was missing or old, so first make sure that it runs "
-                    "nowhere else"
-                  : "");
+    if (!warns) return advice_on_stall(reason, chain);
+    return fmt::format("{}. {}, so first make sure that it runs nowhere else",
+                       advice_on_stall(reason, chain),
+                       chain.voter().suspension() == Suspension::restored
+                           ? "This key's folder was restored or moved"
+                           : "This key's record was missing or old");
 }
 
 std::string advice_on(const Condition& condition, const SignedChain& chain, Time now) {
@@ -301,8 +307,14 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
         case ConditionKind::absent_signers:
             return fmt::format("payments go on without {}: {}", names, way_to_signers(count));
         case ConditionKind::only_copy:
-            return "one disk has the only copy of all payments: keep a second copy on a stick with "
-                   "'bezant club FOLDER --copy STICK', or admit a second machine";
+            return "one disk has the only copy of " +
+                   (count == 0
+                        ? "all payments: keep a second copy on a stick with 'bezant club "
+                          "FOLDER --copy STICK', or admit a second machine"
+                        : fmt::format("new payments, because {} {} off or behind: start and "
+                                      "connect {}, or this signer will wait after its next "
+                                      "start",
+                                      names, count == 1 ? "is" : "are", count == 1 ? "it" : "one"));
         case ConditionKind::lone_signer:
             return fmt::format("the only signer is {}, so payments wait while it is off", names);
         default:

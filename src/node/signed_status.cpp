@@ -31,8 +31,9 @@ std::string advice_on_dispute(const SignedChain& chain, Time now) {
 }  // namespace
 
 std::string_view to_text(SigningStop stop) {
-    constexpr std::array names{"none",  "conflict",  "other_signers", "missing_blocks",
-                               "split", "no_record", "unknown_vote",  "waiting"};
+    constexpr std::array names{"none",           "conflict", "other_signers",
+                               "missing_blocks", "split",    "no_record",
+                               "unknown_vote",   "restored", "waiting"};
     return names.at(static_cast<std::size_t>(stop));
 }
 

@@ -287,7 +287,8 @@ class SignedClub(ProgramTest):
 
     def setUp(self):
         super().setUp()
-        shutil.copytree(SAMPLES / self.commit, self.folder, dirs_exist_ok=True)
+        # With their old times, the files of signers would be a restored backup, and no upgrade.
+        shutil.copytree(SAMPLES / self.commit, self.folder, dirs_exist_ok=True, copy_function=shutil.copy)
         for secret in self.folder.rglob("*.key"):
             secret.chmod(0o600)
         self.answers, self.links = (json.loads((self.folder / f"{name}.json").read_text()) for name in ("answers", "links"))

@@ -59,6 +59,7 @@ private:
         say(world_.nodes[number].name,
             fmt::format("FAULT {}", counted_names.at(static_cast<std::size_t>(fault))));
         world_.count(fault);
+        has_restored_ = has_restored_ || fault != Counted::wrong_clock;
         may_lose_proposal_ = number == list_.front() && fault != Counted::wrong_clock;
         return world_.nodes[number];
     }
@@ -103,15 +104,19 @@ private:
         restart(node, [&] { put_files(node.disk, backup); });
     }
 
-    /// The last node is never a signer.
+    /// The last node is never a signer. Both owners overrule each stop.
     void double_key(std::size_t number) {
-        const Node& signer = note(number, Counted::doubled_key);
+        Node& signer = note(number, Counted::doubled_key);
         Node& twin = world_.nodes.back();
         may_fork_ = list_.size() == 1;
         restart(twin, [&] { put_files(twin.disk, files_in(signer.disk, "key")); });
         sleep_for(seconds(5));
+        twin.call("resumesigning");
         if (luck().chance(2, 3)) twin.host.stalled_until = now() + seconds(200);
-        sleep_for(seconds(600));
+        for (int left = 30; left > 0; --left) {
+            for (Node* const each : {&signer, &twin}) each->call("resumesigning");
+            sleep_for(seconds(20));
+        }
         restart(twin, [&] { make_key(keys_.size() - 1); });
     }
 
@@ -186,7 +191,10 @@ private:
             if (terms["known"] != true) return;
         }
         const std::string stop = text_in(node.call("getsigninginfo").value, "stop");
-        if (stop == "no_record" || stop == "unknown_vote") node.call("resumesigning");
+        if (stop == "restored" && !has_restored_)
+            broken(Promise::state, node.name + " takes its own files for a backup");
+        if (stop == "no_record" || stop == "unknown_vote" || stop == "restored")
+            node.call("resumesigning");
         if (stop == "conflict" && !may_fork_) broken(Promise::loss, node.name + " has seen a fork");
         // These may still end by a vote or a proposal that is on its way.
         const bool is_stalled =
@@ -243,6 +251,7 @@ private:
     std::string final_ =
         hash_text(world_.plan.parameters.genesis_hash);  ///< the tip when all last agreed
     Time began_;                                         ///< of the wait
+    bool has_restored_ = false;                          ///< or replaced the files of any key
     bool may_fork_ = false;
     bool may_lose_proposal_ = false;
 };

@@ -2,7 +2,6 @@
 #include "node/copy/block_copy.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <ranges>
@@ -11,8 +10,6 @@
 #include <tuple>
 
 #include "core/ledger/list_codec.hpp"
-#include "system/files.hpp"
-#include "system/private_file.hpp"
 
 namespace bezant::node {
 
@@ -73,15 +70,8 @@ BlockCopy::BlockCopy(const boost::asio::any_io_executor& executor, Driver& drive
                      CopyOptions options, const std::filesystem::path& node_folder)
     : driver_(driver),
       name_(options.folder.string()),
-      folder_(std::make_shared<CopyFolder>(std::move(options))),
-      timer_(executor),
-      place_file_(node_folder / "copy.place"),
-      place_(fmt::format("{}\n",
-                         fmt::join(system::birth_stamp_of(node_folder / "identity.key"), " "))) {
-    if (system::is_taken(place_file_)) {
-        const Bytes noted = system::read_file(place_file_, 100).value_or(Bytes{});
-        is_restored_ = !std::ranges::equal(noted, as_bytes(place_));
-    }
+      folder_(std::make_shared<CopyFolder>(std::move(options), node_folder)),
+      timer_(executor) {
     driver_.add_listener(*this);
     tick();
 }
@@ -115,7 +105,7 @@ void BlockCopy::tick() {
         begin_next();
     else if (told_ == CopyWait::reading && Clock::now() - job_begun_at_ > scan_patience)
         tell(CopyWait::missing);
-    note_place();
+    if (failure_ && stage_ == Stage::unread && told_ != CopyWait::over) tell(CopyWait::missing);
     const bool is_busy = job_.valid() && Clock::now() - job_begun_at_ < silence_before_fault;
     timer_.expires_after(is_busy ? 5ms : 500ms);
     timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
@@ -138,8 +128,10 @@ void BlockCopy::begin_next() {
 void BlockCopy::begin_scan() {
     is_current_ = false;
     begin_job([](CopyFolder& folder) { return folder.scan(); },
-              [this](Result<std::vector<CopiedBlock>> blocks) {
-                  scanned_ = *std::move(blocks);
+              [this](Result<CopyScan> scan) {
+                  scanned_ = std::move(scan->blocks);
+                  unread_ = std::move(scan->unread);
+                  is_on_same_disk_ = scan->is_on_same_disk;
                   queue_ = scanned_;
                   std::erase_if(queue_, [this](const CopiedBlock& each) {
                       return chain().certified().contains(each.name);
@@ -148,7 +140,6 @@ void BlockCopy::begin_scan() {
                   keep_accepted_branch(queue_, chain().certified());
                   given_ = 0;
                   stage_ = Stage::taking;
-                  if (!is_restored_ && !queue_.empty()) is_restored_ = true;
                   if (told_ != CopyWait::over && !queue_.empty()) tell(CopyWait::reading);
               });
 }
@@ -189,7 +180,8 @@ void BlockCopy::end_stage() {
     queue_ = {};
     next_ = Height{1};
     stage_ = Stage::writing;
-    tell(is_restored_.value_or(false) ? CopyWait::restored : CopyWait::over);
+    // A file that cannot be read may have the newest blocks.
+    tell(unread_ && told_ != CopyWait::over ? CopyWait::missing : CopyWait::over);
 }
 
 /// Begins to write the next blocks that the store has and the copy lacks. Returns false if there
@@ -234,18 +226,6 @@ void BlockCopy::tell(CopyWait wait) {
     if (std::exchange(told_, wait) != wait) driver_.handle(SigningInput::awaiting(wait));
 }
 
-/// Once the key may sign, this folder is the club's present one.
-void BlockCopy::note_place() {
-    if (failure_ && stage_ == Stage::unread && told_ != CopyWait::over) tell(CopyWait::missing);
-    if (is_restored_ == false || !chain().voter().position() ||
-        chain().recovery().start() != StartWait::over)
-        return;
-    is_restored_ = false;
-    // Without the file, the next start only asks for `resume` again.
-    std::ignore = system::write_private_file(place_file_, as_bytes(place_));
-    if (told_ == CopyWait::restored) tell(CopyWait::over);
-}
-
 void BlockCopy::keep_up() {
     const auto latest = Clock::now() + write_patience;
     while (is_current_ && !is_outdated_) {
@@ -263,9 +243,18 @@ void BlockCopy::noticed(const Notice& notice, Time /*now*/) {
     if (!is_current_ && chain().recovery().start() == StartWait::over) is_lagging_ = true;
 }
 
-std::string BlockCopy::fault() const {
+CopyState BlockCopy::state() const {
+    if (!is_current_ || is_silent()) return CopyState::none;
+    return is_on_same_disk_ ? CopyState::on_same_disk : CopyState::current;
+}
+
+bool BlockCopy::is_silent() const {
     const auto patience = stage_ == Stage::unread ? scan_patience : silence_before_fault;
-    if (job_.valid() && Clock::now() - job_begun_at_ > patience)
+    return job_.valid() && Clock::now() - job_begun_at_ > patience;
+}
+
+std::string BlockCopy::fault() const {
+    if (is_silent())
         return fmt::format(
             "the copy {} lacks the newest blocks, because its device does not answer: check it",
             name_);
@@ -275,7 +264,13 @@ std::string BlockCopy::fault() const {
     if (is_lagging_)
         return fmt::format(
             "the copy {} lacks the newest blocks: if that lasts, use a faster device", name_);
-    if (told_ != CopyWait::restored || unplaced_ == 0) return {};
+    if (unread_)
+        return fmt::format(
+            "the copy may have blocks that this node lacks, because {}: make that file readable, "
+            "or "
+            "move it out of the folder",
+            unread_->what);
+    if (!chain().voter().is_suspended() || unplaced_ == 0) return {};
     return fmt::format(
         "the copy {} has blocks that do not follow this chain, {} in all. Unless a forced handover "
         "has undone "

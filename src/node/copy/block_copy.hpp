@@ -4,6 +4,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <future>
 
+#include "node/conditions.hpp"
 #include "node/copy/copy_folder.hpp"
 #include "node/driver/driver.hpp"
 
@@ -21,6 +22,7 @@ public:
 
     /// Returns what is wrong with the copy and what to do, or an empty text.
     [[nodiscard]] std::string fault() const;
+    [[nodiscard]] CopyState state() const;
     /// Waits up to a second until the copy has the tip, unless the copy has fallen behind.
     void keep_up();
 
@@ -52,7 +54,7 @@ private:
     void end_stage();
     void fail(const Error& error);
     void tell(CopyWait wait);
-    void note_place();
+    [[nodiscard]] bool is_silent() const;
     [[nodiscard]] const SignedChain& chain() const { return *driver_.participant().signed_chain(); }
 
     Driver& driver_;
@@ -73,16 +75,13 @@ private:
     std::vector<bool> is_held_;         ///< for each height of the chain, by the last scan
     Height next_{1};                    ///< the copy has all blocks below
 
+    bool is_on_same_disk_ = false;  ///< by the last scan
+    std::optional<Error> unread_;   ///< of a file, by the last scan
     std::optional<Error> failure_;  ///< until the copy is current again
     Clock::time_point due_at_;      ///< of the next look at the folder
     std::chrono::seconds pause_{1};
 
     CopyWait told_ = CopyWait::reading;
-    /// The file that tells whether the node's folder is still the same one, and what it should
-    /// have.
-    std::filesystem::path place_file_;
-    std::string place_;
-    std::optional<bool> is_restored_;  ///< empty while no such file exists
     Lifetime lifetime_;
 };
 

@@ -66,10 +66,14 @@ Result<void> CopyFolder::check_network() const {
     const fs::path path = options_.folder / copy_network_name;
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored)) {
-        return unexpected{as_kind(
-            ErrorKind::missing,
-            environment_error(path.string() + " is missing",
-                              "plug it in. For a new stick, put the club's network.toml there"))};
+        std::string advice = "plug it in. For a new stick, put the club's network.toml there";
+        if (path.string().starts_with("/media/") || path.string().starts_with("/run/media/"))
+            advice +=
+                ". A desktop mounts it only when you log in; the manual's page \"Signers\" says "
+                "how "
+                "to mount it at each boot";
+        return unexpected{
+            as_kind(ErrorKind::missing, environment_error(path.string() + " is missing", advice))};
     }
     const auto text = system::read_file(path, copy_network_bytes_max);
     if (!text) return unexpected{text.error()};
@@ -84,25 +88,30 @@ Result<CopyFolder::Sizes> CopyFolder::list() const {
     for (fs::directory_iterator each{options_.folder, error};
          !error && each != fs::directory_iterator{}; each.increment(error)) {
         const std::string name = each->path().filename().string();
-        if (name.ends_with(copy_file_ending) && each->is_regular_file(error))
-            sizes[name] = each->file_size(error);
-        if (error) break;
+        std::error_code unknown;
+        if (name.ends_with(copy_file_ending) && (each->is_regular_file(unknown) || unknown))
+            sizes[name] = each->file_size(unknown);
     }
     if (error) return failure_at(options_.folder, error);
     return sizes;
 }
 
-Result<std::vector<CopiedBlock>> CopyFolder::scan() {
+Result<CopyScan> CopyFolder::scan() {
+    unread_.clear();
     own_.clear();
     scanned_.clear();
     if (auto fits = check_network(); !fits) return unexpected{fits.error()};
     auto sizes = list();
     if (!sizes) return unexpected{sizes.error()};
     sizes_ = *std::move(sizes);
-    std::vector<CopiedBlock> blocks;
+    CopyScan found{{}, {}, system::is_same_device(options_.folder, node_folder_)};
     for (const auto& [name, size] : sizes_) {
         const auto file = system::read_file(options_.folder / name, copy_file_bytes_max);
-        if (!file) return unexpected{file.error()};
+        if (!file) {
+            unread_[name] = system::stamp_of(options_.folder / name);
+            if (!found.unread) found.unread = file.error();
+            continue;
+        }
         for (auto at = file->begin(); at != file->end();) {
             const auto record = record_at({at, file->end()});
             if (!record) {
@@ -110,15 +119,16 @@ Result<std::vector<CopiedBlock>> CopyFolder::scan() {
                 continue;
             }
             const BlockHeader& header = record->block.block.header;
-            blocks.push_back({{record->block.certificate.decision.block.height, block_hash(header)},
-                              header.previous,
-                              scanned_.size(),
-                              static_cast<std::size_t>(at - file->begin())});
+            found.blocks.push_back(
+                {{record->block.certificate.decision.block.height, block_hash(header)},
+                 header.previous,
+                 scanned_.size(),
+                 static_cast<std::size_t>(at - file->begin())});
             at += static_cast<std::ptrdiff_t>(record->bytes);
         }
         scanned_.push_back(name);
     }
-    return blocks;
+    return found;
 }
 
 Result<std::vector<SignedBlock>> CopyFolder::read(std::span<const CopiedBlock> blocks) const {
@@ -178,7 +188,10 @@ Result<void> CopyFolder::append(std::span<const SignedBlock> blocks) {
 }
 
 bool CopyFolder::is_unchanged() const {
-    return system::is_taken(options_.folder / copy_network_name) && list() == sizes_;
+    return system::is_taken(options_.folder / copy_network_name) && list() == sizes_ &&
+           std::ranges::all_of(unread_, [this](const auto& each) {
+               return system::stamp_of(options_.folder / each.first) == each.second;
+           });
 }
 
 }  // namespace bezant::node

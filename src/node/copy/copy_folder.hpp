@@ -8,6 +8,7 @@
 
 #include "core/base/result.hpp"
 #include "core/ledger/certificate.hpp"
+#include "system/os/file.hpp"
 
 namespace bezant::node {
 
@@ -30,21 +31,29 @@ struct CopiedBlock {
     std::size_t offset = 0;
 };
 
+struct CopyScan {
+    std::vector<CopiedBlock> blocks;  ///< the intact ones, in the order of writing
+    std::optional<Error> unread;      ///< of the first file that cannot be read
+    bool is_on_same_disk = false;     ///< as the node's folder
+};
+
 /// The files of a second copy of signed blocks (docs/formats.md, "A copy of the blocks"). It only
 /// appends, and only to a file that this object has made. Each method may block for as long as the
 /// device does, and one thread may use the object at a time.
 class CopyFolder {
 public:
-    explicit CopyFolder(CopyOptions options) : options_(std::move(options)) {}
+    CopyFolder(CopyOptions options, std::filesystem::path node_folder)
+        : options_(std::move(options)), node_folder_(std::move(node_folder)) {}
 
-    /// Reads all files, and returns their intact blocks in the order of writing. It skips damaged
-    /// bytes, which a torn write leaves. The error has the kind `missing` if there is no copy.
-    [[nodiscard]] Result<std::vector<CopiedBlock>> scan();
+    /// Reads all files. It skips those that cannot be read, and damaged bytes, which a torn write
+    /// leaves. The error has the kind `missing` if there is no copy.
+    [[nodiscard]] Result<CopyScan> scan();
     /// Reads as many of these blocks as fit into one message, and at least the first.
     [[nodiscard]] Result<std::vector<SignedBlock>> read(std::span<const CopiedBlock> blocks) const;
     /// When this succeeds, the blocks would survive a power failure. Otherwise `scan` comes next.
     [[nodiscard]] Result<void> append(std::span<const SignedBlock> blocks);
-    /// Whether the folder has just the files that `scan` and `append` know, with their sizes.
+    /// Whether the folder has just the files that `scan` and `append` know, with their sizes,
+    /// and nobody has touched one that could not be read.
     [[nodiscard]] bool is_unchanged() const;
 
 private:
@@ -55,8 +64,10 @@ private:
     [[nodiscard]] std::string next_name() const;
 
     CopyOptions options_;
+    std::filesystem::path node_folder_;
     Sizes sizes_;
     std::vector<std::string> scanned_;
+    std::map<std::string, system::FileStamp> unread_;  ///< by the last `scan`
     std::string own_;  ///< the file that it appends to; empty before the first
 };
 

@@ -125,7 +125,7 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
 void Driver::begin(PeerLinks& links) {
     links_ = &links;
     handle(Started{});
-    if (options_.keeps_copy) handle(SigningInput::awaiting(CopyWait::reading));
+    if (options_.signing.keeps_copy) handle(SigningInput::awaiting(CopyWait::reading));
     const bool signs = !options_.signing.key.empty();
     if (signs)
         handle(SigningInput::awaiting(options_.role == NodeRole::only_node ? AwaitedPeer::nobody

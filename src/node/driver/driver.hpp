@@ -39,7 +39,6 @@ struct DriverOptions {
     bool hurries_when_overdue = false;
     NodeRole role = NodeRole::member;  ///< at its start
     bool are_peers_named = false;      ///< so a lone signer awaits one of them
-    bool keeps_copy = false;           ///< so a lone signer awaits that; see BlockCopy
     /// Called when a block of a peer ends the role `only_node`.
     std::function<void()> has_met_other_miner = [] {};
     /// Where to record what enters the participant; by default nothing is recorded.

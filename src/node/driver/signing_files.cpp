@@ -58,6 +58,22 @@ std::filesystem::path SigningFiles::path_of(SigningInput::Kind kind) const {
     return folder / (kind == SigningInput::Kind::conflict ? "conflict.bzc" : "consent");
 }
 
+/// Prepares the writes of the record, and returns whether the key's files were restored.
+///
+/// No crash hides a restore or invents one. A false mark stays until the record has the suspension,
+/// and a key gets its first mark before its record has a number that needs one.
+Result<bool> SigningFiles::open_record() {
+    const std::filesystem::path path = path_of(SigningInput::Kind::record);
+    const auto number =
+        number_in_vote_file(system::read_file(path, 3 * signing_file_bytes_max).value_or(Bytes{}));
+    votes.emplace(path, key, std::max((number.value_or(0) | 1U) + 1, KeyMark::first_number));
+    KeyMark& own = mark.emplace(system::resolve_links(key));
+    auto is_restored = own.is_restored(number, {path, keeps_copy ? folder : ""});
+    if (!is_restored || *is_restored) return is_restored;
+    if (const auto made = own.make_first(); !made) return unexpected{made.error()};
+    return false;
+}
+
 /// Writes the record of this start, and returns it. A folder that cannot be written must stop the
 /// start, and not the first payment.
 Result<Bytes> SigningFiles::renew_record(const PublicKey& signer, const Bytes& stored,
@@ -69,8 +85,13 @@ Result<Bytes> SigningFiles::renew_record(const PublicKey& signer, const Bytes& s
                         "put each key beside its own files")};
     if ((stored.empty() || is_in_doubt) && record.suspension == Suspension::none)
         record.suspension = Suspension::no_record;
+    const auto is_restored = open_record();
+    if (!is_restored) return unexpected{is_restored.error()};
+    if (*is_restored) record.note_restore();
     const SigningInput file{SigningInput::Kind::record, file_with(record)};
     if (const auto written = write(file); !written) return unexpected{written.error()};
+    std::error_code ignored;
+    std::filesystem::remove(former_mark_in(folder), ignored);
     return file.bytes;
 }
 
@@ -105,8 +126,11 @@ Result<std::vector<SigningInput>> SigningFiles::read(const PublicKey& signer) {
 }
 
 Result<void> SigningFiles::write(const SigningInput& file) {
-    if (file.kind == SigningInput::Kind::record)
-        return (votes ? *votes : votes.emplace(path_of(file.kind), key)).write(file.bytes);
+    if (file.kind == SigningInput::Kind::record) {
+        VoteFile& slots = votes.value();
+        if (auto written = slots.write(file.bytes); !written) return written;
+        return mark.value().advance(slots.synced_number());
+    }
     return system::write_private_file(path_of(file.kind), file.bytes, system::Existing::replace,
                                       belongs_to_key(file.kind) ? key : folder);
 }
@@ -129,6 +153,8 @@ Result<SecretSeed> load_or_make_signing_key(const std::filesystem::path& path) {
                         "put the key back, or choose another name")};
     auto seed = load_or_make_key(path);
     if (!seed) return seed;
+    if (const auto removed = KeyMark{path}.remove_all(); !removed)
+        return unexpected{removed.error()};
     const VoteRecord empty{SigningKey::from_seed(*seed).public_key()};
     // Until a node has run with it, the key may go to a member whose program is older.
     if (auto written =

@@ -5,6 +5,7 @@
 
 #include "core/base/error.hpp"
 #include "core/participant/event.hpp"
+#include "node/driver/key_mark.hpp"
 #include "node/driver/vote_file.hpp"
 
 namespace bezant::node {
@@ -18,20 +19,23 @@ inline constexpr std::size_t signing_file_bytes_max = 65'000'000;
 struct SigningFiles {
     std::filesystem::path folder;     ///< of the node
     std::filesystem::path key{};      ///< empty if the node does not sign
-    std::optional<VoteFile> votes{};  ///< from the first write of the record on
+    bool keeps_copy = false;          ///< so a lone signer awaits that; see BlockCopy
+    std::optional<VoteFile> votes{};  ///< from `read` on
+    std::optional<KeyMark> mark{};    ///< from `read` on
     std::vector<std::filesystem::path>
         damaged{};  ///< the new names of those that `read` has set aside
 
     [[nodiscard]] std::filesystem::path path_of(SigningInput::Kind kind) const;
     /// Returns what the participant is given after its start. A key without a record gets one that
     /// suspends it. The record is written again, in the newest version. A damaged file gets the
-    /// ending .damaged, counts as missing, and suspends the key, too. A file of another key or of a
-    /// newer release is an error.
+    /// ending .damaged, counts as missing, and suspends the key, too. So does a restore that the
+    /// KeyMark shows. A file of another key or of a newer release is an error.
     [[nodiscard]] Result<std::vector<SigningInput>> read(const PublicKey& signer);
-    /// When this succeeds, the file is on the disk.
+    /// When this succeeds, the file is on the disk. A record may be written only after `read`.
     [[nodiscard]] Result<void> write(const SigningInput& file);
 
 private:
+    [[nodiscard]] Result<bool> open_record();
     [[nodiscard]] Result<Bytes> renew_record(const PublicKey& signer, const Bytes& stored,
                                              bool is_in_doubt);
 };

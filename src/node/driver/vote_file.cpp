@@ -55,6 +55,15 @@ std::optional<Slot> decode_slot(ByteView file, std::size_t index) {
                : std::nullopt;
 }
 
+// The next write goes to the slot of the copy. So while a copy is intact, the other slot has not
+// been touched since its sync, and must be intact, too.
+std::optional<Slot> newest_slot(ByteView file) {
+    auto newest = decode_slot(file, 0);
+    auto other = decode_slot(file, 1);
+    if (!newest || (other && other->number > newest->number)) std::swap(newest, other);
+    return newest && !other && newest->number % 2 == 1 ? std::nullopt : newest;
+}
+
 }  // namespace
 
 Result<void> VoteFile::write(ByteView record) {
@@ -79,27 +88,28 @@ Result<void> VoteFile::replace(ByteView record) {
     const std::size_t slot_bytes =
         std::max(std::bit_ceil(record.size() + slot_overhead), slot_bytes_min);
     Bytes file(2 * slot_bytes);
-    for (const std::uint64_t number : {0U, 1U}) {
+    for (const std::uint64_t number : {writes_, writes_ + 1}) {
         std::ranges::copy(encode_slot({number, record}, slot_bytes),
                           std::span{file}.subspan(slot_of(number) * slot_bytes).begin());
     }
     auto written = system::write_private_file(path_, file, system::Existing::replace, key_);
     if (!written) return written;
     slot_bytes_ = slot_bytes;
-    writes_ = 2;
+    writes_ += 2;
     stamp_ = system::stamp_of(path_);
     return {};
 }
 
-// The next write goes to the slot of the copy. So while a copy is intact, the other slot has not
-// been touched since its sync, and must be intact, too.
 std::optional<Bytes> record_in_vote_file(ByteView file) {
     if (content_in<VoteRecord>(file)) return Bytes{file.begin(), file.end()};
-    auto newest = decode_slot(file, 0);
-    auto other = decode_slot(file, 1);
-    if (!newest || (other && other->number > newest->number)) std::swap(newest, other);
-    if (!newest || (!other && newest->number % 2 == 1)) return std::nullopt;
+    const auto newest = newest_slot(file);
+    if (!newest) return std::nullopt;
     return Bytes{newest->record.begin(), newest->record.end()};
+}
+
+std::optional<std::uint64_t> number_in_vote_file(ByteView file) {
+    const auto newest = newest_slot(file);
+    return newest ? std::optional{newest->number} : std::nullopt;
 }
 
 bool is_newer_vote_file(ByteView file) {

@@ -22,6 +22,7 @@ WalletState NodeWallet::state() const {
     const SignedChain* const signing = driver_.participant().signed_chain();
     // A payment made now could take the coins of a final one that this node does not have.
     if (node.stop == SigningStop::conflict ||
+        (signing != nullptr && signing->voter().signs_alone() && signing->voter().is_suspended()) ||
         (signing != nullptr && signing->recovery().start() != StartWait::over &&
          node.stall_reason != StallReason::no_peer))
         return std::max(live_->state(), WalletState::catching_up);

@@ -87,11 +87,24 @@ private:
 using FileStamp = std::array<std::int64_t, 3>;
 [[nodiscard]] FileStamp stamp_of(const std::filesystem::path& path);
 
-// Only for nodes, so Windows has neither of these two.
-/// Differs for a file that was restored from a backup, and stays when its rights change.
-[[nodiscard]] FileStamp birth_stamp_of(const std::filesystem::path& path);
+/// Differs for a copy of a file, and stays when its name, owner or rights change.
+struct BirthStamp {
+    std::int64_t inode = 0;
+    /// In seconds and nanoseconds; 0 if the file system keeps no such time.
+    std::pair<std::int64_t, std::int64_t> time{};
+
+    [[nodiscard]] bool has_time() const { return time.first != 0; }
+};
+
+// Only for nodes, so Windows has none of these three.
+[[nodiscard]] BirthStamp birth_stamp_of(const std::filesystem::path& path);
+/// Whether a file was last written before its birth, as after `cp -a`, `tar` or `rsync -a`.
+[[nodiscard]] bool is_copy_with_old_time(const std::filesystem::path& path);
+/// Whether two files are on one file system, or on two that share a disk, as partitions and the
+/// volumes of LVM or LUKS do. `devices` is where Linux lists its block devices by number.
 [[nodiscard]] bool is_same_device(const std::filesystem::path& one,
-                                  const std::filesystem::path& other);
+                                  const std::filesystem::path& other,
+                                  const std::filesystem::path& devices = "/sys/dev/block");
 
 // These convert between a path and UTF-8. Code that Python loads must use them, because Python's
 // process on Windows has a code page of its own.

@@ -205,6 +205,7 @@ class ByNode(ByServer):
         shutil.copytree(self.folder, self.folder / "old")
         for self.folder in (self.folder, self.folder / "old"):
             self.start("ada", *self.node_flags)
+            self.run_good("signers", "resume", "--yes", "--data", "ada/data")
             secrets.add(self.issue("Mia")["Mia"].split("voucher=")[1][:32])
         self.assertEqual(len(secrets), 2)
 

@@ -5,6 +5,7 @@ import os
 import random
 import shutil
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -13,7 +14,8 @@ from support.club_folders import FOUNDING, ClubFolderTest  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
 from support.program import GOOD  # noqa: E402
 
-WELL = (GOOD, "lone_signer")
+WELL = (GOOD, "only_copy", "lone_signer")  # the stick is a folder on the same disk
+FAILING = (1, "copy", "only_copy", "lone_signer")
 
 
 class CopyTest(ClubFolderTest):
@@ -97,7 +99,7 @@ class CopyTest(ClubFolderTest):
         if event in ("unplugged", "is_full", "hangs"):
             self.fail_stick(event)
             self.pay(draw.randint(1, 3))
-            self.wait_for_status("ada", 1, "copy", "lone_signer")
+            self.wait_for_status("ada", *FAILING)
             self.mend_stick(event)
             self.wait_for_status("ada", *WELL)
             return
@@ -130,7 +132,7 @@ class CopyTest(ClubFolderTest):
         self.fail_stick("unplugged")
         self.lose_disk()
         self.wait_for_status("ada", 1, "stalled", "copy", saying="waits for its copy")
-        self.resume(1, "copy", "lone_signer")
+        self.resume(*FAILING)
         self.pay()
         self.mend_stick("unplugged")
         wait_until(lambda: self.ask("ada", "getsigninginfo")["stop"] == "conflict", "the copy proves the fork", poll=0.1)
@@ -170,6 +172,31 @@ class CopyTest(ClubFolderTest):
         self.lose_disk()
         self.wait_for_status("ada", 1, "stalled", "copy", saying="lacks signed blocks")
         self.assertNotEqual(self.type("ada", "signers", "resume", "--yes").returncode, GOOD)
+
+    def test_only_a_copy_that_is_written_on_another_device_counts(self):
+        self.wait_for_status("ada", *WELL, saying="is on this disk")
+        self.stop(self.node)
+        other = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/dev/shm")))
+        self.node = self.running("ada", "--copy", other / "stick")
+        self.wait_for_status("ada", GOOD, "lone_signer")
+        self.pay()
+        self.assertEqual(list(self.status("ada")[1]), ["lone_signer"])
+        (other / "stick").rename(other / "away")
+        self.wait_for_status("ada", *FAILING)
+
+    def test_one_unreadable_file_ended_the_whole_scan(self):
+        self.back_up()
+        self.pay(2)
+        tip = self.tip()
+        unreadable = self.stick / "00000000-0.blocks"
+        with unreadable.open("wb") as file:
+            file.truncate(200_000_000)  # root may read any file, but no node reads such a long one
+        self.lose_disk()
+        self.wait_for_status("ada", 1, "stalled", "copy", saying="make that file readable")
+        wait_until(lambda: self.tip() == tip, "the blocks of the other files")
+        unreadable.unlink()
+        self.wait_for_status("ada", 1, "stalled", saying="was restored or moved")
+        self.resume()
 
     def test_the_copy_alone_brings_the_ledger_back_and_founds_no_twin(self):
         self.pay(2)

@@ -41,7 +41,7 @@ class LoneSigner(ClubTest):
         old = self.start("old")
         self.wait_for(self.start("cy", old), state="up_to_date")
         self.assert_refused(INPUT, "start or connect one", "wallet", "send", self.mia, 5, *PASSWORD, "--data", "old/data")
-        self.wait_for(old, state="alone", way_out="connect")
+        self.wait_for(old, stop="restored", way_out="connect")
         self.at(self.ben, "rpc", "addnode", old.address, "add")
         self.wait_for(old, way_out="resume", blocks=2)
         self.at(old, "signers", "resume", "--yes")

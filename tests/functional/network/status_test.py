@@ -55,7 +55,7 @@ class StatusTest(ClubTest):
         self.assertIn(f"follows {name}", self.shown(ada))
 
         self.assertIn(f"Admitted {name}", self.at(ada, "signers", "admit", self.keys["ben"]))
-        self.assertEqual(self.status(ada), (CHECK_FAILED, ["other_signers", "lone_signer"]))
+        self.assertEqual(self.status(ada), (CHECK_FAILED, ["other_signers", "only_copy", "lone_signer"]))
         self.at(ada, "signers", "drop", self.id_of(visitor))
         self.assert_refused(USAGE, "is no machine's id", "signers", "admit", "0123", "--data", "ada/data")
         self.assert_refused(INPUT, "a signer's machine", "signers", "drop", self.id_of(ada), "--data", "ada/data")
@@ -91,6 +91,31 @@ class StatusTest(ClubTest):
         self.wait_for_status(ben, GOOD, "lone_signer")
         self.start("copy", ben)
         wait_until(lambda: "copied_key" in self.status(ada)[1], "Ada is told", poll=0.2)
+
+    def test_two_connected_copies_of_a_lone_signer_both_signed(self):
+        self.found("ada")
+        self.start("ada").stop()
+        shutil.copytree(self.folder / "ada", self.folder / "copy")
+        ada = self.start("ada")
+        self.join(ada)
+        self.at(ada, "rpc", "addnode", ada.address, "onetry")
+        self.pay(ada, 1, height=1)
+        copy = self.start("copy", ada)
+        for node in (ada, copy):
+            self.wait_for(node, stop="unknown_vote")
+        copy.stop()
+        self.at(ada, "signers", "resume", "--yes")
+        self.pay(ada, 1, height=2)
+
+    def test_all_was_well_while_the_second_copy_was_off(self):
+        self.found("ada")
+        ada = self.start("ada")
+        ben = self.start("ben", ada)
+        self.admit(ada, ben)
+        self.wait_for_status(ada, GOOD, "lone_signer")
+        ben.stop()
+        self.wait_for_status(ada, GOOD, "only_copy", "lone_signer")
+        self.assertIn("is off or behind", self.shown(ada))
 
     def test_a_copy_that_a_peer_refuses_is_reported(self):
         self.found("ada")

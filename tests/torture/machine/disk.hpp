@@ -25,6 +25,9 @@ struct Inode {
     std::vector<Change> changes{};
     /// Of a folder: the names that are synced, and then those after each later change.
     std::vector<Names> versions{Names{}};
+    /// In seconds. It outlasts a mount, unlike that of the real file.
+    std::int64_t birth = ++births;
+    static inline std::int64_t births = 0;
 
     void sync();
     /// The content that programs read.

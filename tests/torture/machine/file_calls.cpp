@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Calls of the C library that change files. They change the real file and tell the host's disk.
 #include <fcntl.h>
+#include <linux/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -203,6 +204,20 @@ BEZANT_REPLACE(int, fsync, (int number)) {
 }
 
 BEZANT_REPLACE(int, fdatasync, (int number)) { return replaced_fsync(number); }
+
+BEZANT_REPLACE(int, statx,
+               (int folder, const char* name, int flags, unsigned mask, struct statx* facts)) {
+    if (BEZANT_REAL(statx)(folder, name, flags, mask, facts) != 0) return -1;
+    const auto path = on_disk(name);
+    if (!path) return 0;
+    const InMachine in_machine;
+    if (const auto inode = this_disk()->find(*path)) {
+        facts->stx_mask |= STATX_BTIME;
+        facts->stx_btime = {};
+        facts->stx_btime.tv_sec = inode->birth;
+    }
+    return 0;
+}
 
 BEZANT_REPLACE(int, mkdir, (const char* name, mode_t mode)) {
     return change_named(

@@ -33,7 +33,7 @@ enum class ConditionKind : std::uint8_t {
     silent_server,   ///< the nodes of these run, but their servers of wallets do not answer
     own_address,     ///< others reach this machine's server, but it cannot do so itself
     untried,         ///< no other machine has tried this one's public address
-    only_copy,       ///< this lone signer has neither a second copy nor an admitted machine
+    only_copy,       ///< no admitted machine has this lone signer's blocks; these are off or behind
     lone_signer,
 };
 

@@ -75,6 +75,7 @@ void SignedChain::recall() {
 void SignedChain::handle(Turn& turn, const Event& event) {
     chain_.begin_event();
     route(turn, event);
+    if (report_gossip_.take_proof_of_twin() && voter_.position()) voter_.note_other_run(turn);
     // The peer is gone already, so no part may look at its view.
     if (std::holds_alternative<PeerDisconnected>(event) && peers_.forget_gone())
         agenda_.is_presence_due = true;
@@ -124,6 +125,7 @@ void SignedChain::on_timer(Turn& turn, const Timer& timer) {
     floods_.on_timer(timer);
     if (report_gossip_.on_timer(turn, timer)) {
         disputes_.watch();
+        recovery_.watch(turn);
         const bool is_out =
             stall_reason(turn.now) != StallReason::none || spare_among(reachable()) < 0;
         outage_ = is_out ? outage_ + watch_interval : Duration{};
@@ -163,11 +165,15 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             break;
         case SigningInput::Kind::force:
             if (const auto signers = whole(input.bytes, decode_signers);
-                signers && recovery_.check_force(*signers))
+                signers && recovery_.check_force(*signers)) {
                 recovery_.force(turn, *signers);
+                report_gossip_.forget_twin();
+            }
             break;
         case SigningInput::Kind::resume:
-            if (recovery_.check_resume()) recovery_.resume(turn);
+            if (!recovery_.check_resume()) break;
+            recovery_.resume(turn);
+            report_gossip_.forget_twin();
             break;
         case SigningInput::Kind::notes:
             if (auto notes = content_in<SignerNotes>(input.bytes)) {
@@ -220,7 +226,7 @@ void SignedChain::obey_about_servers(const Turn& turn, const SigningInput& input
 
 void SignedChain::obey_about_copy(Turn& turn, const SigningInput& input) {
     if (input.kind == SigningInput::Kind::await_copy) {
-        if (input.bytes.size() == 1 && CopyWait{input.bytes[0]} <= CopyWait::restored)
+        if (input.bytes.size() == 1 && CopyWait{input.bytes[0]} <= CopyWait::missing)
             recovery_.await_copy(CopyWait{input.bytes[0]});
         return;
     }

@@ -7,6 +7,17 @@
 
 namespace bezant {
 
+namespace {
+
+/// Returns the StallReason or SigningStop of a suspended key.
+template <class Stop>
+Stop stop_by(Suspension suspension) {
+    if (suspension == Suspension::restored) return Stop::restored;
+    return suspension == Suspension::no_record ? Stop::no_record : Stop::unknown_vote;
+}
+
+}  // namespace
+
 /// Whether the awaited keys that are not known to run are too many to do without.
 bool SignedChain::lacks_running_signers() const {
     const std::size_t signers = chain_.signers().size();
@@ -46,7 +57,7 @@ StallReason SignedChain::stall_reason(Time now) const {
     if (const StartWait start = recovery_.start(); start != StartWait::over)
         return start == StartWait::listens ? listening : no_known_peer;
     if (voter_.position() && voter_.is_suspended())
-        return voter_.suspension() == Suspension::no_record ? no_record : unknown_vote;
+        return stop_by<StallReason>(voter_.suspension());
     if (!is_late(now)) return none;
     if (consensus_.is_split()) return split;
     return lacks_running_signers() ? absent_signers : stopped_signers;
@@ -64,7 +75,7 @@ SigningStop SignedChain::stop(Time now) const {
     if (lacks_blocks()) return missing_blocks;
     if (consensus_.is_split() && is_late(now)) return split;
     if (voter_.position() && voter_.is_suspended())
-        return voter_.suspension() == Suspension::no_record ? no_record : unknown_vote;
+        return stop_by<SigningStop>(voter_.suspension());
     return is_late(now) ? waiting : none;
 }
 

@@ -89,7 +89,8 @@ std::vector<Condition> SignedChain::conditions(Time now) const {
         all.push_back(*std::move(of_quorum));
     if (stall == StallReason::none && spare_among(reachable()) >= 0)
         std::ranges::move(conditions_of_servers(), std::back_inserter(all));
-    if (stall == StallReason::none && recovery_.has_only_copy()) all.push_back({only_copy});
+    if (stall == StallReason::none && recovery_.has_only_copy())
+        all.push_back({only_copy, recovery_.awaited_machines()});
     if (stall != StallReason::other_signers)
         add(other_signers, disputes_.followers_of_other_signers());
     const Disputes::Witnesses witnesses = disputes_.witnesses();

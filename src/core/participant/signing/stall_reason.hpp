@@ -14,6 +14,7 @@ enum class SigningStop : std::uint8_t {
     split,
     no_record,
     unknown_vote,
+    restored,
     waiting,
 };
 
@@ -32,6 +33,7 @@ enum class StallReason : std::uint8_t {
     listening,      ///< peers still have time to show later blocks
     no_record,
     unknown_vote,
+    restored,  ///< the key's files were restored or copied
     split,
     absent_signers,   ///< payments wait for keys that are not known to run
     stopped_signers,  ///< payments wait for keys that run
@@ -64,6 +66,7 @@ enum class WayOut : std::uint8_t {
             return WayOut::wait;
         case StallReason::no_record:
         case StallReason::unknown_vote:
+        case StallReason::restored:
             return WayOut::resume;
         case StallReason::lost_blocks:
         case StallReason::no_known_peer:

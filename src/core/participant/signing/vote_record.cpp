@@ -24,7 +24,11 @@ bool VoteRecord::is_closed(const EpochId& epoch) const {
 }
 
 void VoteRecord::note_unknown_vote() {
-    if (suspension == Suspension::none) suspension = Suspension::unknown_vote;
+    if (suspension != Suspension::no_record) suspension = Suspension::unknown_vote;
+}
+
+void VoteRecord::note_restore() {
+    if (suspension == Suspension::none) suspension = Suspension::restored;
 }
 
 bool VoteRecord::covers(const Decision& decision) const {
@@ -57,7 +61,7 @@ void VoteRecord::encode(Encoder& out) const {
 
 VoteRecord VoteRecord::decode(Decoder& in, std::uint32_t version) {
     VoteRecord record{in.fixed<PublicKey>("signer"),
-                      static_cast<Suspension>(in.number("suspension", 2))};
+                      static_cast<Suspension>(in.number("suspension", 3))};
     for (std::size_t left = in.size("epoch count", EpochId::size_bytes); left > 0; --left) {
         const auto epoch = in.fixed<EpochId>("epoch");
         if (record.seals.lower_bound(epoch) != record.seals.end())

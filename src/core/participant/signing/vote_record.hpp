@@ -7,7 +7,7 @@
 namespace bezant {
 
 /// Why a key signs nothing until its operator resumes it: its record may lack votes.
-enum class Suspension : std::uint8_t { none, no_record, unknown_vote };
+enum class Suspension : std::uint8_t { none, no_record, unknown_vote, restored };
 
 /// A key's last seal in an epoch.
 struct LastSeal {
@@ -46,6 +46,8 @@ struct VoteRecord {
     void note_seal(const Decision& decision);
     /// Suspends the key, because it has signed something that the record lacked.
     void note_unknown_vote();
+    /// Suspends the key, because its files were restored or copied.
+    void note_restore();
 
     [[nodiscard]] std::uint32_t version() const { return rounds.empty() ? 1 : 2; }
     void encode(Encoder& out) const;

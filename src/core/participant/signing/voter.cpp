@@ -149,6 +149,12 @@ void Voter::note_unknown_vote(Turn& turn, const HeightRounds& rounds) {
     store_rounds(turn, rounds);
 }
 
+void Voter::note_other_run(Turn& turn) {
+    const Suspension before = suspension();
+    record_.value().note_unknown_vote();
+    if (suspension() != before) store(turn);
+}
+
 void Voter::enter_epoch(Turn& turn, const Epochs& accepted) {
     if (!record_) return;
     record_->seals[chain_.epochs().current().id].is_closed = true;

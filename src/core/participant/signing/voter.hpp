@@ -79,6 +79,8 @@ public:
     void note_seals(Turn& turn, const Certificate& verified);
     /// Does the same after the rounds have got a prepare or commit of this key from a peer.
     void note_unknown_vote(Turn& turn, const HeightRounds& rounds);
+    /// Suspends the key, because another run of it has signed something other than a vote.
+    void note_other_run(Turn& turn);
     /// Closes all epochs but the last of these, which the operator has accepted.
     void enter_epoch(Turn& turn, const Epochs& accepted);
     /// The operator chooses the present epoch, and ends a suspension. It closes the `declined`

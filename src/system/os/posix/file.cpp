@@ -4,9 +4,15 @@
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <set>
+#include <vector>
+#ifdef __linux__
+#include <sys/sysmacros.h>
+#endif
 
 namespace bezant::system {
 
@@ -162,24 +168,63 @@ FileStamp stamp_of(const std::filesystem::path& path) {
     return {static_cast<std::int64_t>(about.st_ino), changed.tv_sec, changed.tv_nsec};
 }
 
-FileStamp birth_stamp_of(const std::filesystem::path& path) {
+BirthStamp birth_stamp_of(const std::filesystem::path& path) {
 #ifdef STATX_BTIME
     struct statx facts{};
     if (statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &facts) == 0 &&
         (facts.stx_mask & STATX_BTIME) != 0)
-        return {static_cast<std::int64_t>(facts.stx_ino), facts.stx_btime.tv_sec,
-                facts.stx_btime.tv_nsec};
+        return {static_cast<std::int64_t>(facts.stx_ino),
+                {facts.stx_btime.tv_sec, facts.stx_btime.tv_nsec}};
 #endif
-    struct stat old{};
-    if (stat(path.c_str(), &old) != 0) return {};
-    return {static_cast<std::int64_t>(old.st_ino), old.st_ctime, 0};
+    return {stamp_of(path)[0]};
 }
 
-bool is_same_device(const std::filesystem::path& one, const std::filesystem::path& other) {
+bool is_copy_with_old_time([[maybe_unused]] const std::filesystem::path& path) {
+#ifdef STATX_BTIME
+    struct stat about{};
+    return stat(path.c_str(), &about) == 0 &&
+           birth_stamp_of(path).time >
+               decltype(BirthStamp::time){about.st_mtim.tv_sec, about.st_mtim.tv_nsec};
+#else
+    return false;
+#endif
+}
+
+namespace {
+
+/// Returns the folders in sysfs of the disks under a file system, as far as Linux names them.
+std::set<std::filesystem::path> disks_under([[maybe_unused]] dev_t number,
+                                            [[maybe_unused]] const std::filesystem::path& devices) {
+    std::set<std::filesystem::path> disks;
+#ifdef __linux__
+    std::vector open{devices /
+                     (std::to_string(major(number)) + ':' + std::to_string(minor(number)))};
+    while (!open.empty()) {
+        std::error_code error;
+        std::filesystem::path device = std::filesystem::canonical(open.back(), error);
+        open.pop_back();
+        if (error) continue;
+        if (is_taken(device / "partition")) device = device.parent_path();
+        if (!disks.insert(device).second) continue;
+        for (std::filesystem::directory_iterator each{device / "slaves", error};
+             !error && each != std::filesystem::directory_iterator{}; each.increment(error))
+            open.push_back(each->path());
+    }
+#endif
+    return disks;
+}
+
+}  // namespace
+
+bool is_same_device(const std::filesystem::path& one, const std::filesystem::path& other,
+                    const std::filesystem::path& devices) {
     struct stat first{};
     struct stat second{};
-    return stat(one.c_str(), &first) == 0 && stat(other.c_str(), &second) == 0 &&
-           first.st_dev == second.st_dev;
+    if (stat(one.c_str(), &first) != 0 || stat(other.c_str(), &second) != 0) return false;
+    const std::set<std::filesystem::path> disks = disks_under(first.st_dev, devices);
+    return first.st_dev == second.st_dev ||
+           std::ranges::any_of(disks_under(second.st_dev, devices),
+                               [&](const auto& disk) { return disks.contains(disk); });
 }
 
 }  // namespace bezant::system

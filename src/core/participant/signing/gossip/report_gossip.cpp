@@ -35,7 +35,7 @@ ReportGossip::ReportGossip(ParticipantState& self, Agenda& agenda, const Certifi
       servers_(servers) {}
 
 void ReportGossip::begin(Turn& turn, const OwnMachine& own) {
-    if (!machines_.own()) own_.run = self_.draw_public_nonce();
+    if (!machines_.own()) run_ = self_.draw_public_nonce();
     machines_.set_own(own);
     watch_alarm_.set(turn, watch_interval);
 }
@@ -52,7 +52,7 @@ void ReportGossip::take(Turn& turn, Peer& peer, const MachineReport& report) {
     if (view == nullptr) return;
     charge_useless_message(turn, peer);
     const bool is_peers_own = report.id == view->id;
-    const bool has_own_key = report.key == voter_.key() && report.run != own_.run;
+    const bool has_own_key = report.key == voter_.key() && report.run != run_ && report != own_;
     if (!machines_.own() || (!is_peers_own && !has_own_key && !machines_.is_news(report))) return;
     if (!report.is_valid(self_.archive.parameters().genesis_hash))
         return penalise(turn, peer, Misconduct::malformed_message);
@@ -68,16 +68,27 @@ void ReportGossip::take(Turn& turn, Peer& peer, const MachineReport& report) {
 /// a running copy can have outbid this run.
 void ReportGossip::take_own(const MachineReport& report) {
     if (report.number < own_.number || (rival_ && report.number <= rival_->number)) return;
-    if (report.outbid_run == own_.run)
-        for (const MachineId id : {own_.id, report.id}) report_copy(id, watches_of_copy);
+    if (report.outbid_run == run_)
+        for (const MachineId id : {own_.id, report.id}) note_twin(id, watches_of_copy);
     rival_ = report;
 }
 
 void ReportGossip::note_copy(MachineId id) {
     if (machines_.own() && id == machines_.own()->id)
-        report_copy(id, watches_of_dialled_copy);
+        note_twin(id, watches_of_dialled_copy);
     else if (machines_.has(id))
         report_copy(id, watches_of_copy);
+}
+
+void ReportGossip::note_twin(MachineId id, int watches) {
+    has_had_twin_ = has_new_proof_ = true;
+    report_copy(id, watches);
+}
+
+void ReportGossip::forget_twin() {
+    if (!std::exchange(has_had_twin_, false)) return;
+    run_ = self_.draw_public_nonce();
+    copies_.clear();
 }
 
 void ReportGossip::report_copy(MachineId id, int watches) {
@@ -119,6 +130,7 @@ void ReportGossip::watch(Turn& turn) {
 void ReportGossip::renew_report(Time now) {
     MachineReport next = own_;
     next.key = self_.wallet.key().public_key();
+    next.run = run_;
     next.id = machines_.own().value().id;
     next.epoch = chain_.accepted_epochs().current().id;
     next.is_signing = voter_.is_ready();

@@ -33,11 +33,20 @@ public:
     /// 100 ms, so that one signer cannot make a node flood them.
     void tell(Turn& turn);
 
+    /// Returns whether this node's own keys have proved since the last call that a twin runs: the
+    /// signer's key has named this run in a report, or the machine's key has answered a handshake.
+    /// Nobody else can make either, and neither is older than this run.
+    bool take_proof_of_twin() { return std::exchange(has_new_proof_, false); }
+    /// The operator says that the twin is gone. This begins a new run, so that nothing which the
+    /// twin has signed until now is a proof again.
+    void forget_twin();
+
     /// Returns the machines whose keys it has lately seen run twice.
     [[nodiscard]] std::vector<MachineId> copies() const;
 
 private:
     void take_own(const MachineReport& report);
+    void note_twin(MachineId id, int watches);
     void report_copy(MachineId id, int watches);
     void watch(Turn& turn);
     void renew_report(Time now);
@@ -53,6 +62,9 @@ private:
     const Disputes& disputes_;
     const MemberServers& servers_;
 
+    std::uint64_t run_ = 0;
+    bool has_had_twin_ = false;  ///< in this run
+    bool has_new_proof_ = false;
     MachineReport own_;                   ///< the last one; its number is 0 before the first
     std::optional<MachineReport> rival_;  ///< of another run of this key, and still to be outbid
     bool has_outbid_ = false;             ///< since the last watch

@@ -55,6 +55,7 @@ void Recovery::take_copied(Turn& turn, const SignedBlock& block) {
         consent.handovers.push_back(certificate);
         // The key has waited only as a follower, and the copy may lack what it has signed since.
         if (awaited_peer_) voter_.set_wait(StartWait::awaits_peer);
+        voter_.note_other_run(turn);
         accept(turn, consent);
     }
     (void)consensus_.take_block(turn, block);

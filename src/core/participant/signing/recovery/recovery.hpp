@@ -25,9 +25,15 @@ public:
     void await(AwaitedPeer peer);
     /// Notes that the node keeps a second copy of its blocks, and how far that is read.
     void await_copy(CopyWait wait) { copy_wait_ = wait; }
-    [[nodiscard]] CopyWait copy_wait() const { return copy_wait_.value_or(CopyWait::over); }
-    /// Whether this node signs alone, keeps no second copy, and has met no admitted machine.
+    [[nodiscard]] CopyWait copy_wait() const { return copy_wait_; }
+    /// Whether this node signs alone, and no admitted machine answers that has its blocks, but for
+    /// those of the last two watches. Only the driver knows whether a folder has a second copy.
     [[nodiscard]] bool has_only_copy() const;
+    /// Notes that a `watch_interval` has passed. It resumes a restored key that lacks no block, and
+    /// has seen a running quorum of other signers at two watches in a row. Each quorum has one of
+    /// them, so they know all that is final. Nobody knows that for a lone signer: an admitted
+    /// machine or a stick may be as old as the backup.
+    void watch(Turn& turn);
     /// Handles the timer `listen`.
     void end_listening();
     /// Begins to listen once the awaited peer is there.
@@ -122,8 +128,10 @@ private:
     SignerNotes notes_;            ///< ClubMachines has its `machines`
     bool has_kept_notes_ = false;  ///< false for a key from before notes, or one moved without
     std::optional<AwaitedPeer> awaited_peer_;  ///< empty if the driver has asked for no wait
-    std::optional<CopyWait> copy_wait_;        ///< empty if the node keeps no copy
-    std::optional<EpochId> withdrawn_;         ///< by the last consent
+    CopyWait copy_wait_ = CopyWait::over;
+    std::array<Height, 2> watched_tips_{};  ///< at the last two watches, the earlier first
+    bool has_seen_quorum_ = false;          ///< at the last watch
+    std::optional<EpochId> withdrawn_;      ///< by the last consent
     /// Forced epochs that hold up the start, even if their peer leaves, until the operator decides
     /// or a running quorum is seen.
     std::set<EpochId> other_epochs_;

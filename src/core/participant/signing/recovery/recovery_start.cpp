@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// When a key may sign after a start. A signer cannot tell whether it was put back from a backup, so
-// every start is the same: it first hears a peer, then gives all others `listening_time` to
-// connect. By then it has seen any later certificate that a node has which can reach it, and that
-// stops its votes. Only the operator ends the wait for a peer, by `resume` or `force`.
+// When a key may sign after a start. The driver suspends a key whose files were restored, but it
+// cannot tell an image of the disk. So every start is the same: the key first hears a peer, then
+// gives all others `listening_time` to connect. By then it has seen any later certificate that a
+// node has which can reach it, and that stops its votes. Only the operator ends the wait for a
+// peer, by `resume` or `force`.
 #include <algorithm>
 
 #include "core/participant/participant_state.hpp"
@@ -62,7 +63,23 @@ bool Recovery::has_met_awaited_peer() const {
 }
 
 bool Recovery::has_only_copy() const {
-    return machines_.own() && voter_.signs_alone() && !copy_wait_ && awaited_machines().empty();
+    const Height due = std::min(watched_tips_.front(), chain_.tip().height);
+    return machines_.own() && voter_.signs_alone() &&
+           std::ranges::none_of(peers_.all(), [&](const auto& each) {
+               const PeerView& view = each.second;
+               return machines_.has(view.id) && !view.is_quiet() &&
+                      peers_.has_present_epoch(view) && view.claimed_height() >= due;
+           });
+}
+
+// The first reports of a peer may be those of an earlier run, so one look at them is not enough.
+void Recovery::watch(Turn& turn) {
+    watched_tips_ = {watched_tips_.back(), chain_.tip().height};
+    const bool sees_quorum =
+        voter_.suspension() == Suspension::restored && disputes_.sees_running_quorum();
+    if (std::exchange(has_seen_quorum_, sees_quorum) && sees_quorum &&
+        voter_.wait() == StartWait::over && !is_behind() && !voter_.has_closed_epoch())
+        voter_.resume(turn, {});
 }
 
 std::vector<MachineId> Recovery::awaited_machines() const {

@@ -19,6 +19,7 @@ public:
     /// How earlier releases behaved, so that tests can show that they would notice.
     struct Faults {
         bool signs_at_once = false;
+        bool trusts_backups = false;
         bool forgets_left_proposals = false;
         bool counts_strangers = false;
         bool ignores_links = false;
@@ -124,7 +125,7 @@ public:
             world.rewire();
             if (!world.run()) breach = "the network does not come to rest";
             world.now = world.now + listening_time;
-            for (std::size_t i = 0; i <= visitor; ++i) {
+            for (std::size_t i = 0; i < world.machines.size(); ++i) {
                 Machine& machine = world.machines[i];
                 if (!is_up(i)) continue;
                 if (turn < 2 && world.listening.erase(&machine) > 0)
@@ -146,16 +147,26 @@ public:
         members[i].identity_in_backup = world.machines[i].identity;
     }
 
-    /// A new machine may have a new address, which no peer finds until people tell it. A lone
-    /// signer that has never had a peer cannot know of that, as the manual says.
+    /// Puts the files of the backup back, which the node notices. A new machine may have a new
+    /// address, which no peer finds until people tell it.
     void restore(std::size_t i, bool has_new_address) {
-        Machine& machine = world.machines[i];
-        replace_disk(i, members[i].backup);
-        machine.identity = members[i].identity_in_backup;
-        start(i);
-        if (has_new_address && machine.participant && !faults.signs_at_once &&
-            !world.listening.contains(&machine))
-            machine.side = 1 + i;
+        put_back(i, noticed_as_copy(members[i].backup), has_new_address);
+    }
+
+    /// Does the same with an image of the disk, which no node can notice.
+    void restore_image(std::size_t i, bool has_new_address) {
+        put_back(i, members[i].backup, has_new_address);
+    }
+
+    /// Starts a copy of a member's folder on a further machine, which must fetch the blocks.
+    Machine& start_copy(std::size_t i) {
+        Machine& copy = world.machines.emplace_back(i, world.rules);
+        copy.disk = noticed_as_copy({.chain = {}, .files = world.machines[i].disk.files});
+        copy.identity = ++identities_;
+        copy.side = world.machines[i].side;
+        copy.has_closed_port = world.machines[i].has_closed_port;
+        world.start(copy, !faults.signs_at_once);
+        return copy;
     }
 
     /// Moves files out of the data folder, and the store with them.
@@ -249,9 +260,40 @@ public:
     std::string announced;           ///< the forced epoch on which the club has agreed last
     std::set<std::string> mistakes;  ///< forced epochs on which it has not
     bool has_lost_block = false;     ///< that was signed; since the last announced handover
-    std::string breach;              ///< of an invariant
+    /// Nobody resumes, forces or restores an image, so no key may seal the rival of a final block.
+    bool is_patient = false;
+    std::string breach;  ///< of an invariant
 
 private:
+    /// Returns the files as the driver gives them to a node whose KeyMark is false.
+    [[nodiscard]] Twins::Disk noticed_as_copy(Twins::Disk disk) const {
+        VoteRecord record = content_in<VoteRecord>(disk.files.at(Kind::record)).value();
+        if (!faults.trusts_backups) record.note_restore();
+        disk.files[Kind::record] = file_with(record);
+        return disk;
+    }
+
+    void put_back(std::size_t i, const Twins::Disk& disk, bool has_new_address) {
+        Machine& machine = world.machines[i];
+        replace_disk(i, disk);
+        machine.identity = members[i].identity_in_backup;
+        start(i);
+        if (has_new_address && machine.participant && !faults.signs_at_once &&
+            !world.listening.contains(&machine))
+            machine.side = 1 + i;
+    }
+
+    void note_final_blocks() {
+        if (!is_patient) return;
+        for (const Machine& machine : world.machines) {
+            for (const BlockIndex block : machine.disk.chain) {
+                const Decision decision = machine.archive.certificate(block).value().decision;
+                if (!decision.is_forced())
+                    final_.try_emplace({decision.epoch, decision.block.height}, decision);
+            }
+        }
+    }
+
     void leave_reach(std::size_t i) {
         for (Member& member : members) {
             member.in_reach.at(i) = 0;
@@ -328,6 +370,7 @@ private:
         Machine& machine = world.machines[i];
         stop(i);
         if (members[i].is_gone) return;
+        note_final_blocks();
         std::set<BlockHash> blocks = stored_by(machine);
         const Bytes record = machine.disk.files.at(Kind::record);
         const auto proposal = content_in<VoteRecord>(record)->proposal;
@@ -364,6 +407,11 @@ private:
 
     void inspect_vote(const Machine& voter, const SignedBlock& proposal) {
         const Decision& decision = proposal.certificate.decision;
+        note_final_blocks();
+        if (const auto found = final_.find({decision.epoch, decision.block.height});
+            found != final_.end() && found->second != decision &&
+            !proposal.certificate.votes.empty())
+            breach = "a key has sealed the rival of a final block unasked";
         Member& member = members.at(voter.key);
         if (has_running_quorum(voter)) member.has_force_in_reach = false;
         if (member.has_force_in_reach && !has_announced(voter.key) &&
@@ -382,6 +430,7 @@ private:
     }
 
     std::uint64_t identities_ = 0;
+    std::map<std::pair<EpochId, Height>, Decision> final_;  ///< only if it `is_patient`
 };
 
 }  // namespace bezant::test

@@ -100,7 +100,7 @@ TEST(Machines, AnAdmissionOutlastsItsSignerAndHerBackup) {
     FourSigners club;
     const MachineId eli = club[4].identity;
     club.admit(1, 0);
-    club.restore(0, false);
+    club.restore_image(0, false);
     club.pass_time();
     EXPECT_TRUE(club[0].signing().machines().has(eli));
     for (std::size_t i = 1; i < 4; ++i)
@@ -235,8 +235,8 @@ TEST(Machines, WhoHadForcedWasNotToldThatTheOldSignersGoOn) {
         ASSERT_TRUE(pays(club, 0));
         club[0].side = 0;
         club.pass_time();
-        EXPECT_EQ(kinds_at(club, 0),
-                  (Kinds{ConditionKind::old_signers, ConditionKind::lone_signer}));
+        EXPECT_EQ(kinds_at(club, 0), (Kinds{ConditionKind::old_signers, ConditionKind::only_copy,
+                                            ConditionKind::lone_signer}));
         ASSERT_TRUE(pays(club, 1));
         club.go_back(0, steps_to_crash);
         club.go_back(0);
@@ -258,7 +258,8 @@ TEST(Machines, AStrangersUndoneBlocksAreANoteUntilTheirChainGrows) {
     club[0].side = 0;
     club.world.hub = &club[Club::visitor];
     club.pass_time();
-    EXPECT_EQ(kinds_at(club, 0), (Kinds{ConditionKind::undone_blocks, ConditionKind::lone_signer}));
+    EXPECT_EQ(kinds_at(club, 0), (Kinds{ConditionKind::undone_blocks, ConditionKind::only_copy,
+                                        ConditionKind::lone_signer}));
     EXPECT_FALSE(club[0].signing().disputes().has_second_chain());
     ASSERT_TRUE(pays(club, 1));
     EXPECT_TRUE(club[0].signing().disputes().has_second_chain());
@@ -272,7 +273,7 @@ TEST(Machines, ALoneSignerWhoReturnsAwaitsTheClubAndNotAVisitor) {
     club.back_up(0);
     ASSERT_TRUE(pays(club, 0));
     for (std::size_t i = 1; i < Club::size; ++i) club.stop(i);
-    club.restore(0, false);
+    club.restore_image(0, false);
     club.force(0, {0});
     club.visit();
     club.go_back(0);
@@ -335,6 +336,7 @@ TEST(Machines, AKeyThatRunsTwiceIsReportedBeforeItVotesAndARestartIsNot) {
         EXPECT_EQ(std::ranges::count(kinds_at(club, i), ConditionKind::copied_key), 1) << i;
     EXPECT_TRUE(advice_at(club, 1).contains("this machine and machine " + machine_id_text(99)));
     club.world.stop(copy);
+    club.world.give(club[1], SigningInput{Kind::resume});
     wait_for(club, seconds(18));
     for (const std::size_t i : {0U, 1U}) EXPECT_EQ(kinds_at(club, i), Kinds{}) << i;
 }

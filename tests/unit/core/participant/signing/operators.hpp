@@ -35,6 +35,7 @@ public:
             bool has_acted = false;
             for (const std::size_t i : running()) has_acted = follow_advice(i) || has_acted;
             has_acted = has_acted || connect_to_accept();
+            if (!has_acted && club_.is_patient) return;
             if (!has_acted && !give_up_lost_epoch() && !resume_at_last() && !force_at_last()) break;
         }
         if (club_.breach.empty()) club_.breach = "the advice does not lead to a payment";
@@ -146,7 +147,7 @@ private:
     }
 
     bool resume(std::size_t i) {
-        if (!club_[i].signing().recovery().check_resume()) return false;
+        if (club_.is_patient || !club_[i].signing().recovery().check_resume()) return false;
         club_.world.give(club_[i], SigningInput{Kind::resume});
         return true;
     }
@@ -274,6 +275,7 @@ private:
             {"start", &History::start, false},
             {"back up", &History::back_up, false},
             {"restore", &History::restore, false},
+            {"run a copy", &History::run_copy, true},
             {"lose the data folder", &History::lose_data_folder, false},
             {"lose the last block", &History::lose_last_block, false},
             {"lose the key", &History::lose_key, false},
@@ -368,8 +370,23 @@ private:
     }
 
     void restore(std::size_t i) {
-        club_.restore(i, random_.chance(1, 3));
+        const bool has_new_address = random_.chance(1, 3);
+        if (!club_.is_patient && random_.chance(1, 2))
+            club_.restore_image(i, has_new_address);
+        else
+            club_.restore(i, has_new_address);
         if (random_.chance(1, 2)) pay(i);
+    }
+
+    /// She pays at both machines, and then deletes the copy.
+    void run_copy(std::size_t i) {
+        Club::Machine& copy = club_.start_copy(i);
+        club_.pass_time();
+        club_.world.pay(copy);
+        club_.world.pay(club_[i]);
+        club_.pass_time();
+        club_.world.stop(copy);
+        club_.pass_time();
     }
 
     void lose_data_folder(std::size_t i) {
@@ -408,12 +425,13 @@ private:
     }
 
     void force(std::size_t i) {
-        if (club_.mistakes.contains(club_.consent_of(i))) return;
+        if (club_.is_patient || club_.mistakes.contains(club_.consent_of(i))) return;
         operator_.announce(club_.force(i, list_of(i), crash()));
     }
 
     /// Mostly she is impatient, because her payment waits.
     void force_by_mistake(std::size_t i) {
+        if (club_.is_patient) return;
         if (random_.chance(2, 3)) {
             pay(i);
             club_.pass_time();

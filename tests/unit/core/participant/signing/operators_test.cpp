@@ -14,9 +14,10 @@ using Kind = SigningInput::Kind;
 
 TEST(Operators, NoHistoryUndoesAFinalBlockOrNeedsMoreThanItsAdvice) {
     std::size_t forces = 0;
-    for (std::uint64_t seed = 0; seed < seeds_to_try(50); ++seed) {
+    for (std::uint64_t seed = 0; seed < seeds_to_try(100); ++seed) {
         History history{seed, {}};
         history.checks_status = seed % 2 == 1;
+        history.club().is_patient = seed / 2 % 2 == 1;
         EXPECT_EQ(history.live(), "") << "seed " << seed << '\n' << history.story;
         forces += history.forces();
     }
@@ -34,6 +35,7 @@ bool is_found(Club::Faults faults, std::string_view breach,
             continue;
         history.only = actions;
         history.checks_status = faults.counts_strangers || faults.ignores_links;
+        history.club().is_patient = faults.trusts_backups;
         if (history.live() == breach) return true;
     }
     return false;
@@ -42,6 +44,11 @@ bool is_found(Club::Faults faults, std::string_view breach,
 TEST(Operators, TheGeneratorFindsABackupThatSignsAtOnce) {
     EXPECT_TRUE(is_found({.signs_at_once = true},
                          "a key has signed the rival of a block that a running node has"));
+}
+
+TEST(Operators, TheGeneratorFindsABackupThatSignsUnasked) {
+    EXPECT_TRUE(
+        is_found({.trusts_backups = true}, "a key has sealed the rival of a final block unasked"));
 }
 
 TEST(Operators, TheGeneratorFindsAWithdrawalThatHasLostItsProposal) {
@@ -108,7 +115,7 @@ TEST(Operators, FetchingAnewDoesNotBringBackTheRivalInTheRecord) {
     club.world.change(club[0], {1, 2, 3, 0}, {0, 1, 2, 3});
     club.pass_time();
     for (std::size_t i = 1; i < Club::size; ++i) club.stop(i);
-    club.restore(0, false);
+    club.restore_image(0, false);
     club.world.pay(club[0]);
     club.pass_time();
     AdvisedOperator ada{club};
@@ -232,7 +239,7 @@ TEST(Operators, ForceKeepsNoBlockOfTheKeysFilesWhoseRivalIsKnown) {
     Club club{1, {0}, {}};
     for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
     const SignedBlock rival = sign_next_block(club);
-    club.restore(0, false);
+    club.restore_image(0, false);
     ASSERT_NE(sign_next_block(club), rival);
     club.lose_last_block(0);
     ASSERT_EQ(club[0].signing().recovery().last_kept_by_force().height, Height{1});
@@ -318,7 +325,7 @@ TEST(Operators, AWalletThatShowedAKeptBlockMadeForceWarnOfLaterOnes) {
         const BlockIndex block = club[0].participant->chain().block_at(Height{shown_height});
         const SigningInput shown = evidence_of(club[0].archive.certificate(block).value());
         for (std::size_t i = 1; i < Club::size; ++i) club.lose_key(i);
-        club.restore(0, false);
+        club.restore_image(0, false);
         club.lose_last_block(0);
         club.world.give(club[0], shown);
         ASSERT_EQ(club[0].height(), 0U);
