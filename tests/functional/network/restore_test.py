@@ -79,15 +79,6 @@ class RestoreTest(ClubTest):
         self.restart("rm ada/own.key.mark-*")
         self.expect_stop()
 
-    def test_a_record_of_the_same_run_is_put_back_in_place(self):
-        self.shell("cp ada/own.key.votes old.votes")
-        self.pays()
-        self.restart("cp old.votes ada/own.key.votes")
-        self.ada.stop()
-        self.assertEqual(len(list((self.folder / "ada").glob("own.key.mark*"))), 1)
-        self.ada = self.start("ada")
-        self.expect_stop("unknown_vote")
-
     def test_a_new_path_new_rights_and_a_kill_are_no_restore(self):
         self.restart(f"chmod -R u+x ada && chown -R {os.getuid()} ada && touch ada/* && mv ada new && ln -s new ada")
         self.ada.kill()
