@@ -150,9 +150,8 @@ struct OwnMachine {
 /// Why the second copy of a node's blocks does not let a lone signer begin (docs/design/reach.md).
 enum class CopyWait : std::uint8_t {
     over,
-    reading,   ///< not even a peer ends this wait
-    missing,   ///< the copy cannot be read
-    restored,  ///< the node's folder is from a backup, and only people know whether the copy is new
+    reading,  ///< not even a peer ends this wait
+    missing,  ///< the copy cannot be read
 };
 
 /// What a driver gives a participant of a signed network
