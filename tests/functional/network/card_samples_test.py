@@ -30,12 +30,15 @@ class ClubOf61000c81(SignedClub):
         node.address = node.wait_for(r"listening at (\S+)")[1]
         return node
 
-    def start_club(self):
-        """Starts Ada's machine alone. Her folder is a copy, so her key waits for `resume`."""
-        self.start_machine("node", "--copy", "stick")
+    def resume(self):
         wait_until(lambda: "signers resume" in self.call("node", "getsigninginfo")["advice"], "the key waits", poll=0.05)
         wait_until(lambda: bezant("signers", "resume", "--yes", *ADA.split(), folder=self.folder).returncode == GOOD,
                    "the node has read the copy", poll=0.05)
+
+    def start_club(self):
+        """Starts Ada's machine alone. Her folder is a copy, so her key waits for `resume`."""
+        self.start_machine("node", "--copy", "stick")
+        self.resume()
         self.wait_for("node", state="up_to_date", stop="none", blocks=self.height)
         self.invitation = self.call("node", "getinvitation")["invitation"]
         self.run_good("wallet", "servers", "nora.bzw", "--remove", self.links["invitation"].partition("/#")[0])
@@ -84,8 +87,10 @@ class ClubOf61000c81(SignedClub):
         self.assertEqual(*({each["id"]: each["role"] for each in info["machines"]}
                            for info in (self.call("node", "getsigninginfo"), released)))
 
-        # The admitted machine ends Ada's wait. Ben's consent has withdrawn his handover.
+        # Ben's consent has withdrawn his handover.
         self.start_machine("ben", node_flags=["--connect", ada.address])
+        wait_until(lambda: self.call("node", "getconnectioncount") > 0, "Ada meets Ben", poll=0.05)
+        self.resume()
         for name in "node", "ben":
             self.wait_for(name, state="up_to_date", stop="none", epoch_id=released["epoch_id"], signers=[self.keys["ada"]])
         self.assertEqual(list(self.folder.rglob("*.damaged")), [], "a node sets aside what it cannot read")
