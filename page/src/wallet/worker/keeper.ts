@@ -57,14 +57,21 @@ export class Keeper {
     this.tabs.onmessage = () => void this.step(() => this.followRecord().catch((error: unknown) => this.noteStorage(error)));
   }
 
-  /** Runs work on the module after all earlier work, and then lets the wallet take its turn. */
+  /**
+   * Runs work on the module after all earlier work, and then lets the wallet take its turn. A turn stores and sends, so none follows
+   * a bug: that rejects this step and all later ones.
+   */
   step<Value>(work: () => Value | Promise<Value>): Promise<Value> {
     const done = this.queue.then(async () => {
+      let value;
       try {
-        return await work();
-      } finally {
-        await this.takeTurn();
+        value = await work();
+      } catch (error) {
+        if (error instanceof ProgramError) await this.takeTurn();
+        throw error;
       }
+      await this.takeTurn();
+      return value;
     });
     this.queue = done.catch((error: unknown) => {
       if (!(error instanceof ProgramError)) throw error;

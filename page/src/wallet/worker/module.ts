@@ -48,10 +48,13 @@ function partsOf(all: ArrayBuffer): Uint8Array[] {
 export const isTooEarly = (error: unknown): boolean => error instanceof ProgramError && error.status === 425;
 
 export class Module {
+  private readonly code: WebAssembly.Module;
   private readonly instance: Simulator;
+  /** Why it has stopped. Its memory may then hold half a payment, so it is never called again. */
+  private trap: Error | undefined;
 
-  private constructor(instance: Simulator) {
-    this.instance = instance;
+  private constructor(code: WebAssembly.Module, instance: Simulator) {
+    [this.code, this.instance] = [code, instance];
   }
 
   /** `version` is the query in the URLs of the page's files. */
@@ -59,10 +62,16 @@ export class Module {
     const response = await fetch(`wallet.wasm${version}`).catch(() => null);
     if (!response?.ok)
       throw new ProgramError(phrasedFailure(phrase("the wallet has not loaded"), phrase("check your network, and reload the page")));
-    return new Module(await Simulator.start(await WebAssembly.compile(await response.arrayBuffer())));
+    const code = await WebAssembly.compile(await response.arrayBuffer());
+    return new Module(code, await Simulator.start(code));
   }
 
-  /** Throws a ProgramError if the module refuses, and another error if it has stopped. */
+  /** Starts a second module, because each holds one wallet. */
+  async another(): Promise<Module> {
+    return new Module(this.code, await Simulator.start(this.code));
+  }
+
+  /** Throws a ProgramError if the module refuses, and another error if it has stopped. Each later call throws that same error. */
   ask<Each extends ModuleName>(name: Each, request: object = {}): ModuleAnswers[Each] {
     return JSON.parse(new TextDecoder().decode(this.answer(name, JSON.stringify(request)))) as ModuleAnswers[Each];
   }
@@ -87,12 +96,14 @@ export class Module {
   }
 
   private answer(name: string, body: string | Uint8Array, parameters = ""): ArrayBuffer {
+    if (this.trap) throw this.trap;
     let reply;
     try {
       reply = this.instance.answer(`/${name}?now=${Date.now()}${parameters}`, body);
     } catch (error) {
-      if (error instanceof ProgramError && error.failure === noMemory) throw new Error("out of memory");
-      throw new Error(String(error).replace(/.*The simulation (stopped: )?/, ""));
+      const lacksMemory = error instanceof ProgramError && error.failure === noMemory;
+      this.trap = new Error(lacksMemory ? "out of memory" : String(error).replace(/.*The simulation (stopped: )?/, ""));
+      throw this.trap;
     }
     if (reply.status !== 200) throw new ProgramError(JSON.parse(new TextDecoder().decode(reply.body)) as Failure, reply.status);
     return reply.body;

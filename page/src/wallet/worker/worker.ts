@@ -7,16 +7,21 @@ import { Module } from "./module";
 import { watchStalls } from "./records";
 import { openSession, type Answers } from "./session";
 
-const send = (message: FromWorker): void => postMessage(message);
 let answers: Answers | undefined;
+let hasStopped = false;
 
-/** After a bug the module's memory cannot be trusted, so nothing more is stored or sent. */
+function send(message: FromWorker): void {
+  if (!hasStopped) postMessage(message);
+}
+
+/** After a bug the module's memory cannot be trusted, so nothing more is stored or sent. Only the first error is told: later ones may be its effects. */
 function stop(error: unknown): void {
   const failure = phrasedFailure(
     phrase("the wallet has stopped ({error})", { error: String(error) }),
     phrase("reload the page; if that does not help, report this as a bug in Bezant"),
   );
   send({ standing: { kind: "stopped", failure } });
+  hasStopped = true;
   close();
 }
 
