@@ -24,8 +24,16 @@ export function failureText(failure: Failure): string {
 export const errorText = (error: unknown): string => (error instanceof ProgramError ? failureText(error.failure) : String(error));
 export const refusal = (what: string, advice: string): ProgramError => new ProgramError({ what, advice });
 
-/** A screen. Its heading takes the focus, so that a screen reader tells of the change. */
-export function Page({ title, corner = <ToHome />, isWide = false, children }: { title: string; corner?: ReactNode; isWide?: boolean; children: ReactNode }): ReactNode {
+interface PageProps {
+  title: string;
+  corner?: ReactNode;
+  isWide?: boolean;
+  hasSheet?: boolean;
+  children: ReactNode;
+}
+
+/** A screen. Its heading takes the focus, so that a screen reader tells of the change. If it `hasSheet`, only that is printed. */
+export function Page({ title, corner = <ToHome />, isWide = false, hasSheet = false, children }: PageProps): ReactNode {
   const heading = useRef<HTMLHeadingElement>(null);
   const isStalled = useIsStalled();
   useEffect(() => {
@@ -33,7 +41,7 @@ export function Page({ title, corner = <ToHome />, isWide = false, children }: {
     scrollTo(0, 0);
   }, [title]);
   return (
-    <main className={isWide ? "wallet wide" : "wallet"}>
+    <main className={`wallet${isWide ? " wide" : ""}${hasSheet ? " has-sheet" : ""}`}>
       <header>
         <h1 ref={heading} tabIndex={-1}>
           {title}

@@ -42,7 +42,7 @@ export function Signs({ view }: DeskProps): ReactNode {
   const { unit } = useUnit();
   const desk = useAnswer(() => ask("desk", { entries: 0, member: "", forPrint: true }), newsOf(view));
   return (
-    <Page title={t("Print the signs")}>
+    <Page title={t("Print the signs")} hasSheet>
       {typeof desk === "string" && <Alert>{desk}</Alert>}
       {desk && typeof desk !== "string" && (
         <>

@@ -39,7 +39,7 @@ export function ReportPage({ view }: { view: View }): ReactNode {
   const values = { club: view.name, since, last, unit: view.unit };
   const title = since ? t("{club}, from {since} to {last}, in {unit}", values) : t("{club}, from its founding to {last}, in {unit}", values);
   return (
-    <Page title={t("Report")}>
+    <Page title={t("Report")} hasSheet={rows.length > 0}>
       <div className="pair">
         <Field label={t("First day")} type="date" value={since} onChange={({ target }) => setPeriod({ since: target.value, until })} />
         <Field label={t("Last day")} type="date" value={until} onChange={({ target }) => setPeriod({ since, until: target.value })} />

@@ -50,7 +50,7 @@ export function PrintCards({ club }: { club: string }): ReactNode {
   const printOnce = (): void => (print(), setPrinted(true));
   useEffect(() => setPrinted(false), [cards]);
   return (
-    <Page title={t("Print blank cards")}>
+    <Page title={t("Print blank cards")} hasSheet={cards.length > 0}>
       {cards.length === 0 ? (
         <Form action={t("Make the cards")} submit={(typed) => ask("blankCards", { count: cardsOnPage * Number(typed("pages")) }).then(setCards)}>
           <p>{t("Each card is a new, empty wallet. This device keeps none of their secrets.")}</p>

@@ -27,10 +27,12 @@ function Refund({ sale: { id, output, amount } }: { sale: Sale }): ReactNode {
   // A stray tap in the list must not give money away.
   if (!isAsked) return <Form action={t("Give it back")} look="secondary" submit={() => Promise.resolve(setAsked(true))} />;
   return (
-    <Form key="asked" action={t("Yes, give {amount} back", { amount: localAmount(amount) })} submit={refund}>
-      <Link press={() => setAsked(false)}>{t("No, go back")}</Link>
-      {needsPassword && <Password />}
-    </Form>
+    <div className="asked">
+      <Form action={t("Yes, give {amount} back", { amount: localAmount(amount) })} submit={refund}>
+        <Link press={() => setAsked(false)}>{t("No, go back")}</Link>
+        {needsPassword && <Password />}
+      </Form>
+    </div>
   );
 }
 

@@ -47,7 +47,10 @@ async function findNetwork(module: Module, text: string, link: Link): Promise<Pi
 function invitingOf(page: string, network: string): Inviting {
   return async (forPrint) => {
     if (!forPrint) return { invitation: `${page}/#network=${network}`, page };
-    const invitation = await fetch("invitation", { signal: AbortSignal.timeout(10_000) }).then((reply) => reply.text()).catch(() => "");
+    // AbortSignal.timeout would need Chrome 103.
+    const control = new AbortController();
+    setTimeout(() => control.abort(), 10_000);
+    const invitation = await fetch("invitation", { signal: control.signal }).then((reply) => reply.text()).catch(() => "");
     if (invitation.includes(`#network=${network}`)) return { invitation, page };
     throw new ProgramError(phrasedFailure(phrase("{server} does not answer", { server: page }), phrase("check the connection, and try again")));
   };
