@@ -45,12 +45,17 @@ def machine(name: str, port: int) -> str:
         {until(f"bezant signers show --data {name} | grep up_to_date")}; bezant signers key {name}/signer.key >> keys"""
 
 
+def link_with(text: str) -> str:
+    """A command that picks from a list in JSON the link of the item that has this text."""
+    return f"python3 -c 'import json, sys; print(*(each[\"link\"] for each in json.load(sys.stdin) if \"{text}\" in str(each)))'"
+
+
 def voucher_of(name: str) -> str:
-    return f"bezant wallet vouchers members.csv --json {PASSWORD} < /dev/null 2> /dev/null | grep -o 'http[^\"]*name={name}[^\"]*'"
+    return f"bezant wallet vouchers members.csv --json {PASSWORD} < /dev/null 2> /dev/null | {link_with(name)}"
 
 
 def pays(name: str, request: str) -> str:
-    link = f"$(bezant wallet requests --json | grep -o 'http[^\"]*{request}[^\"]*')"
+    link = f"$(bezant wallet requests --json | {link_with(request)})"
     return f'bezant wallet send {name}.bzw "{link}" {PASSWORD}'
 
 

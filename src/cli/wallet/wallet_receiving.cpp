@@ -85,9 +85,12 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
             link.server = *server;
         }
         link.name = flags.name;
+        link.member = each.report.member;
         // Scripts for the released form may pay one link several times.
         if (flags.is_link && !flags.is_standing) link.kind = light::Link::Kind::unknown;
         requests.emplace_back(listed_in_json(each));
+        if (!link.member.empty() && system::is_terminal(system::standard_output))
+            text += link.member + ": ";
         text += to_text(link) + '\n';
         links.push_back(link);
     }

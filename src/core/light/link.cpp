@@ -8,6 +8,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
+#include "core/books/club/dues.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"
@@ -193,6 +194,9 @@ Link with_few_servers(Link invitation) {
 Link link_to(const RequestReport& report, Link invitation, std::string_view address_prefix) {
     invitation.address = address_of(report.address(), address_prefix);
     if (report.request.amount > Amount{}) invitation.amount = report.request.amount;
+    std::string note = report.note;
+    if (!report.member.empty())
+        note = title_of_dues(report) + (report.run.empty() ? "" : ", ") + report.run;
     // A node's owner may have set any label since.
     if (check_note(report.note)) invitation.note = report.note;
     invitation.kind = report.request.is_standing ? Link::Kind::standing : Link::Kind::once;
@@ -219,7 +223,7 @@ std::string to_text(const Link& link) {
     add("to", link.address);
     if (link.amount) add("amount", to_text(*link.amount));
     add("note", percent_encoded(link.note));
-    add("name", percent_encoded(link.name));
+    if (!link.voucher) add("name", percent_encoded(link.name));
     if (link.voucher) add("voucher", to_text(*link.voucher));
     if (link.card) add("card", to_hex(link.card->view()));
     return link.server.empty() ? fields : link.server + "/" + fields;

@@ -48,7 +48,8 @@ struct Link {
     std::optional<Voucher> voucher{};  ///< of `amount`
     /// Other servers of the network, the most trusted first. Nothing verifies them.
     std::vector<std::string> further_servers{};
-    std::optional<Card> card{};  ///< whoever has it can spend the card's money
+    std::optional<Card> card{};
+    std::string member{};  ///< who owes these dues; for paper, and never part of the text
 
     friend bool operator==(const Link&, const Link&) = default;
 };
@@ -80,11 +81,13 @@ inline constexpr std::size_t servers_max = 8;
 [[nodiscard]] Link with_few_servers(Link invitation);
 
 /// Returns the link of a request. It is an invitation, too, because the payer may have no wallet.
+/// The link of a member's dues lacks her name.
 [[nodiscard]] Link link_to(const RequestReport& report, Link invitation,
                            std::string_view address_prefix);
 
 /// Returns "once", "standing", "card" or an empty text.
 [[nodiscard]] std::string_view to_text(Link::Kind kind);
+/// It leaves out for whom a voucher is, because a browser's history keeps the link.
 [[nodiscard]] std::string to_text(const Link& link);
 /// Reads a link or a plain URL. Without a scheme it is `http`. Unknown fields are skipped, because
 /// later versions may add some.

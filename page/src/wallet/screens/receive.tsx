@@ -28,7 +28,7 @@ export function Receive({ view, ownName }: { view: View; ownName: string }): Rea
         <AmountField label={t("Amount in {unit} (optional)", { unit })} text={amount} change={setAmount} />
         <Field label={t("Note (optional)")} name="note" />
         <Field label={t("Your name (optional)")} name="own" defaultValue={ownName} />
-        <p className="soft small">{t("The payer sees note and name, and both wallets keep them. They are not in the chain.")}</p>
+        <p className="soft small">{t("The payer sees note and name. Both wallets keep them, and so may the history of the payer's browser. They are not in the chain.")}</p>
         <label className="choice">
           <input type="checkbox" name="standing" />
           {t("A standing code, for many payments")}

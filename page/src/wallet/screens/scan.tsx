@@ -82,7 +82,7 @@ export function Scan(): ReactNode {
 
 export function voucherText({ amount, claimedName }: VoucherTerms, unit: string): ReactNode {
   const nodes = { unit, amount: <Money amount={amount} />, name: <Note text={claimedName} /> };
-  return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b> for you.", nodes);
+  return claimedName ? rich("This voucher has <b>{amount} {unit}</b> for {name}.", nodes) : rich("This voucher has <b>{amount} {unit}</b>.", nodes);
 }
 
 export function Voucher({ link, view }: { link: string; view: View }): ReactNode {

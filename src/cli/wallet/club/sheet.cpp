@@ -61,11 +61,12 @@ std::string card_of(const light::Link& link, const std::optional<Currency>& curr
     const auto address = address_from_text(link.address, prefix_of_address(link.address));
     const std::string club =
         currency ? fmt::format("<p><bdi>{}</bdi></p>", escaped(currency->title)) : "";
+    const std::string note = link.member.empty() ? link.note : link.note + ": " + link.member;
     return fmt::format(
         "<section>\n{}<h1>{}<bdi>{}</bdi></h1><p><b>{}</b> <bdi>{}</bdi></p>\n<a "
         "href=\"{}\">{}</a>\n<p>{} {}</p></section>",
         club, address ? light::picture_of(address->owner) : "", escaped(link.name),
-        link.amount ? escaped(money_text(*link.amount, currency)) : "", escaped(link.note), text,
+        link.amount ? escaped(money_text(*link.amount, currency)) : "", escaped(note), text,
         code.value_or(text), code ? "Scan" : "Open",
         link.voucher
             ? "this to get the money. Like cash, it belongs to the first person who uses it."

@@ -23,6 +23,15 @@ TEST(Link, AnyLinkIsReadAsItWasWritten) {
     }
 }
 
+TEST(Link, ThoseOfVouchersAndDuesNameNoMember) {
+    EXPECT_FALSE(to_text(Link{.server = ada, .name = "Mia", .voucher = Voucher{}}).contains("Mia"));
+    RequestReport dues{
+        .owner = {}, .request = {}, .note = "Dues, May: Mia", .run = "May", .member = "Mia"};
+    EXPECT_EQ(link_to(dues, {.server = ada}, "tbzt").note, "Dues, May");
+    dues.note = "Mia pays late";
+    EXPECT_FALSE(to_text(link_to(dues, {.server = ada, .member = "Mia"}, "tbzt")).contains("Mia"));
+}
+
 TEST(Link, AServerHasOneName) {
     for (const char* text : {"ada:7434", "HTTP://Ada:7434//", "http://ada:7434/?from=chat#later=1"})
         EXPECT_EQ(link_from_text(text).value(), Link{.server = "http://ada:7434"}) << text;
