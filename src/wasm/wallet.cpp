@@ -114,6 +114,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/voucher", ask_after_voucher},
     {"/create", create},
     {"/restore", restore},
+    {"/unlockCard", unlock_card},
     {"/card", open_card},
     {"/blankCard", blank_card},
     {"/otherCard", read_other_card},

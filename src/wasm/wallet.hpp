@@ -78,12 +78,14 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer create(const Call& call);
 /// Opens the wallet of some words, unlocked. If theirs is open already, only its password changes.
 [[nodiscard]] Answer restore(const Call& call);
-/// Opens the wallet of the card in the request's link. Its file has no secret.
+/// Returns the secret of the locked card in the request's link, given its `pin`.
+[[nodiscard]] Answer unlock_card(const Call& call);
+/// Opens the wallet of the request's `card`, which is a secret. Its file has none.
 [[nodiscard]] Answer open_card(const Call& call);
-/// Returns a `BlankCard` for the request's entropy, and keeps nothing of it.
+/// Returns a `BlankCard` for the request's `entropy` and `pin`, and keeps nothing of them.
 [[nodiscard]] Answer blank_card(const Call& call);
 /// Returns the lasting owner of a card.
-[[nodiscard]] PublicKeyHash owner_of(const light::Link::Card& card, const Parameters& network);
+[[nodiscard]] PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network);
 /// Opens the wallet of four parts: wallet file, light file, its base and the books file. The last
 /// two may be empty. Each part follows its length (u32). Without any part it only closes the wallet
 /// that is open.
@@ -139,7 +141,7 @@ void open_club(const Call& call, ByteView books_file);
                                                Amount amount);
 /// Returns a `Club`; null on a network without a currency.
 [[nodiscard]] json::value club_json(const Call& call);
-/// Returns an `OtherCard`.
+/// Returns an `OtherCard` for the request's `link`, and for its secret `card` if that is known.
 [[nodiscard]] Answer read_other_card(const Call& call);
 /// Returns the request's `invitation` as a printed code needs it. It names the `page`, unless
 /// that is on loopback.
@@ -154,6 +156,9 @@ void open_club(const Call& call, ByteView books_file);
 [[nodiscard]] Result<Treasury> named_treasury(const Call& call);
 /// Returns a `DeskStep`. If the request `isAgreed`, it makes the step's payment.
 [[nodiscard]] Answer desk_step(const Call& call);
+/// Encrypts the `text` of an order, which may be a name, so that the browser's history may keep it.
+/// Only this treasurer's seed opens the result, which an order has as its `sealedText`.
+[[nodiscard]] Answer seal_text(const Call& call);
 [[nodiscard]] Answer sign_challenge(const Call& call);
 [[nodiscard]] Answer desk_view(const Call& call);
 [[nodiscard]] Answer cash_out(const Call& call);

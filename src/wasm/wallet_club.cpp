@@ -76,7 +76,9 @@ Answer read_other_card(const Call& call) {
     if (!link) return unexpected{link.error()};
     if (!link->card || !call.club)
         return unexpected{input_error(phrase("this network has no cards"))};
-    const PublicKeyHash card = owner_of(*link->card, call.parameters());
+    const auto secret = fixed_from_hex<keys::CardSecret>(call.text("card"));
+    if (!secret) return json::value{{"kind", "locked"}, {"address", ""}};
+    const PublicKeyHash card = owner_of(*secret, call.parameters());
     const PublicKeyHash& own = call.club->club().own;
     if (const auto read = await_club(call, false);
         card != own && !read && read.error().kind == ErrorKind::interrupted)

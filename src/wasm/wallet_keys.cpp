@@ -13,6 +13,9 @@ namespace {
 /// A browser on a phone may refuse the 256 MiB of seal_cost_default.
 constexpr SealCost phone_seal_cost{3, 65'536};
 
+/// The desk's password guards all the club's money against whoever copies the browser's files.
+constexpr std::ptrdiff_t desk_password_characters_min = 10;
+
 /// Returns bytes that the page has drawn at random.
 template <class Fixed>
 Fixed drawn(const Call& call, std::string_view name) {
@@ -27,11 +30,24 @@ Result<light::Network> network_of(const Call& call) {
     return light::network_in_reply(*link, bytes_in(member_of(call.request, "reply")));
 }
 
+Result<void> check_new_password(const Call& call) {
+    const std::string password = call.text("password");
+    if (password.empty())
+        return unexpected{input_error(phrase("the password is empty"), phrase("choose one"))};
+    const auto begins_character = [](Byte each) { return (each & 0xc0U) != 0x80U; };
+    if (is_true_in(call.request, "isDesk") &&
+        std::ranges::count_if(as_bytes(password), begins_character) <
+            desk_password_characters_min) {
+        return unexpected{input_error(phrase("the desk's password needs at least ten characters"),
+                                      phrase("choose a few words that nobody would guess"))};
+    }
+    return {};
+}
+
 Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
                                      const keys::Keyring& keyring,
                                      const keys::WalletSecret& secret) {
-    if (call.text("password").empty())
-        return unexpected{input_error(phrase("the password is empty"), phrase("choose one"))};
+    if (const auto fit = check_new_password(call); !fit) return unexpected{fit.error()};
     const SealLock lock{.cost = phone_seal_cost,
                         .salt = drawn<SealSalt>(call, "salt"),
                         .nonce = drawn<SealNonce>(call, "nonce")};
@@ -44,7 +60,7 @@ keys::KeyAccount account_on(const Parameters& network) {
     return {.coin_type = keys::coin_type_of(network.address_prefix)};
 }
 
-keys::WalletSecret secret_of(const light::Link::Card& card) {
+keys::WalletSecret secret_of(const keys::CardSecret& card) {
     return {.entropy = secret_copy(card.view()), .passphrase = {}};
 }
 
@@ -101,7 +117,7 @@ Error damaged_record() {
 }
 
 Result<keys::WalletSecret> opened_secret(const Call& call) {
-    if (const auto card = fixed_from_hex<light::Link::Card>(call.text("card")))
+    if (const auto card = fixed_from_hex<keys::CardSecret>(call.text("card")))
         return secret_of(*card);
     if (!call.wallet().file.secret) return unexpected{damaged_record()};
     auto secret = keys::open_secret(call.wallet().file, call.text("password"));
@@ -121,6 +137,8 @@ json::value words_of(const keys::WalletSecret& secret) {
 Answer read_link(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
+    const auto* bare = link->card ? std::get_if<keys::CardSecret>(&*link->card) : nullptr;
+    const auto id_of = [](const auto& card) { return to_hex(keys::card_id(card).view()); };
     return json::value{
         {"server", link->server},
         {"furtherServers", json::array(link->further_servers.begin(), link->further_servers.end())},
@@ -131,9 +149,8 @@ Answer read_link(const Call& call) {
         {"claimedName", link->name},
         {"epoch", link->epoch},
         {"isVoucher", link->voucher.has_value()},
-        {"card", link->card ? to_hex(link->card->view()) : ""},
-        {"cardId",
-         link->card ? to_hex(tagged_hash("bezant/card", link->card->view()).view().first(8)) : ""},
+        {"card", bare != nullptr ? to_hex(bare->view()) : ""},
+        {"cardId", link->card ? std::visit(id_of, *link->card) : ""},
         {"kind", to_text(link->kind)},
         {"url", link->server + std::string{light::request_path}},
         {"body", to_hex(light::network_request(*link))}};
@@ -198,12 +215,19 @@ Answer restore(const Call& call) {
     return call.open ? replace_password(call, secret) : join(call, secret, light::KeyAge::used);
 }
 
-Answer open_card(const Call& call) {
+Answer unlock_card(const Call& call) {
     const auto card = light::link_from_text(call.text("link")).value().card.value();
+    const auto secret = keys::unlock_card(std::get<keys::LockedCard>(card), call.text("pin"));
+    if (!secret) return unexpected{secret.error()};
+    return json::value(to_hex(secret->view()));
+}
+
+Answer open_card(const Call& call) {
+    const auto card = fixed_from_hex<keys::CardSecret>(call.text("card")).value();
     return join(call, secret_of(card), light::KeyAge::used, true);
 }
 
-PublicKeyHash owner_of(const light::Link::Card& card, const Parameters& network) {
+PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) {
     const SecretSeed key = keys::first_key_of(secret_of(card).seed(), account_on(network));
     return public_key_hash(SigningKey::from_seed(key).public_key());
 }
@@ -214,14 +238,19 @@ Answer blank_card(const Call& call) {
     if (!secret) return unexpected{secret.error()};
     if (!network->parameters.currency) return unexpected{lacks_cards()};
     light::Link open = *secret;
-    secret->card = drawn<light::Link::Card>(call, "entropy");
+    const auto card = drawn<keys::CardSecret>(call, "entropy");
+    const auto pin = drawn<keys::CardPin>(call, "pin");
+    const auto locked = keys::lock_card(card, pin);
+    if (!locked) return unexpected{locked.error()};
+    secret->card = *locked;
     open.kind = light::Link::Kind::card;
-    open.address = address_of(owner_of(*secret->card, network->parameters),
-                              network->parameters.address_prefix);
+    open.address =
+        address_of(owner_of(card, network->parameters), network->parameters.address_prefix);
     return json::value{{"secretLink", to_text(*secret)},
+                       {"pin", keys::pin_text(pin)},
                        {"publicLink", to_text(open)},
                        {"address", open.address},
-                       {"words", as_text(mnemonic_phrase(secret_of(*secret->card).entropy))}};
+                       {"words", as_text(mnemonic_phrase(secret_of(card).entropy))}};
 }
 
 Answer load(const Call& call, ByteView parts) {

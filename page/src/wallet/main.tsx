@@ -13,7 +13,7 @@ import { choice, home, replace, restart, screenOf, useScreen, type Screen } from
 import { Alert, errorText, failureText, Page } from "./parts";
 import { isDeskSlot, type Opened, type Standing, type Words } from "./protocol";
 import { renew } from "./renewal";
-import { AnotherCard } from "./screens/card";
+import { AnotherCard, CardPin } from "./screens/card";
 import { PrintCards } from "./screens/print_cards";
 import { consider, consideredLink, Handover } from "./screens/handover";
 import { Home } from "./screens/home";
@@ -114,6 +114,7 @@ function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): R
   if (screen.name === "cards") return <PrintCards club={standing.kind === "open" ? standing.view.name : opened.name} />;
   if (standing.kind === "none") {
     if (screen.name === "create") return <Create made={setNewWords} isDesk={isDeskSlot(opened.slot)} />;
+    if (opened.needsPin) return <CardPin link={link} title={opened.name} />;
     if (opened.cardId) return <AnotherCard link={link} view={null} hasDesk={opened.others.length > 0} />;
     return isDeskSlot(opened.slot) ? <DeskStart opened={opened} isSuccessor={opened.others.some(({ slot }) => isDeskSlot(slot))} /> : <Welcome opened={opened} link={link} />;
   }

@@ -169,14 +169,16 @@ export interface ClubPayee {
 
 export interface BlankCard {
   secretLink: string;
+  /** Without it, the secret link opens nothing. */
+  pin: string;
   publicLink: string;
   address: string;
   words: string;
 }
 
-/** What a card is to the open wallet. A `replacement` is the present wallet of the same member. */
+/** What a card is to the open wallet. A `replacement` is the present wallet of the same member. A `locked` card first needs its PIN. */
 export interface OtherCard {
-  kind: "same" | "bar" | "replacement" | "other";
+  kind: "locked" | "same" | "bar" | "replacement" | "other";
   address: string;
 }
 
@@ -232,6 +234,8 @@ export interface Opened extends Payee {
   isVoucher: boolean;
   /** Names the card whose secret the link has, without revealing that; or empty. */
   cardId: string;
+  /** This page is to open that card, once it has the PIN. */
+  needsPin: boolean;
   /** The wallet of this page, and the browser's others of the network. */
   slot: string;
   others: StoredWallet[];
@@ -252,9 +256,12 @@ type Nothing = Record<string, never>;
 /** What the page may ask its worker: the request and the answer of each. */
 export interface Requests extends DeskRequests {
   open: [{ link: string; choice: Choice | null }, Opened];
-  /** Needs no wallet, and stores nothing. */
+  /** Needs no wallet, and stores nothing. Each card costs a slow hash. */
   blankCards: [{ count: number }, BlankCard[]];
-  cardId: [{ link: string }, string];
+  /** Fails for a wrong PIN. It opens the card if this page `needsPin`; otherwise only the worker's memory keeps its secret. */
+  unlockCard: [{ link: string; pin: string }, null];
+  /** Gives the choice that opens a card in the next page. It stores the wallet of a card that was unlocked here. */
+  chooseCard: [{ link: string; isChosen: boolean }, Choice];
   otherCard: [{ link: string }, OtherCard];
   create: [{ password: string }, Words];
   restore: [{ words: string; passphrase: string; gapLimit: number; password: string }, null];
@@ -328,7 +335,7 @@ export interface Turn {
 /** A link, and the request with which a wallet asks its server for the network. */
 export interface Link extends Payee {
   isVoucher: boolean;
-  /** A card's secret, and its id; or empty. */
+  /** The secret of a card without a PIN, and the id of any card; or empty. */
   card: string;
   cardId: string;
   server: string;
@@ -339,7 +346,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "cardId" | "openDesk" | "lockDesk" | "deskOrder" | "status";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "unlockCard" | "chooseCard" | "openDesk" | "lockDesk" | "deskOrder" | "status";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
@@ -347,6 +354,8 @@ export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> 
   network: Pick<Opened, "network" | "name" | "unit">;
   turn: Turn;
   failed: null;
+  /** The card's secret. */
+  unlockCard: string;
   card: null;
   blankCard: BlankCard;
   challenge: string;

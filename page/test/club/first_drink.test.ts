@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The first drink takes two scans and a tap in both engines, with and without TLS. wallet/cards.test.ts has Chromium without it.
+// The first drink takes two scans, a PIN and a tap in both engines, with and without TLS. wallet/cards.test.ts has Chromium without it.
 import { test } from "node:test";
 import { CardClub, firstDrinks } from "../wallet/card_club";
 import { webKitPhone } from "../wallet/phone";

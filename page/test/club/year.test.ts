@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { buy, CardClub, firstDrinks, type Card } from "../wallet/card_club";
+import { buy, CardClub, firstDrinks, scanNewCard, type Card } from "../wallet/card_club";
 import type { Founder } from "../wallet/founder";
 import { password, type ChromiumPhone } from "../wallet/phone";
 
@@ -71,11 +71,11 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.order([], { Name: "Cy <b>Ørsted" }, /Cy <b>Ørsted becomes a member/);
     await treasurer.order(["Cy", "Top up"], { "Cash that you get": "25" }, /gets 25\.00 Pawn/);
     money.cashBox += 55;
-    await cy.open(cards[3].secretLink);
+    await scanNewCard(cy, cards[3]);
     await cy.seesBalance("25.00");
     await ben.open(beer);
     await ben.sees(/Scan your card/, "welcome");
-    await ben.open(cards[2].secretLink);
+    await scanNewCard(ben, cards[2]);
     await ben.seesBalance("30.00");
     await ben.open(beer);
     for (const more of [2, 3]) await ben.page.getByRole("button", { name: "One more" }).click().then(() => ben.sees(new RegExp(`Pay ${(2.5 * more).toFixed(2)}`)));
@@ -117,11 +117,11 @@ void test("a club lives a year without a terminal", async (context) => {
   await month("a cleared browser, and a second phone of the bar", 45, async () => {
     await mia.open(founder.invitation);
     await mia.clearStorage();
-    await mia.open(cards[0].secretLink);
+    await scanNewCard(mia, cards[0]);
     await mia.sees(/8\.00 Pawn.*The bar: Beer.*Dues, Spring.*The bar: Cola.*Top-up/s, "restored");
     await drink(cy, cola, 1.5);
     const second = await club.phone("second-bar");
-    await Promise.all([second.open(cards[1].secretLink), bar.open(founder.invitation)]);
+    await Promise.all([scanNewCard(second, cards[1]), bar.open(founder.invitation)]);
     for (const till of [bar, second]) await till.sees(/up to date.*Cola\s+✓ 1\.50.*The bar has 23\.50/s);
     assert.equal(await second.text(), await bar.text());
     await second.page.close();
@@ -131,7 +131,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.order(["Mia", "Replace the card"], { "The card's public code": cards[4].code }, /The old card has 8\.00/, "replace");
     await mia.open(founder.invitation);
     await mia.sees(/no longer pays into this wallet/, "replaced");
-    await mia.open(cards[4].secretLink);
+    await scanNewCard(mia, cards[4]);
     await mia.sees(/Your new card/, "new-card");
     await mia.press("Move 8.00 Pawn");
     await mia.sees(/up to date\s+8\.00 Pawn.*Received/s);
@@ -151,7 +151,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.order(["Cy", "Pay an expense"], { Amount: "10", "What for": "Lost card" }, /gets 10\.00 Pawn from the club/, "expense");
     await cy.open(founder.invitation);
     await cy.clearStorage();
-    await cy.open(cards[5].secretLink);
+    await scanNewCard(cy, cards[5]);
     await cy.seesBalance("11.50");
   });
 

@@ -2,7 +2,7 @@
 // A club with cards, as docs/club.md describes it. After the founding, only browsers act.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions } from "playwright-core";
@@ -18,9 +18,17 @@ import { ChromiumPhone, password, phoneSize, type Phone } from "./phone";
 export interface Card {
   publicLink: string;
   secretLink: string;
+  pin: string;
   /** As they are printed. */
   code: string;
   words: string;
+}
+
+/** Gives the entropy of a card's words (BIP 39), in hexadecimal. */
+export function secretOf({ words }: Card): string {
+  const list = readFileSync("../data/bip39_english.txt", "utf8").split("\n");
+  const bits = words.split(" ").reduce((all, word) => (all << 11n) | BigInt(list.indexOf(word)), 0n);
+  return (bits >> 4n).toString(16).padStart(32, "0");
 }
 
 /** The treasurer's browser. */
@@ -54,9 +62,9 @@ export class Treasurer {
     await this.at.inspect("blank");
     await this.at.press("Make the cards");
     const links = await this.readSheet("cards");
-    const [codes, words] = await Promise.all(["code", "ol"].map((part) => this.at.page.locator(`.printed-card ${part}`).allInnerTexts()));
+    const [codes, words, pins] = await Promise.all(["code", "ol", ".pin b"].map((part) => this.at.page.locator(`.printed-card ${part}`).allInnerTexts()));
     await this.at.press("Close");
-    return codes.map((code, index) => ({ code, words: words[index].split(/\s+/).join(" "), publicLink: links[2 * index], secretLink: links[2 * index + 1] }));
+    return codes.map((code, index) => ({ code, pin: pins[index], words: words[index].split(/\s+/).join(" "), publicLink: links[2 * index], secretLink: links[2 * index + 1] }));
   }
 
   /** Taps these buttons, and fills in a form by its labels. A value of null is a choice to tap. */
@@ -219,6 +227,15 @@ export function storedBy({ tab }: Phone): Promise<string> {
   });
 }
 
+/** Scans a card that this phone does not have yet. */
+export async function scanNewCard(phone: Phone, { secretLink, pin }: Card): Promise<void> {
+  await phone.open(secretLink);
+  await phone.type("PIN", pin);
+  await phone.inspect("pin");
+  await phone.press("Open the card");
+  await eventually(async () => assert.doesNotMatch(await phone.text(), /Type the PIN/));
+}
+
 /** Scans a sign, and taps once. Nothing can be typed there, and no address or warning is shown. */
 export async function buy(guest: Phone, sign: string, price: string, screen?: string): Promise<void> {
   await guest.open(sign);
@@ -228,15 +245,15 @@ export async function buy(guest: Phone, sign: string, price: string, screen?: st
   await guest.sees(new RegExp(`✓ ${price}\\s`), screen && `${screen}-paid`);
 }
 
-/** A new club gets a member and a bar. Her first drink takes two scans and a tap, and the next a scan and a tap. */
+/** A new club gets a member and a bar. Her first drink takes two scans, her PIN and a tap, and the next a scan and a tap. */
 export async function firstDrinks({ treasurer }: CardClub, mia: Phone, bar: Phone): Promise<{ cards: Card[]; signs: string[] }> {
   const cards = await treasurer.printCards();
   await treasurer.add("Mia", cards[0], "20");
   await treasurer.openBar(cards[1]);
   const signs = await treasurer.printSigns();
   mia.unit = "Pawn";
-  await bar.open(cards[1].secretLink);
-  await mia.open(cards[0].secretLink);
+  await scanNewCard(bar, cards[1]);
+  await scanNewCard(mia, cards[0]);
   await mia.seesBalance("20.00", "card");
   await buy(mia, signs[0], "2.50", "sign");
   await buy(mia, signs[1], "1.50");

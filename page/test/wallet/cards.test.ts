@@ -4,11 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
 import { otherHost } from "../class/other_host";
-import { buy, CardClub, firstDrinks, storedBy, Treasurer } from "./card_club";
+import { buy, CardClub, firstDrinks, scanNewCard, secretOf, storedBy, Treasurer } from "./card_club";
 import { Founder } from "./founder";
 import { ChromiumPhone, password } from "./phone";
-
-const secretOf = ({ secretLink }: { secretLink: string }): string => /card=(\w+)/.exec(secretLink)?.[1] ?? assert.fail();
 
 void test("a club has cards", async (context) => {
   const club = await CardClub.found(context, "http");
@@ -23,14 +21,15 @@ void test("a club has cards", async (context) => {
     await desk.sees(/secret code, which the desk must not get/);
     await desk.press("Close");
     const stored = await storedBy(desk);
-    assert.deepEqual(cards.map(secretOf).filter((secret) => (stored + sent.join()).includes(secret)), []);
+    const secrets = cards.flatMap((card) => [secretOf(card), card.pin, card.secretLink.replace(/.*card=/, "")]);
+    assert.deepEqual(secrets.filter((secret) => (stored + sent.join()).includes(secret)), []);
     assert.doesNotMatch(stored, /"seed"|Mia/);
     assert.ok((await storedBy(mia)).includes(secretOf(cards[0])));
     await desk.open(founder.desk.replace(/#.*/, cards[2].secretLink.replace(/.*#/, "#")));
     await desk.sees(/The desk needs only its public code/);
     await desk.press("Close");
     await desk.sees(/Password\s+Unlock/);
-    assert.ok(!(await storedBy(desk)).includes(secretOf(cards[2])));
+    assert.ok(!(await storedBy(desk)).includes(cards[2].secretLink.replace(/.*card=/, "")));
   });
 
   await context.test("a sticker cannot raise a sign's price, or pass for the bar", async () => {
@@ -42,7 +41,7 @@ void test("a club has cards", async (context) => {
   });
 
   await context.test("a wallet in use asks before another card, whatever the link says, and is kept", async () => {
-    await mia.open(cards[2].secretLink);
+    await scanNewCard(mia, cards[2]);
     await mia.sees(/Another card.*already has a wallet with 13\.50/s);
     await mia.press("Use this card");
     await mia.seesBalance("0.00");
@@ -57,12 +56,43 @@ void test("a club has cards", async (context) => {
   });
 
   await context.test("a barkeeper opens the till beside her own card", async () => {
-    await mia.open(cards[1].secretLink);
+    await scanNewCard(mia, cards[1]);
     await mia.press("Open the till");
     await mia.sees(/^The bar.*8\.00 Pawn in 4 payments.*Beer/s);
     await buy(mia, signs[1], "1.50");
     await mia.press("Done");
     await mia.seesBalance("10.50");
+  });
+
+  await context.test("a card of 0.4.0 opens without a PIN", async () => {
+    const phone = await club.phone("old-card");
+    await phone.open(cards[0].secretLink.replace(/card=\w+/, `card=${secretOf(cards[0])}`));
+    await phone.seesBalance("10.50");
+    await phone.page.close();
+  });
+
+  await context.test("the words alone restore a card, whose scan then asks for the PIN once", async () => {
+    const phone = await club.phone("words");
+    await phone.open(founder.invitation);
+    await phone.press("Restore from seed phrase");
+    await phone.restore(cards[0].words);
+    await phone.seesBalance("10.50");
+    await scanNewCard(phone, cards[0]);
+    await phone.seesBalance("10.50");
+    await phone.open(cards[0].secretLink);
+    await phone.seesBalance("10.50");
+    await phone.page.close();
+  });
+
+  await context.test("the desk refuses a short password", async () => {
+    const { at } = await club.newDesk("short");
+    await at.open(founder.desk);
+    await at.press("I am to be the new treasurer");
+    await at.choosePassword("Create the wallet", "ä".repeat(9));
+    await at.sees(/needs at least ten characters/, "short-password");
+    await at.choosePassword("Create the wallet", "ä".repeat(10));
+    await at.sees(/on paper/);
+    await at.page.close();
   });
 
   await context.test("only the treasurer gets the node's conditions, and her desk needs TLS or loopback", async () => {

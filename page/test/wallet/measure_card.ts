@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Prints the time from the first scan of a card in a new club until the phone shows its money. The browser has cached nothing.
+// Prints the time from the first scan of a card in a new club until the phone shows its money. The browser has cached nothing, and the PIN is typed at once.
 import { buy, CardClub, firstDrinks } from "./card_club";
 import { slowed } from "./slowing";
 
@@ -16,6 +16,8 @@ try {
     await slowed(club.browser, 4, async () => {
       const began = performance.now();
       await phone.page.goto(cards[0].secretLink, { waitUntil: "commit" });
+      await phone.page.fill("[name=pin]", cards[0].pin);
+      await phone.page.keyboard.press("Enter");
       await phone.page.waitForFunction((balance) => document.body?.textContent.includes(balance), (16 - 1.5 * visit).toFixed(2));
       times.push(Math.round(performance.now() - began));
     });

@@ -2,7 +2,7 @@
 // Makes the pictures of docs/club.md: a card, the desk, and the bar.
 import type { Locator, Page } from "playwright-core";
 import { savePicture } from "../browser/png";
-import { buy, CardClub } from "./card_club";
+import { buy, CardClub, scanNewCard } from "./card_club";
 
 const viewport = { width: 380, height: 680 };
 const ends: (() => unknown)[] = [];
@@ -24,8 +24,8 @@ try {
   await treasurer.order(["Dues", "Charge dues"], { "For which period": "May", "Amount for each member": "5" }, /2 members owe/);
 
   const [mia, bar] = [await club.phone("mia", { viewport }), await club.phone("bar", { viewport })];
-  await bar.open(cards[3].secretLink);
-  await mia.open(cards[0].secretLink);
+  await scanNewCard(bar, cards[3]);
+  await scanNewCard(mia, cards[0]);
   await mia.seesBalance("20.00");
   await buy(mia, signs[1], "1.50");
   await mia.open(signs[0]);

@@ -140,7 +140,7 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
 async function useCards(module: Module, founder: Founder): Promise<void> {
   await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
   const printing = { ...(await joiningBy(module, founder.invitation)), invitation: founder.invitation, page: founder.server, entries: 30 };
-  const [mia, bar] = [0, 1].map(() => module.ask("blankCard", { ...printing, entropy: randomHex(16) }));
+  const [mia, bar] = [0, 1].map(() => module.ask("blankCard", { ...printing, entropy: randomHex(16), pin: randomHex(5) }));
   const settle = (): Promise<void> => syncUntil(module, ({ state, history, club }) => state === "up_to_date" && club?.dues !== null && history.every(({ isFinal }) => isFinal));
   module.load();
   module.ask("restore", { ...printing, words: /^(\w+ ){11}\w+$/m.exec(founder.printed)?.[0], passphrase: "" });
@@ -162,11 +162,12 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   const [links, desk] = [[module.ask("desk", atDesk).signs[0].link, module.ask("cashOut", cashing).link], module.save()];
 
   module.load();
-  module.ask("card", await joiningBy(module, mia.secretLink));
+  const [card, cardOfBar] = [mia, bar].map(({ secretLink, pin }) => module.ask("unlockCard", { link: secretLink, pin }));
+  module.ask("card", { ...(await joiningBy(module, mia.secretLink)), card });
   await settle();
-  assert.equal(module.ask("otherCard", { link: bar.secretLink }).kind, "bar");
+  assert.deepEqual(["", cardOfBar].map((secret) => module.ask("otherCard", { link: bar.secretLink, card: secret }).kind), ["locked", "bar"]);
   for (const text of links) {
-    const bill = { ...module.ask("payee", { text }), key: text, mayRepeat: true, card: module.ask("link", { link: mia.secretLink }).card };
+    const bill = { ...module.ask("payee", { text }), key: text, mayRepeat: true, card };
     assert.ok(module.ask("clubPayee", bill));
     module.ask("pay", { ...bill, ...module.ask("quote", bill) });
     await settle();

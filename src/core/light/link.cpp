@@ -69,6 +69,14 @@ std::optional<Link::Block> block_in(std::string_view text) {
     return checkpoint ? std::optional{Link::Block{height, *checkpoint}} : std::nullopt;
 }
 
+// Both forms share a field, so a page of 0.4.0 refuses a locked card. It would skip another field,
+// and show the phone's old wallet in place of the card's.
+std::optional<Link::Card> card_in(std::string_view text) {
+    if (const auto locked = fixed_from_hex<keys::LockedCard>(text)) return *locked;
+    if (const auto secret = fixed_from_hex<keys::CardSecret>(text)) return *secret;
+    return std::nullopt;
+}
+
 Result<std::string> server_in(std::string_view url) {
     if (url.empty()) return std::string{};
     const std::size_t scheme_end = url.find("://");
@@ -143,7 +151,7 @@ bool read_field(Link& link, std::string_view name, std::string_view text) {
     if (name == "servers") link.further_servers = servers_in(*value);
     if (name == "name") return check_note(link.name = *value).has_value();
     if (name == "voucher") return (link.voucher = voucher_from_text(*value)).has_value();
-    if (name == "card") return (link.card = fixed_from_hex<Link::Card>(*value)).has_value();
+    if (name == "card") return (link.card = card_in(*value)).has_value();
     if (name == "note") return check_note(link.note = *value).has_value();
     return true;
 }
@@ -198,7 +206,7 @@ Link link_to(const RequestReport& report, Link invitation, std::string_view addr
     if (!report.member.empty())
         note = title_of_dues(report) + (report.run.empty() ? "" : ", ") + report.run;
     // A node's owner may have set any label since.
-    if (check_note(report.note)) invitation.note = report.note;
+    if (check_note(note)) invitation.note = std::move(note);
     invitation.kind = report.request.is_standing ? Link::Kind::standing : Link::Kind::once;
     return with_few_servers(std::move(invitation));
 }
@@ -225,7 +233,8 @@ std::string to_text(const Link& link) {
     add("note", percent_encoded(link.note));
     if (!link.voucher) add("name", percent_encoded(link.name));
     if (link.voucher) add("voucher", to_text(*link.voucher));
-    if (link.card) add("card", to_hex(link.card->view()));
+    if (link.card)
+        add("card", std::visit([](const auto& card) { return to_hex(card.view()); }, *link.card));
     return link.server.empty() ? fields : link.server + "/" + fields;
 }
 

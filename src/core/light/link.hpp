@@ -5,9 +5,11 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "core/books/club/voucher.hpp"
+#include "core/keys/card.hpp"
 #include "core/light/messages.hpp"
 #include "core/rules/epochs.hpp"
 
@@ -33,8 +35,8 @@ struct Link {
 
     /// How often a request is to be paid, or that the address is a card's. Old links do not say.
     enum class Kind : std::uint8_t { unknown, once, standing, card };
-    /// The entropy of a card's twelve words.
-    using Card = FixedBytes<struct CardTag, 16>;
+    /// Only a card that 0.4.0 has printed has its bare secret in the link.
+    using Card = std::variant<keys::LockedCard, keys::CardSecret>;
 
     std::string server;     ///< without a slash at its end; empty if only the rest is known
     Fingerprint network{};  ///< empty if the link names none

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// A browser that has a wallet meets another card, and the list of its wallets.
+// A card's PIN; a browser that has a wallet meets another card; and the list of its wallets.
 import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
+import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { home, openLink, orderOf, replace } from "../navigation";
-import { Alert, errorText, Form, Link, Money, Page, Password, type Typed } from "../parts";
+import { Alert, errorText, Field, Form, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
 import { isDeskSlot, type Opened, type OtherCard, type View } from "../protocol";
 import { ask } from "../wallet";
 import { When } from "./entry";
@@ -16,7 +17,18 @@ export const PocketMoney = (): ReactNode => (
 );
 
 async function openCard(link: string, isChosen: boolean): Promise<void> {
-  openLink(link.slice(link.indexOf("#")), { slot: await ask("cardId", { link }), isChosen });
+  openLink(link.slice(link.indexOf("#")), await ask("chooseCard", { link, isChosen }));
+}
+
+export function CardPin({ link, title, corner = <LanguageMenu />, unlocked }: { link: string; title: string; corner?: ReactNode; unlocked?: () => void }): ReactNode {
+  return (
+    <Page title={title} corner={corner}>
+      <Form action={t("Open the card")} submit={(typed) => ask("unlockCard", { link, pin: typed("pin") }).then(unlocked)}>
+        <p>{t("Type the PIN that is printed below the secret code. This phone asks for it only once.")}</p>
+        <Field label={t("PIN")} name="pin" className="pin" lang="en" required {...verbatim} autoCapitalize="characters" />
+      </Form>
+    </Page>
+  );
 }
 
 /** The old wallet stays open until its payment is final, because only it can offer that again. */
@@ -46,12 +58,14 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
   const { unit } = useUnit();
   const [card, setCard] = useState<OtherCard | string | null>(view ? null : { kind: "other", address: "" });
   const hasWallet = view !== null;
+  const isUnknown = card === null;
   useEffect(() => {
-    if (hasWallet) ask("otherCard", { link }).then((found) => (found.kind === "same" ? replace(home) : setCard(found)), (error: unknown) => setCard(errorText(error)));
-  }, [link, hasWallet]);
+    if (hasWallet && isUnknown) ask("otherCard", { link }).then((found) => (found.kind === "same" ? replace(home) : setCard(found)), (error: unknown) => setCard(errorText(error)));
+  }, [link, hasWallet, isUnknown]);
   const stay = <Link press={() => (view ? replace(home) : openLink(hasDesk ? `#${/network=\w+/.exec(link)?.[0]}&wallet=desk` : "#"))}>{t("Close")}</Link>;
   if (card === null || typeof card === "string")
     return <Page title={t("Card")} corner={stay}>{card ? <Alert>{card}</Alert> : <p className="soft">{t("One moment …")}</p>}</Page>;
+  if (card.kind === "locked") return <CardPin link={link} title={t("Card")} corner={stay} unlocked={() => setCard(null)} />;
   if (card.kind === "bar") {
     return (
       <Page title={t("The bar's card")} corner={stay}>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Blank cards to print. Their secrets are only in this component's state.
-import { useEffect, useState, type ReactNode } from "react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
 import { QrCode } from "../../qr_code";
 import { Field, Form, Note, Page } from "../parts";
@@ -13,8 +13,8 @@ const cardsOnPage = 4;
 /** Writes a code in groups of four, for a person to type. */
 export const grouped = (code: string): string => code.replace(/.{4}(?=.)/g, "$& ");
 
-/** The right third folds over the middle one, which hides both secrets. */
-function Card({ card: { publicLink, secretLink, address, words }, club }: { card: BlankCard; club: string }): ReactNode {
+/** The right third folds over the middle one, which hides all secrets. */
+function Card({ card: { publicLink, secretLink, pin, address, words }, club }: { card: BlankCard; club: string }): ReactNode {
   return (
     <section className="printed-card">
       <div>
@@ -36,7 +36,8 @@ function Card({ card: { publicLink, secretLink, address, words }, club }: { card
       <div>
         <strong>{t("Secret code")}</strong>
         <QrCode text={secretLink} name={t("the secret code")} />
-        <p>{t("Scan it with your phone's camera, and again if the wallet is gone. Show it to nobody.")}</p>
+        <p className="pin">{t("PIN")} <b translate="no">{pin}</b></p>
+        <p>{t("Scan it with your phone's camera, and type the PIN. Show both to nobody.")}</p>
         <p><b>{t("Fold this part over the words.")}</b></p>
       </div>
     </section>
@@ -45,17 +46,30 @@ function Card({ card: { publicLink, secretLink, address, words }, club }: { card
 
 export function PrintCards({ club }: { club: string }): ReactNode {
   const [cards, setCards] = useState<BlankCard[]>([]);
+  const [progress, setProgress] = useState("");
   const [hasPrinted, setPrinted] = useState(false);
   // A second print of the same cards would give two members one wallet.
   const printOnce = (): void => (print(), setPrinted(true));
   useEffect(() => setPrinted(false), [cards]);
+  const isShown = useRef(true);
+  useEffect(() => ((isShown.current = true), () => void (isShown.current = false)), []);
+  // A hundred cards can take a phone minutes.
+  const make = async (count: number): Promise<void> => {
+    const made: BlankCard[] = [];
+    while (isShown.current && made.length < count) {
+      setProgress(t("Cards that are ready: {made} of {count}", { made: `${made.length}`, count: `${count}` }));
+      made.push(...(await ask("blankCards", { count: cardsOnPage })));
+    }
+    setCards(made);
+  };
   return (
     <Page title={t("Print blank cards")} hasSheet={cards.length > 0}>
       {cards.length === 0 ? (
-        <Form action={t("Make the cards")} submit={(typed) => ask("blankCards", { count: cardsOnPage * Number(typed("pages")) }).then(setCards)}>
+        <Form action={t("Make the cards")} submit={(typed) => make(cardsOnPage * Number(typed("pages"))).finally(() => setProgress(""))}>
           <p>{t("Each card is a new, empty wallet. This device keeps none of their secrets.")}</p>
           <Field label={t("Pages, with four cards each")} name="pages" type="number" min={1} max={25} defaultValue={1} required />
           <PocketMoney />
+          {progress && <p role="status">{progress}</p>}
         </Form>
       ) : (
         <>

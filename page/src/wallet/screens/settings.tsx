@@ -151,7 +151,7 @@ export function Remove({ why, isCard = false }: { why?: string; isCard?: boolean
           ? t("This deletes the card's secret from this browser. Without the printed card, its money is then lost for ever.")
           : t("This deletes the keys and the notes from this browser. Without your seed phrase, the money is then lost for ever.")}
       </p>
-      {isCard && <p>{t("The browser's history may still have the secret code. On somebody else's phone, clear that too.")}</p>}
+      {isCard && <p>{t("If your card has no PIN, the browser's history may still open it. Then ask the treasurer for a new card.")}</p>}
       <Form action={t("Remove it")} look="danger" submit={() => ask("remove", {}).then(() => (location.hash.includes("wallet=") ? openLink(location.hash.replace(/(&wallet=desk)-.*|&wallet=.*/, "$1")) : replace(home)))}>
         <label className="choice">
           <input type="checkbox" required /> {isCard ? t("I have the printed card, or I give up this money") : t("I have my seed phrase, or I give up this money")}

@@ -20,6 +20,8 @@ export interface WalletRecord extends WalletFiles {
   oneTap?: { limit: string; seed: string };
   /** The secret of a card, in hexadecimal. Its `file` has none. */
   card?: string;
+  /** The id of the card whose words have restored this wallet, once a scan has shown that. */
+  cardId?: string;
   /** When the owner chose it among several wallets; without that, when it was made. */
   chosenAt?: number;
 }

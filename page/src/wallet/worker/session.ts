@@ -3,6 +3,7 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import { isDeskSlot, type AnswerOf, type Link, type ModuleName, type Name, type Opened, type RequestOf, type Standing } from "../protocol";
+import { cardAnswers, keepCard, type CardSession } from "./cards";
 import { deskAnswers, type Inviting } from "./desk";
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
@@ -56,8 +57,9 @@ function invitingOf(page: string, network: string): Inviting {
   };
 }
 
-function answersOf(module: Module, keeper: Keeper, { server: page, network, slot }: Opened, joining: () => Promise<object>, url: string): Answers {
-  const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
+function answersOf(session: CardSession, opened: Opened, url: string): Answers {
+  const [{ module, keeper, joining }, { server: page, network, slot }] = [session, opened];
+  const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24), isDesk: isDeskSlot(slot) });
   const inviting = invitingOf(page, network);
   const desk = deskAnswers(keeper, page, inviting);
   // A new desk is not chosen before it is in office, and is unlocked at once.
@@ -67,10 +69,7 @@ function answersOf(module: Module, keeper: Keeper, { server: page, network, slot
   const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
   return {
     ...desk,
-    async blankCards({ count }) {
-      const request = { ...(await joining()), ...(await inviting(true)) };
-      return Array.from({ length: count }, () => module.ask("blankCard", { ...request, entropy: randomHex(16) }));
-    },
+    ...cardAnswers(session, opened, inviting),
     async create(request) {
       const network = await joining();
       const make = (): AnswerOf<"create"> => {
@@ -117,8 +116,6 @@ function answersOf(module: Module, keeper: Keeper, { server: page, network, slot
       return quote;
     },
     clubPayee: (order) => keeper.askSettled("clubPayee", order),
-    cardId: (request) => keeper.step(() => module.ask("link", request).cardId),
-    otherCard: (request) => keeper.askSettled("otherCard", request),
     checkLink: (request) => keeper.askSettled("checkLink", request),
     payable: () => keeper.askSettled("payable", {}),
     statement: () => keeper.askSettled("statement", {}),
@@ -167,15 +164,13 @@ export async function openSession(module: Module, { link: text, choice }: Reques
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
+  const session = { module, keeper, link: { ...link, text }, choice, joining };
   // A card opens without a question only in a browser that has no wallet of the club or of this page. Otherwise a sticker
   // could hide the owner's wallet behind one of a stranger's network.
-  if (slot === link.cardId && !keeper.record && (choice || (others.length === 0 && records.every(({ page }) => page !== link.server)))) {
-    const request = await joining();
-    const changes = { card: link.card, areWordsWritten: true, ...(choice?.isChosen === false && { chosenAt: 0 }) };
-    await keeper.act(() => keeper.record ?? module.ask("card", request), { changes });
-  }
+  const opensCard = slot === link.cardId && !keeper.record && (choice !== null || (others.length === 0 && records.every(({ page }) => page !== link.server)));
+  if (opensCard && link.card) await keepCard(session, link.card);
   if (choice?.isChosen) await keeper.act(() => keeper.expectWallet(), { changes: { chosenAt: Date.now() } }).catch(() => undefined);
   const isChosen = choice?.isChosen === true || isDeskSlot(slot) || (wallets.find((each) => !isDeskSlot(each.slot))?.slot ?? slot) === slot;
-  const opened = { ...link, ...found, slot, others, isChosen };
-  return { opened, answers: answersOf(module, keeper, opened, joining, answering.url) };
+  const opened = { ...link, ...found, slot, others, isChosen, needsPin: opensCard && !link.card };
+  return { opened, answers: answersOf(session, opened, answering.url) };
 }

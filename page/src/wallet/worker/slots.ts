@@ -32,7 +32,7 @@ export function slotFor(text: string, link: Link, wallets: StoredWallet[]): stri
   const wanted = /[#&]wallet=([\w-]{1,20})(&|$)/.exec(text)?.[1] ?? "";
   const slots = wallets.map(({ slot }) => slot);
   const [desk, chosen] = [slots.find(isDeskSlot), slots.find((slot) => !isDeskSlot(slot))];
-  if (link.card) return chosen ?? link.cardId;
+  if (link.cardId) return chosen ?? link.cardId;
   if (isDeskSlot(wanted)) return wanted;
   if (wanted === "desk") return desk ?? `desk-${randomHex(4)}`;
   if (desk && !wanted && link.kind === "card") return desk;

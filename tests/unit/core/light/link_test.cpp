@@ -19,6 +19,8 @@ TEST(Link, AnyLinkIsReadAsItWasWritten) {
         if (random.chance(1, 2)) link.amount = Amount{1 + random.below(UINT64_MAX >> seed % 64)};
         for (std::uint64_t left = random.below(9); left > 0; --left)
             link.note += random.pick(pieces);
+        if (random.chance(1, 3)) link.card = keys::LockedCard{{7}};
+        if (random.chance(1, 3)) link.card = keys::CardSecret{{7}};
         EXPECT_EQ(link_from_text(" " + to_text(link) + "\n").value(), link) << to_text(link);
     }
 }
@@ -53,6 +55,7 @@ TEST(Link, DamagedOnesAreRefused) {
                                    "ada#amount=1.123456789",
                                    "ada#amount=1&amount=2",
                                    "ada#to=",
+                                   "ada#card=0123",
                                    "ada#to=a%20b",
                                    "ada#note=%4",
                                    "ada#note=%zz",
