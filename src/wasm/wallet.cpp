@@ -148,6 +148,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/statement", statement},
     {"/desk", desk_view},
     {"/deskStep", desk_step},
+    {"/sealText", seal_text},
     {"/cashOut", cash_out},
     {"/report", report},
     {"/challenge", sign_challenge},

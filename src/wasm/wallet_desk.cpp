@@ -5,6 +5,7 @@
 
 #include "core/books/club/desk.hpp"
 #include "core/books/payment_advice.hpp"
+#include "core/crypto/aead.hpp"
 #include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
@@ -30,14 +31,37 @@ Result<PublicKeyHash> typed_card(const Call& call) {
     return address->owner;
 }
 
+Result<SealKey> key_of_texts(const Call& call) {
+    const auto seed = seed_of(call);
+    if (!seed) return unexpected{seed.error()};
+    return SealKey{tagged_hash("bezant/desk-text", seed->view()).bytes};
+}
+
+/// Returns the order's `text`, or else what `seal_text` has made its `sealedText` of.
+Result<std::string> text_of_order(const Call& call) {
+    if (call.text("sealedText").empty()) return call.text("text");
+    const auto key = key_of_texts(call);
+    if (!key) return unexpected{key.error()};
+    const Bytes sealed = bytes_in(member_of(call.request, "sealedText"));
+    Decoder in{sealed};
+    const auto nonce = in.fixed<SealNonce>("nonce");
+    const ByteView box = in.raw(light::note_bytes_max + seal_overhead_bytes, "text");
+    const auto padded =
+        in.failed() ? std::nullopt : xchacha20_poly1305_decrypt(box, *key, nonce, {});
+    if (padded) return std::string{padded->begin(), std::ranges::find(*padded, Byte{0})};
+    return unexpected{input_error(phrase("another treasurer has entered this"))};
+}
+
 Result<DeskOrder> desk_order_of(const Call& call) {
     using enum DeskOrder::Kind;
     const auto index =
         std::ranges::find(desk_order_names, call.text("kind")) - desk_order_names.begin();
     CHECK(index < std::ssize(desk_order_names), "the page gives only known orders");
+    const auto text = text_of_order(call);
+    if (!text) return unexpected{text.error()};
     DeskOrder order{
         .kind = static_cast<DeskOrder::Kind>(index),
-        .text = call.text("text"),
+        .text = *text,
         .sale = {fixed_from_hex_reversed<TransactionId>(call.text("id")).value_or(TransactionId{}),
                  static_cast<std::uint32_t>(
                      number_in(call.request, "output", UINT32_MAX).value_or(0))},
@@ -136,6 +160,18 @@ Answer desk_step(const Call& call) {
         {"address", party.is_zero() ? "" : call.text_of({party})},
         {"head", to_hex(has_entered ? (*paid)->payment.view()
                                     : order->head.value_or(treasury->book().head).view())}};
+}
+
+// The padding hides how long a name is.
+Answer seal_text(const Call& call) {
+    std::string text = call.text("text");
+    if (auto plain = light::check_note(text); !plain) return unexpected{plain.error()};
+    const auto key = key_of_texts(call);
+    if (!key) return unexpected{key.error()};
+    const auto nonce = fixed_from_hex<SealNonce>(call.text("nonce")).value();
+    text.resize(light::note_bytes_max);
+    return json::value(to_hex(nonce.view()) +
+                       to_hex(xchacha20_poly1305_encrypt(as_bytes(text), *key, nonce, {})));
 }
 
 Answer sign_challenge(const Call& call) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Its only secrets
-// are a voucher and a card, until the owner has decided on them.
+// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Browsers write that
+// state to the disk, so it has no name. Its only secrets are a voucher and a card's link, until the owner has decided on them.
 import { useSyncExternalStore } from "react";
 import { recall, remember } from "../storage";
 import type { DeskScreen } from "./desk/screens";
@@ -47,6 +47,8 @@ export function openLink(fragment: string, chosen: Choice | null = null): void {
 }
 
 export const home: Screen = { name: "home" };
+/** The screens that this page has shown, with their names. An entry of the history has its key here as its `visit`. */
+const visits = new Map<string, Screen>();
 const listeners = new Set<() => void>();
 let shown = (history.state as Screen | null) ?? home;
 let shownHash = location.hash;
@@ -56,14 +58,27 @@ function show(screen: Screen): void {
   for (const listener of listeners) listener();
 }
 
+function withoutNames(screen: Screen): Screen {
+  if (screen.name === "order" && screen.done) return { ...screen, done: [] };
+  if (screen.name === "confirm") return { ...screen, order: { ...screen.order, claimedName: "" } };
+  if (screen.name === "pay" && screen.payee) return { ...screen, payee: { ...screen.payee, claimedName: "" } };
+  return screen.name === "voucher" ? { ...screen, link: screen.link.replace(/&name=[^&]*/, "") } : screen;
+}
+
+function stateOf(screen: Screen): Screen & { visit: string } {
+  const visit = newKey();
+  visits.set(visit, screen);
+  return { ...withoutNames(screen), visit };
+}
+
 export function go(screen: Screen): void {
-  history.pushState(screen, "");
+  history.pushState(stateOf(screen), "");
   show(screen);
 }
 
 /** Shows a screen in place of this one, which Back then skips. */
 export function replace(screen: Screen, address?: string): void {
-  history.replaceState(screen, "", address);
+  history.replaceState(stateOf(screen), "", address);
   show(screen);
 }
 
@@ -87,7 +102,11 @@ export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confi
 
 // A link that differs only after the # does not load the page again. Its entry of the history has no state.
 // An entry with another link than the one that is shown may be of another wallet.
-addEventListener("popstate", ({ state }) => (state && location.hash === shownHash ? show(state as Screen) : restart()));
+addEventListener("popstate", (event) => {
+  const state = event.state as (Screen & { visit?: string }) | null;
+  if (state && location.hash === shownHash) show(visits.get(state.visit ?? "") ?? state);
+  else restart();
+});
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);

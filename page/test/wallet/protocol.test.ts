@@ -19,7 +19,7 @@ const answers: Record<ModuleName, unknown[]> = {
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
   refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [],
-  challenge: [],
+  challenge: [], unlockCard: [], sealText: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -151,7 +151,10 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
       assert.equal(module.ask("deskStep", { ...atDesk, ...given, key: given.kind, isAgreed: true }).isDone, isDone);
     }
   };
-  await order({ kind: "add", text: "Mia", code: mia.publicLink });
+  await order({ kind: "add", sealedText: module.ask("sealText", { ...atDesk, text: "Mia", nonce: randomHex(24) }), code: mia.publicLink });
+  const foreign = module.ask("sealText", { seed: randomHex(64), text: "Ben", nonce: randomHex(24) });
+  for (const sealedText of [foreign, foreign.slice(0, 20)]) assert.throws(() => module.ask("deskStep", { ...atDesk, kind: "add", sealedText }), /another treasurer/);
+  assert.deepEqual(module.ask("desk", atDesk).members.map(({ name }) => name), ["Mia"]);
   const members = module.ask("desk", atDesk).members.map(({ id }) => id);
   await order({ kind: "topUp", members, amount: "20" });
   await order({ kind: "charge", members, amount: "5", text: "May" });

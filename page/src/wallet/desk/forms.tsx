@@ -118,7 +118,8 @@ export function DeskForm({ form, desk, opened }: DeskProps & { form: FormScreen;
     const members = kind === "charge" ? desk.members.map(({ id }) => id).filter(typed) : [member].filter(Boolean);
     // A successor's code may come as a link, or within the terminal's command.
     const code = kind === "handOver" ? (/[0-9a-f]{72}$/i.exec(typed("code").replace(/\s/g, ""))?.[0] ?? "?") : publicCode(typed("code"));
-    const order: DeskOrder = { kind, key, members, amount, code, text: typed("text").trim(), isOut: typed("isOut") !== "" };
+    const sealedText = await ask("sealText", { text: typed("text").trim() });
+    const order: DeskOrder = { kind, key, members, amount, code, sealedText, isOut: typed("isOut") !== "" };
     await ask("deskStep", order);
     go({ name: "order", order });
   };

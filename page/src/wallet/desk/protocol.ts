@@ -59,6 +59,8 @@ export interface DeskOrder {
   key: string;
   members?: string[];
   text?: string;
+  /** In place of a `text` that may have a name, because the browser's history keeps the order. */
+  sealedText?: string;
   amount?: string;
   isOut?: boolean;
   code?: string;
@@ -101,6 +103,7 @@ export interface DeskRequests {
   lockDesk: [Record<string, never>, null];
   /** With a `member`, it lists only her payments. The links of signs are right only `forPrint`. */
   desk: [{ entries: number; member: string; forPrint: boolean }, Desk];
+  sealText: [{ text: string }, string];
   /** Says what an order will do, and does nothing. */
   deskStep: [DeskOrder, DeskStep];
   /** Carries an order out, until all of it is final. It refuses if there are now more `warnings` than the treasurer has read. */

@@ -4,7 +4,7 @@ import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Condition, DeskRequests, DeskStep } from "../desk/protocol";
 import type { Keeper } from "./keeper";
-import { toHex } from "./module";
+import { randomHex, toHex } from "./module";
 import { post } from "./post";
 
 type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> };
@@ -45,6 +45,7 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
       if (desk.role === "treasurer" && !isChosen) await keeper.act(() => (keeper.expectWallet(), (isChosen = true)), { changes: { chosenAt: Date.now() } });
       return desk;
     },
+    sealText: (request) => keeper.step(() => keeper.ask("sealText", { ...request, nonce: randomHex(24), ...unlocked(true) })),
     deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(true) }),
     // It signs nothing while the desk is locked, and never repeats a payment that the treasurer has abandoned meanwhile.
     async deskOrder({ warnings, ...order }) {
