@@ -191,7 +191,7 @@ std::string advice_on_stall(StallReason reason, const SignedChain& chain) {
             return advice_on_old_record(
                 chain,
                 "it has signed something that its record lacked: it was restored or moved, or runs "
-                "on two machines");
+                "on two machines, or two machines have one identity.key");
         case StallReason::restored:
             return advice_on_old_record(chain, "its folder was restored or moved");
         case StallReason::split:

@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <charconv>
 #include <sstream>
+#include <utility>
 
 #include "system/files.hpp"
 #include "system/private_file.hpp"
@@ -72,7 +73,8 @@ Result<bool> KeyMark::is_restored(std::optional<std::uint64_t> number, const Unm
     const auto marks = list();
     if (!marks) return unexpected{marks.error()};
     if (marks->empty())
-        return number && (*number >= first_number || is_restored_without_mark(unmarked));
+        return number >= first_number ||
+               ((number || unmarked.is_used) && is_restored_without_mark(unmarked));
     const std::filesystem::path mark = path_with(marks->front());
     if (marks->size() > 1 || marks->front() > number.value_or(0) || !has_stamp_of(mark, mark))
         return true;
@@ -83,8 +85,15 @@ Result<bool> KeyMark::is_restored(std::optional<std::uint64_t> number, const Unm
 // Somebody may have removed the mark while the node runs.
 Result<void> KeyMark::advance(std::uint64_t number) {
     if (number_ == number) return {};
-    if (!number_ ||
-        !system::rename_file(path_with(*number_), path_with(number), system::Existing::replace)) {
+    const auto now = std::chrono::steady_clock::now();
+    const bool has_paused = now - std::exchange(renamed_at_, now) > std::chrono::seconds{1};
+    if (number_ &&
+        system::rename_file(path_with(*number_), path_with(number), system::Existing::replace)) {
+        if (has_paused && !system::sync_folder(key_.parent_path()))
+            return failure_of_mark(key_, {errno, std::generic_category()});
+    } else if (number_ && errno != ENOENT) {
+        return failure_of_mark(key_, {errno, std::generic_category()});
+    } else {
         if (auto removed = remove_all(); !removed) return removed;
         if (auto made = make(number); !made) return made;
     }

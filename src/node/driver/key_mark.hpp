@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
@@ -26,6 +27,7 @@ public:
     struct Unmarked {
         std::filesystem::path record;
         std::filesystem::path folder;  ///< of a node that keeps a copy; otherwise empty
+        bool is_used = false;          ///< a node has run with the key, so a copy is no new key
     };
 
     explicit KeyMark(const std::filesystem::path& key);
@@ -38,7 +40,8 @@ public:
     [[nodiscard]] Result<void> make_first() { return advance(number_.value_or(0)); }
     /// Gives the mark the number of a write that is on the disk. Unless `is_restored` has found a
     /// true mark, it replaces all marks by a new one, so the record must show the restore by then.
-    /// Otherwise it only renames, without a sync, because a mark may be behind its record.
+    /// Otherwise it only renames. It syncs that only after a pause, in which a backup may have
+    /// taken the old name, so a busy chain pays nothing.
     [[nodiscard]] Result<void> advance(std::uint64_t number);
     /// Removes all marks, such as those of a former key with this name.
     [[nodiscard]] Result<void> remove_all() const;
@@ -50,6 +53,7 @@ private:
 
     std::filesystem::path key_;
     std::optional<std::uint64_t> number_;  ///< of the true mark
+    std::chrono::steady_clock::time_point renamed_at_;
 };
 
 /// Returns the file in which release 0.4.0 has noted the birth stamp of `identity.key`, if the node

@@ -60,15 +60,15 @@ std::filesystem::path SigningFiles::path_of(SigningInput::Kind kind) const {
 
 /// Prepares the writes of the record, and returns whether the key's files were restored.
 ///
-/// No crash hides a restore or invents one. A false mark stays until the record has the suspension,
-/// and a key gets its first mark before its record has a number that needs one.
-Result<bool> SigningFiles::open_record() {
+/// No crash at a start hides a restore or invents one. A false mark stays until the record has the
+/// suspension, and a key gets its first mark before its record has a number that needs one.
+Result<bool> SigningFiles::open_record(bool is_used) {
     const std::filesystem::path path = path_of(SigningInput::Kind::record);
     const auto number =
         number_in_vote_file(system::read_file(path, 3 * signing_file_bytes_max).value_or(Bytes{}));
     votes.emplace(path, key, std::max((number.value_or(0) | 1U) + 1, KeyMark::first_number));
     KeyMark& own = mark.emplace(system::resolve_links(key));
-    auto is_restored = own.is_restored(number, {path, keeps_copy ? folder : ""});
+    auto is_restored = own.is_restored(number, {path, keeps_copy ? folder : "", is_used});
     if (!is_restored || *is_restored) return is_restored;
     if (const auto made = own.make_first(); !made) return unexpected{made.error()};
     return false;
@@ -85,7 +85,7 @@ Result<Bytes> SigningFiles::renew_record(const PublicKey& signer, const Bytes& s
                         "put each key beside its own files")};
     if ((stored.empty() || is_in_doubt) && record.suspension == Suspension::none)
         record.suspension = Suspension::no_record;
-    const auto is_restored = open_record();
+    const auto is_restored = open_record(!record.seals.empty());
     if (!is_restored) return unexpected{is_restored.error()};
     if (*is_restored) record.note_restore();
     const SigningInput file{SigningInput::Kind::record, file_with(record)};

@@ -35,7 +35,7 @@ struct SigningFiles {
     [[nodiscard]] Result<void> write(const SigningInput& file);
 
 private:
-    [[nodiscard]] Result<bool> open_record();
+    [[nodiscard]] Result<bool> open_record(bool is_used);
     [[nodiscard]] Result<Bytes> renew_record(const PublicKey& signer, const Bytes& stored,
                                              bool is_in_doubt);
 };

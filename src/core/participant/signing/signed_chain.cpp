@@ -147,8 +147,10 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
                 chain_.load_proof(*std::move(proof));
             break;
         case SigningInput::Kind::consent:
-            if (const auto consent = content_in<Consent>(input.bytes))
+            if (const auto consent = content_in<Consent>(input.bytes)) {
+                recovery_.check_own_handovers(turn, *consent);
                 recovery_.accept(turn, *consent);
+            }
             break;
         case SigningInput::Kind::change:
             if (auto change = content_in<SignerChange>(input.bytes))

@@ -142,6 +142,19 @@ bool Recovery::end_return(Turn& turn) {
     return true;
 }
 
+void Recovery::check_own_handovers(Turn& turn, const Consent& consent) {
+    for (const Certificate& each : consent.handovers) {
+        const Decision& decision = each.decision;
+        const auto is_it = [&](const SignedBlock& own) {
+            return own.certificate.decision == decision;
+        };
+        if (decision.is_forced() && decision.next.front() == voter_.key() &&
+            chain_.epochs().find(epoch_after(decision)) == nullptr &&
+            !voter_.last_seal(epoch_after(decision)) && find_own_block(is_it) == nullptr)
+            voter_.note_other_run(turn);
+    }
+}
+
 void Recovery::accept(Turn& turn, const Consent& consent) {
     auto target = chain_.epochs().replaced_by(consent.handovers);
     if (target && consent.withdrawn) leave(turn, consent);

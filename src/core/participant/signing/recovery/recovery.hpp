@@ -63,6 +63,9 @@ public:
     /// return: what is written before it has no effect, and each start gives it again, and does the
     /// rest. That includes leaving an epoch which the consent has withdrawn.
     void accept(Turn& turn, const Consent& consent);
+    /// Suspends the key if a consent has a handover that it has forced, and that its files lack.
+    /// They are then older than that handover, and the key may have signed blocks after it.
+    void check_own_handovers(Turn& turn, const Consent& consent);
     /// Makes a forced handover on the last final block that the node holds, and accepts it. The new
     /// list has rounds, unless one of its keys may run on an older node. `check_force` must allow
     /// it.
