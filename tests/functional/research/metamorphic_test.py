@@ -32,6 +32,7 @@ FAR_APART = {"whole number": [[2, 6], [10_000, 100_000], [0, 1]], "duration": [[
              "true or false": [[False, True]], "list of shares": [[[0.5, 0.5], [0.1, 0.9]]], "list of participants": [[[1], [2]]],
              "hash rate law": [["equal", "zipf:2"]], "list of deviations": [[[], ["load"]]],
              "text": [["ring", "star"], REGIONS[:2]], "list of strings, or a file": [[list("ABCDEFGH"), list("abcdefgh")]]}
+FAR_APART |= {f"whole number, or {other}": FAR_APART["whole number"] for other in ('"auto"', "a list of participants", "a name")}
 
 
 def drawn_stream(chance, model):
