@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 from support import hosts
+from support.club_folders import FOUNDING, ClubFolderTest
 from support.nodes import Node, wait_until
 from support.program import SOURCE, ProgramTest
 from support.wallet_nodes import rpc_result
@@ -160,6 +161,34 @@ class HostsTest(ProgramTest):
         self.assertTrue(self.tips(SIDES[0]).isdisjoint(self.tips(SIDES[1])), "the two sides have different chains")
         self.tell_links("heal")
         self.mine_and_agree()
+
+
+@unittest.skipUnless(hosts.can_be_made(), "we may not create network namespaces on this machine")
+class PlainHttpTest(ClubFolderTest):
+    def test_a_new_club_serves_only_private_addresses_and_its_subnet_until_its_founder_agrees(self):
+        world = hosts.Hosts(1)
+        self.addCleanup(world.remove)
+        for namespace, *words in ((world.name(0), "addr", "add", "203.0.113.20/24", "dev", "h0"),
+                                  (world.switch, "addr", "add", "203.0.113.1/24", "dev", "s0"),
+                                  (world.switch, "addr", "add", "198.51.100.7/32", "dev", "lo"),
+                                  (world.name(0), "route", "add", "default", "via", "203.0.113.1")):
+            hosts.ip("-n", namespace, *words)
+        asking = ("import http.client, sys; c = http.client.HTTPConnection('203.0.113.20', 7434, source_address=(sys.argv[1], 0));"
+                  "c.request('GET', '/invitation'); print(c.getresponse().status)")
+
+        def status_for(client):
+            words = [*world.inside(world.switch), sys.executable, "-c", asking, client]
+            return subprocess.run(words, capture_output=True, text=True, check=False).stdout.strip()
+
+        for flags, far in ((), "403"), (("--", "--plain-http", "all"), "200"):
+            words = [os.environ["BEZANT"], "club", "chess", *FOUNDING, "--password-file", "password", *flags]
+            with subprocess.Popen([*world.inside(world.name(0)), *words], cwd=self.folder, env=self.place("ada"),
+                                  stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as club:
+                try:
+                    wait_until(lambda: status_for(world.gate(0)) == "200", "a private address is served", poll=0.2)
+                    self.assertEqual([status_for("203.0.113.1"), status_for("198.51.100.7")], ["200", far])
+                finally:
+                    club.terminate()
 
 
 if __name__ == "__main__":

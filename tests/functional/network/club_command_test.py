@@ -11,6 +11,7 @@ import socket
 import sys
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
@@ -117,6 +118,24 @@ class ClubCommand(ClubFolderTest):
         self.settings("--set", "plain-http=")
         self.stop(self.running("ada"))
         self.assertNotIn("plain-http", "".join(self.settings()))
+
+    def test_the_service_kept_the_program_that_had_installed_it(self):
+        self.stop(self.running("ada", *FOUNDING))
+        (self.folder / "bin").mkdir()
+        for tool in "systemctl", "loginctl":
+            (self.folder / "bin" / tool).write_text(f'#!/bin/sh\necho "$@" >> {self.folder}/calls\n')
+            (self.folder / "bin" / tool).chmod(0o755)
+        units = self.folder / "ada/.config/systemd/user"
+        with mock.patch.dict(os.environ, PATH=f"{self.folder}/bin:{os.environ['PATH']}", XDG_CONFIG_HOME=""):
+            self.good("ada", "club", "ada/chess", "--service")
+            (units / "default.target.wants").mkdir()
+            (units / "default.target.wants/bezant-chess.service").touch()
+            unit = (units / "bezant-chess.service").read_text()
+            for stored, verb in (unit, "start"), (unit.replace('ExecStart="', 'ExecStart="/old'), "restart"):
+                (units / "bezant-chess.service").write_text(stored)
+                self.good("ada", "club", "ada/chess")
+                self.assertEqual((units / "bezant-chess.service").read_text(), unit)
+                self.assertEqual((self.folder / "calls").read_text().splitlines()[-1], f"--user {verb} bezant-chess")
 
     def test_callers_that_have_hung_up_held_all_connections(self):
         self.running("ada", *FOUNDING)
