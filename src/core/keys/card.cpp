@@ -69,7 +69,7 @@ CardId card_id(const LockedCard& locked) { return first_of<CardId>(locked.view()
 std::string pin_text(const CardPin& pin) {
     std::string text;
     for (const Byte group : to_five_bit_groups(pin.view())) text += pin_digits.at(group);
-    return text.insert(pin_length / 2, "-");
+    return text.insert(pin_length / 2, 1, '-');
 }
 
 Result<LockedCard> lock_card(const CardSecret& secret, const CardPin& pin) {

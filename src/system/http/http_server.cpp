@@ -245,11 +245,16 @@ private:
     /// Returns false if the answer could not be sent.
     asio::awaitable<bool> answer(const Parser& parser, AnswerForm& form) {
         const RequestHead head = head_of(parser.get(), client_);
-        auto watched = watch_for_hang_up(head, form);
+        auto watch = watch_for_hang_up(head, form);
         HttpResponse response = co_await server_.service->answer(head, parser.get().body());
-        beast::error_code ignored;
-        stream_.socket().cancel(ignored);
-        watched.reset();
+        watch->is_answered = true;
+        if (watch->has_begun) {
+            // The watch may have seen the end of the stream, which no later read would see again.
+            beast::error_code ignored;
+            stream_.socket().cancel(ignored);
+            co_await asio::post(server_.loop, asio::use_awaitable);
+        }
+        watch.reset();
         if (server_.stopped) co_return false;
         hold(parser.get().body().size() + response.body.size());
         const bool sent = co_await send(std::move(response), form);
@@ -257,20 +262,36 @@ private:
         co_return sent;
     }
 
+    struct HangUpWatch {
+        char byte = 0;
+        bool has_begun = false;
+        bool is_answered = false;
+    };
+
     /// Tells the service of a hang-up as long as the result exists. The socket must be cancelled
-    /// before that ends, because it is the buffer.
-    std::shared_ptr<char> watch_for_hang_up(const RequestHead& head, AnswerForm& form) {
-        auto byte = std::make_shared<char>();
-        stream_.socket().async_receive(asio::buffer(byte.get(), 1), Tcp::socket::message_peek,
-                                       [this, &head, &form, watched = std::weak_ptr{byte}](
-                                           const beast::error_code& ended, std::size_t) {
-                                           if (watched.expired() || server_.stopped) return;
-                                           if (!ended && server_.service->allows_pipelining())
-                                               return;
-                                           form.keep_alive = false;
-                                           server_.service->hung_up(head);
-                                       });
-        return byte;
+    /// before that ends, because it is the buffer. An answer that does not wait costs no system
+    /// call.
+    std::shared_ptr<HangUpWatch> watch_for_hang_up(const RequestHead& head, AnswerForm& form) {
+        auto watch = std::make_shared<HangUpWatch>();
+        const auto notice = [this, &head, &form, weak = std::weak_ptr{watch}](
+                                const beast::error_code& ended, std::size_t /*bytes*/) {
+            const auto alive = weak.lock();
+            if (!alive || server_.stopped) return;
+            if (alive->is_answered) {
+                if (ended && ended != asio::error::operation_aborted) form.keep_alive = false;
+            } else if (ended || !server_.service->allows_pipelining()) {
+                form.keep_alive = false;
+                server_.service->hung_up(head);
+            }
+        };
+        asio::post(server_.loop, [this, notice, weak = std::weak_ptr{watch}] {
+            const auto alive = weak.lock();
+            if (!alive || server_.stopped) return;
+            alive->has_begun = true;
+            stream_.socket().async_receive(asio::buffer(&alive->byte, 1), Tcp::socket::message_peek,
+                                           notice);
+        });
+        return watch;
     }
 
     /// Notes the memory of this connection's bodies, and keeps that of all within its limit.

@@ -7,6 +7,7 @@
 
 #include <cerrno>
 #include <cstring>
+#include <utility>
 
 #include "core/base/check.hpp"
 #include "tests/torture/machine/descriptors.hpp"
