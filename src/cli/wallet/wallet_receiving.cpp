@@ -91,6 +91,8 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
         requests.emplace_back(listed_in_json(each));
         if (!link.member.empty() && system::is_terminal(system::standard_output))
             text += link.member + ": ";
+        else if (!link.member.empty() && !flags.location.is_json)
+            say_aside(fmt::format("link {} is for {}\n", links.size() + 1, link.member));
         text += to_text(link) + '\n';
         links.push_back(link);
     }

@@ -189,7 +189,11 @@ void BlockCopy::end_stage() {
 bool BlockCopy::begin_append() {
     const Archive& archive = driver_.archive();
     const LocalChain& own = driver_.participant().chain();
-    if (!own.is_on_best_chain(archive.stored_tip())) return false;
+    // A restore takes the branch that was written last, so a rival must not get onto the copy
+    // before people have chosen between the two.
+    if (!own.is_on_best_chain(archive.stored_tip()) ||
+        chain().certified().mode() == CertifiedChain::Mode::halted)
+        return false;
     const Height top = archive.blocks().height_of(archive.stored_tip());
     std::vector<SignedBlock> blocks;
     Height height = next_;

@@ -72,6 +72,22 @@ class CopyTest(ClubFolderTest):
         self.seen = {name: content for name, content in files.items() if content}
         self.assertEqual({name for name in files if not name.endswith(".blocks")}, {"network.toml"})
 
+    def test_a_stick_that_turned_up_late_got_the_rival_block_and_lost_its_history(self):
+        self.back_up()
+        self.pay(3)
+        true_tip = self.tip()
+        self.stop(self.node)
+        self.stick.rename(self.away)
+        self.lose_disk()
+        wait_until(lambda: "copy" in self.status("ada")[1], "the node misses its stick", poll=0.1)
+        self.resume(*FAILING)
+        self.pay()
+        self.away.rename(self.stick)
+        wait_until(lambda: "two different blocks" in " ".join(self.status("ada")[1].values()), "the conflict", poll=0.1)
+        self.lose_disk()
+        wait_until(lambda: self.tip() == true_tip, "the stick's history", poll=0.1)
+        self.resume()
+
     def fail_stick(self, how):
         if how == "unplugged":
             self.stick.rename(self.away)

@@ -115,7 +115,8 @@ Result<void> resume_signer(const SignersFlags& flags) {
     if (text_in(*info, "way_out") != "resume") print_advice(*info);
     say(fmt::format(
         "This node is at height {}. If its key has signed later blocks, or still runs on another "
-        "machine, it will sign two blocks for one height.\n",
+        "machine, it will sign two blocks for one height. Later payments are then undone, and the "
+        "network stops when a member shows one.\n",
         count_in(*info, "blocks")));
     if (auto agreed = ask_consent(flags, "Sign again?"); !agreed) return agreed;
     if (const auto resumed = ask_node(flags, "resumesigning"); !resumed)

@@ -70,6 +70,7 @@ Result<bool> settle_sum_row(std::vector<TableRow>& rows, const std::string& path
     }
     say_aside(what + ".\n");
     if (confirm("Is that a member? [y/N] ")) return true;
+    say_aside("That row is left out.\n");
     rows.pop_back();
     return false;
 }

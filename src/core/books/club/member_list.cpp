@@ -248,6 +248,9 @@ Result<const KnownMember*> MemberList::known(std::string_view name) const {
         return unexpected{usage_error("this device cannot read the register's names yet",
                                       "run 'bezant wallet members' once with the password")};
     if (!found || *found != nullptr) return found;
+    if (const KnownMember* const other = resembling(name))
+        return unexpected{input_error("this wallet knows no member called " + quoted_name(name),
+                                      fmt::format("did you mean {}?", quoted_name(other->name)))};
     std::vector<std::string> names;
     names.reserve(people_.size());
     for (const KnownMember& person : people_) names.push_back(person.shown());
