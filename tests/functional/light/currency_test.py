@@ -98,7 +98,7 @@ class Currency(OwnMoneyTest):
         self.write("address,amount,note", f"{mia},3,Coaching", f"{mia},3,Coaching")
         self.assertIn("--run", self.wallet(ADA, *TABLE, code=USAGE).stderr)
         for name, run, rows in ((ADA, "May", 2), ("again", "may", 0), ("again", "June", 2), (ADA, "June", 0)):
-            self.assertEqual(self.listed(name, *TABLE, "--run", run)["rows"], rows)
+            self.assertEqual(self.listed(name, *TABLE, "--run", run, *["--despite", "repeat"] * (run == "June"))["rows"], rows)
             self.settle()
         self.write("address,amount", f"{mia},3", f"{mia},3.50")
         self.assertIn("which the table lacks", self.wallet("again", *TABLE, "--run", "May", code=INPUT).stderr)

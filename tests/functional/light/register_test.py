@@ -120,7 +120,7 @@ class Register(MembersTest):
         self.assertIn("no longer has this address", self.ada(*TABLE, "May", code=INPUT).stderr)
         self.ada("name", "Dee", "--left")
         self.ada("name", "Dee Berg", "--was", "Dee")
-        self.assertIn("has left", self.ada("send", "Dee Berg", 1).stderr)
+        self.assertIn("has left", self.ada("send", "Dee Berg", 1, code=USAGE).stderr)
         mia = self.join("mia")
         self.ada("name", "Mia", mia)
         self.join("thief")
@@ -128,7 +128,7 @@ class Register(MembersTest):
         self.ada("name", "Mia", "--lost")
         self.restore("laptop", ADA)
         self.wallet("laptop", "members")
-        self.ada("name", "Mia", mia)
+        self.ada("name", "Mia", mia, "--despite", "lost-wallet")
         self.wallet("laptop", "send", "Mia", 7, code=None)
         self.assertEqual(self.balance("thief"), 20)
 
@@ -137,7 +137,7 @@ class Register(MembersTest):
         for name in "Sean O'Brien", "Mueller":
             self.write("name,amount", f"{name},20")
             self.assertIn("in another spelling", self.ada("vouchers", "t.csv", code=INPUT).stderr)
-        self.ada("top-up", "Müller", 1)
+        self.ada("top-up", "Müller", 1, "--despite", "unconfirmed")
         self.ada("register", "--yes", "--cash", 70)
         wrong = self.listed(ADA, "top-up", "Müller", 100)["txid"]
         self.settle()
@@ -152,7 +152,7 @@ class Register(MembersTest):
         self.ada("name", "Müller", new := self.join("new"))
         self.assertIn(new, self.wallet("bar", "refund", sale).stdout)
         self.assertEqual(self.balance("new"), 2)
-        self.assertIn("was replaced", self.ada("name", "Müller", self.addresses["Müller"]).stderr)
+        self.assertIn("was replaced", self.ada("name", "Müller", self.addresses["Müller"], code=USAGE).stderr)
 
     def test_a_server_that_hides_the_newest_entry_gets_no_replaced_wallet_paid(self):
         self.admit("Mia")
@@ -195,7 +195,7 @@ class Register(MembersTest):
         links = self.script(*DUES, "May").stdout.split()
         self.script("withdraw", links[1])
         self.assertEqual(self.rpc("getblockcount"), height)
-        self.assertIn("not confirmed", self.ada("send", "Mia", 5).stderr)
+        self.assertIn("not confirmed", self.ada("send", "Mia", 5, "--despite", "unconfirmed").stderr)
         self.wallet("new", "send", links[0], 2)
         self.script("name", "Zoe", zoe := self.join("zoe"))
         self.write("name", "Zoe")
@@ -227,7 +227,7 @@ class Register(MembersTest):
             terminal.wait_for("is final|nothing was done")
             terminal.close()
         self.assertEqual(self.balance("Mia"), 27)
-        self.assertIn('the run "May" has paid exactly these rows', self.ada(*TABLE, "June").stderr)
+        self.assertIn('the run "May" has paid these rows', self.ada(*TABLE, "June", "--despite", "repeat").stderr)
         self.assertEqual(self.balance("Mia"), 34)
 
     def test_entries_are_those_of_the_specification_and_show_no_name(self):

@@ -89,7 +89,8 @@ class ByServer(ProgramTest):
     def test_a_new_name_pays_and_asks_all_and_a_repeat_nothing(self):
         self.write("address,amount,note", f"{STRANGER},5,Coaching")
         for run, rows in (("May", 1), ("may", 0), ("June", 1), ("June", 0)):
-            self.assertEqual(json.loads(self.run_good(*SEND, "--run", run, "--json"))["rows"], rows)
+            meant = ["--despite", "repeat"] * (run == "June" and rows)
+            self.assertEqual(json.loads(self.run_good(*SEND, "--run", run, *meant, "--json"))["rows"], rows)
         self.await_block()
         self.assertEqual([row["run"] for row in self.listed("statement") if "run" in row], ["May", "June"])
         self.assert_refused(INPUT, "outside any run", *SEND[:4], "--run", "June", *self.restore(self.node))
@@ -128,8 +129,10 @@ class ByServer(ProgramTest):
         return {each["name"]: each["link"] for each in json.loads(self.run_good("wallet", "vouchers", "t.csv", "--json", *ADA))}
 
     def test_a_name_gets_one_voucher_and_the_words_take_them_back(self):
-        self.assertEqual(self.issue("Mia", "Jörg"), self.issue("Jörg", "Mia"))
-        self.assertIn("\n20.00 BZT came back", self.run_good("wallet", "take-back", "Mia", 1, *ADA))
+        links = self.issue("Mia", "Jörg")
+        self.assertEqual(links, self.issue("Jörg", "Mia"))
+        number = links["Mia"].partition("Voucher%20")[2][0]
+        self.assertIn("\n20.00 BZT came back", self.run_good("wallet", "take-back", "Mia", number, *ADA))
         self.assertEqual(list(self.issue("Cy", "Jörg", "Mia")), ["Cy", "Mia"])
         for row, why in (("jo\u0308rg,20", "another spelling"), ("Cy,21", "has got a voucher of 20"), ("Big,5000", "do not cover")):
             self.write("name,amount", row)

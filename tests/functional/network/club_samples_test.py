@@ -80,7 +80,7 @@ class ClubOf5295e556(SignedClub):
         info, released = self.call("node", "getsigninginfo"), self.answers["rpc --data node getsigninginfo"]
         self.assert_contains(info, {name: released[name] for name in ("epoch_id", "signers", "rounds", "key")}, "signing")
         self.assert_contains(info["changes"], [{name: released["changes"][0][name] for name in ("signers", "awaited")}], "notes")
-        self.pay(f"send Zoë 1 {ADA}")
+        self.pay(f"send Zoë 1 --despite unconfirmed {ADA}")
         self.assertCountEqual(self.block("node", self.height)["signed_by"], [self.keys[name] for name in ("ada", "ben", "cy")])
 
         self.assert_refused(INPUT, "lacks approvals", "signers", "submit", "next.bzh", "--data", "node")

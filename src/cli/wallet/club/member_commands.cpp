@@ -112,7 +112,7 @@ Result<void> settle_similar_name(const MemberName& name, const KnownMember* pers
                          "Is this somebody else?");
 }
 
-Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner,
+Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner, bool is_misused,
                            const Treasury& treasury, const Doubts& doubts) {
     const KnownMember* const holder = treasury.members().at(owner);
     const KnownMember* const named = treasury.members().called(name.text());
@@ -120,7 +120,7 @@ Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner,
     const bool is_lost = treasury.is_treasurer() && member != treasury.book().member_at.end() &&
                          treasury.book().members.at(member->second).address != owner;
     auto meant = settle_similar_name(name, holder, treasury.members(), doubts);
-    if (!meant || !is_lost || (named != nullptr && named != holder)) return meant;
+    if (!meant || !is_lost || is_misused || (named != nullptr && named != holder)) return meant;
     return doubts.settle(Doubt::lost_wallet, "that wallet was reported as lost, or was replaced",
                          "Is it safe again?");
 }
@@ -139,7 +139,8 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
         (holder == nullptr || folded(holder->shown()) != name.key()))
         return unexpected{input_error(
             "this address is not proposed for " + quoted_name(flags.other), "leave --not out")};
-    if (auto meant = settle_naming(name, given->owner, club.treasury(), flags.location.doubts);
+    if (auto meant =
+            settle_naming(name, given->owner, is_misused, club.treasury(), flags.location.doubts);
         !meant)
         return meant;
     bool is_entered = false;
