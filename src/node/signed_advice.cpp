@@ -134,6 +134,17 @@ std::string advice_on_old_record(const SignedChain& chain, std::string_view why)
         why, chain.certified().tip().height.value);
 }
 
+/// `names` are those of the `count` admitted machines.
+std::string advice_on_only_copy(const std::string& names, std::size_t count) {
+    if (count == 0)
+        return "one disk has the only copy of all payments: keep a second copy on a stick with "
+               "'bezant club FOLDER --copy STICK', or admit a second machine";
+    return fmt::format(
+        "one disk has the only copy of new payments, because {} {} off or behind: start and "
+        "connect {}, or this signer will wait after its next start",
+        names, count == 1 ? "is" : "are", count == 1 ? "it" : "one");
+}
+
 std::string advice_on_split(const SignedChain& chain) {
     return fmt::format(
         "{} for one height: start all signers, and follow the advice of each{}",
@@ -307,14 +318,7 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
         case ConditionKind::absent_signers:
             return fmt::format("payments go on without {}: {}", names, way_to_signers(count));
         case ConditionKind::only_copy:
-            return "one disk has the only copy of " +
-                   (count == 0
-                        ? "all payments: keep a second copy on a stick with 'bezant club "
-                          "FOLDER --copy STICK', or admit a second machine"
-                        : fmt::format("new payments, because {} {} off or behind: start and "
-                                      "connect {}, or this signer will wait after its next "
-                                      "start",
-                                      names, count == 1 ? "is" : "are", count == 1 ? "it" : "one"));
+            return advice_on_only_copy(names, count);
         case ConditionKind::lone_signer:
             return fmt::format("the only signer is {}, so payments wait while it is off", names);
         default:

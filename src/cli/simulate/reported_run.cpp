@@ -209,11 +209,12 @@ private:
                 std::cout << fmt::format("  took {:.2f} s\n", seconds);
             }
             if (output_) std::cout << output_->listing(style_, people_ ? "participants.json" : "");
-            if (!options_.save.empty())
+            if (!options_.save.empty()) {
                 std::cout << report::wrapped(
                     style_, "  ",
                     fmt::format("The scenario is saved. Edit {0}, and run: {1} {0}",
                                 shell_word(options_.save), simulate_command()));
+            }
             if (!options_.figures.report.empty())
                 std::cout << fmt::format("  report written to {}\n", options_.figures.report);
         }

@@ -268,12 +268,13 @@ std::string BlockCopy::fault() const {
     if (is_lagging_)
         return fmt::format(
             "the copy {} lacks the newest blocks: if that lasts, use a faster device", name_);
-    if (unread_)
+    if (unread_) {
         return fmt::format(
             "the copy may have blocks that this node lacks, because {}: make that file readable, "
             "or "
             "move it out of the folder",
             unread_->what);
+    }
     if (!chain().voter().is_suspended() || unplaced_ == 0) return {};
     return fmt::format(
         "the copy {} has blocks that do not follow this chain, {} in all. Unless a forced handover "

@@ -67,11 +67,12 @@ Result<void> CopyFolder::check_network() const {
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored)) {
         std::string advice = "plug it in. For a new stick, put the club's network.toml there";
-        if (path.string().starts_with("/media/") || path.string().starts_with("/run/media/"))
+        if (path.string().starts_with("/media/") || path.string().starts_with("/run/media/")) {
             advice +=
                 ". A desktop mounts it only when you log in; the manual's page \"Signers\" says "
                 "how "
                 "to mount it at each boot";
+        }
         return unexpected{
             as_kind(ErrorKind::missing, environment_error(path.string() + " is missing", advice))};
     }

@@ -79,12 +79,13 @@ std::optional<system::HttpResponse> WalletService::refuse(const system::RequestH
         reach_of_url(to_text(NetworkAddress{head.client, 0})) == UrlReach::internet) {
         if (clients_ == PlainClients::with_private_address)
             return system::HttpResponse{.status = 403, .body = "use this club's https address\n"};
-        if (!system::is_in_own_subnet(head.client.bytes))
+        if (!system::is_in_own_subnet(head.client.bytes)) {
             return system::HttpResponse{
                 .status = 403,
                 .body =
                     "this club serves only its own network; its founder can change that with "
                     "--public NAME, or without encryption with --set plain-http=all\n"};
+        }
     }
     if (const std::string_view query = head.target.substr(path.size());
         path == light::request_path && query.starts_with(trial_query_start) &&

@@ -327,6 +327,11 @@ std::vector<KeyEntry> participant_keys() {
         key_entry("participant.feeler_interval", duration(no_time, ten_years),
                   FIELD(participant.feeler_interval),
                   "Mean time between dials that only test an address; 0: none."),
+    };
+}
+
+std::vector<KeyEntry> address_book_keys() {
+    return {
         key_entry("participant.new_buckets", whole_number(1, buckets_max),
                   FIELD(participant.address_book.new_buckets),
                   "Number of buckets in the address book for addresses heard from others."),
@@ -439,9 +444,9 @@ std::vector<KeyEntry> attack_keys() {
 const std::vector<KeyEntry>& key_entries() {
     static const std::vector<KeyEntry> entries = [] {
         std::vector<KeyEntry> all;
-        for (auto* part :
-             {run_keys, network_keys, link_keys, mining_keys, relay_keys, workload_keys,
-              participant_keys, cost_keys, finality_keys, fault_keys, attack_keys}) {
+        for (auto* part : {run_keys, network_keys, link_keys, mining_keys, relay_keys,
+                           workload_keys, participant_keys, address_book_keys, cost_keys,
+                           finality_keys, fault_keys, attack_keys}) {
             for (KeyEntry& key : part()) all.push_back(std::move(key));
         }
         return all;

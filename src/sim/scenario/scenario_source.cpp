@@ -315,6 +315,55 @@ std::vector<std::string_view> inherited_idle_keys(const LoadedScenario& loaded) 
     return keys;
 }
 
+/// Changes a scenario from its file as the command line says.
+Result<void> take_settings(Scenario& scenario, const ScenarioChoice& choice, const Source& source,
+                           const Settings& settings, const ParticipantLookup& lookup) {
+    if (!is_key_set(scenario, "name")) scenario.name = stem_of(source.name);
+    // The user has not chosen this length, so the attack may go beyond it without a warning.
+    if (source.is_built_in) std::erase(scenario.keys_given, "workload.blocks");
+    if (auto done = set_keys(scenario, settings, lookup); !done)
+        return unexpected(as_kind(ErrorKind::usage, done.error()));
+    drop_wrong_description(scenario, choice);
+    replace_other_network(scenario, choice, settings);
+    return {};
+}
+
+/// Suits a scenario to the network that it has got, and names the participants.
+Result<void> fit_network(LoadedScenario& loaded, const ScenarioChoice& choice, const Source& source,
+                         const Settings& settings, const std::vector<std::string>& names) {
+    const auto is_flagged = [&](std::string_view key) { return flag_of(key, settings) != nullptr; };
+    if (source.is_built_in && !loaded.topology.regions.empty() &&
+        (choice.topology || is_flagged("topology.generator") || is_flagged("topology.file")))
+        drop_inherited_links(loaded.scenario, is_flagged);
+    count_participants(loaded, choice, source, settings);
+    if (auto checked = check_network_size(loaded.scenario, loaded.topology); !checked)
+        return checked;
+    loaded.doubts = doubts_about(loaded.scenario, source, settings);
+    doubt_overridden_flags(loaded, choice, settings);
+    if (auto named = name_nodes(loaded.topology, names); !named) return named;
+    doubt_names(loaded, names, choice);
+    return {};
+}
+
+/// Checks a scenario that has all its parts, and derives its warnings and remaining values.
+Result<void> complete(LoadedScenario& loaded, const ScenarioChoice& choice, const Source& source,
+                      const Settings& settings) {
+    Scenario& scenario = loaded.scenario;
+    const auto is_flagged = [&](std::string_view key) { return flag_of(key, settings) != nullptr; };
+    auto done = check_cut_links(scenario, loaded.topology);
+    if (done) done = take_hash_rates(loaded);
+    if (done) done = check_and_lift(scenario, source, is_flagged);
+    if (!done) return done;
+    std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
+    if (source.is_built_in) raise_allocation(scenario, settings);
+    doubt_values(loaded, source.is_built_in && !is_flagged("relay.block_bytes"));
+    loaded.idle = idle_settings(loaded, source, settings, choice.runner);
+    if (choice.topology) note_idle_topology(loaded, *choice.topology);
+    loaded.inherited_idle = inherited_idle_keys(loaded);
+    resolve(loaded);
+    return {};
+}
+
 /// Loads a scenario whose keys may call participants by these names. If they are provisional and a
 /// key needs them, it starts again as soon as the network has given the true ones.
 Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAccess& access,
@@ -329,13 +378,8 @@ Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAcces
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     Scenario& scenario = loaded.scenario;
-    if (!is_key_set(scenario, "name")) scenario.name = stem_of(source->name);
-    // The user has not chosen this length, so the attack may go beyond it without a warning.
-    if (source->is_built_in) std::erase(scenario.keys_given, "workload.blocks");
-    if (auto done = set_keys(scenario, *settings, lookup); !done)
-        return unexpected(as_kind(ErrorKind::usage, done.error()));
-    drop_wrong_description(scenario, choice);
-    replace_other_network(scenario, choice, *settings);
+    if (auto done = take_settings(scenario, choice, *source, *settings, lookup); !done)
+        return unexpected(done.error());
     const auto is_flagged = [&](std::string_view key) {
         return flag_of(key, *settings) != nullptr;
     };
@@ -359,16 +403,8 @@ Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAcces
     if (auto checked = check_topology_settings(scenario); !checked) return wrong(checked.error());
     if (auto taken = take_network(loaded, choice, access, *source, texts); !taken)
         return unexpected(taken.error());
-    if (source->is_built_in && !loaded.topology.regions.empty() &&
-        (choice.topology || is_flagged("topology.generator") || is_flagged("topology.file")))
-        drop_inherited_links(scenario, is_flagged);
-    count_participants(loaded, choice, *source, *settings);
-    if (auto checked = check_network_size(scenario, loaded.topology); !checked)
-        return wrong(checked.error());
-    loaded.doubts = doubts_about(scenario, *source, *settings);
-    doubt_overridden_flags(loaded, choice, *settings);
-    if (auto named = name_nodes(loaded.topology, names); !named) return wrong(named.error());
-    doubt_names(loaded, names, choice);
+    if (auto done = fit_network(loaded, choice, *source, *settings, names); !done)
+        return wrong(done.error());
     const bool has_lists = !scenario.topology.neighbours.empty();
     const bool has_table = !scenario.payments_file.empty();
     if (lookup.is_provisional() && (lookup.was_asked() || has_table || has_lists))
@@ -385,18 +421,7 @@ Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAcces
     }
     if (!scenario.rounds.empty() && !is_chosen("workload.rounds"))
         scenario.workload.rounds = static_cast<std::uint32_t>(scenario.rounds.size());
-    if (auto checked = check_cut_links(scenario, loaded.topology); !checked)
-        return wrong(checked.error());
-    if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
-    if (auto done = check_and_lift(scenario, *source, is_flagged); !done)
-        return wrong(done.error());
-    std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
-    if (source->is_built_in) raise_allocation(scenario, *settings);
-    doubt_values(loaded, source->is_built_in && !is_flagged("relay.block_bytes"));
-    loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
-    if (choice.topology) note_idle_topology(loaded, *choice.topology);
-    loaded.inherited_idle = inherited_idle_keys(loaded);
-    resolve(loaded);
+    if (auto done = complete(loaded, choice, *source, *settings); !done) return wrong(done.error());
     loaded.source = texts.finish();
     return loaded;
 }

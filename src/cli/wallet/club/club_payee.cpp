@@ -44,11 +44,12 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
     const auto charge = treasury.book().charges.find(address->topic);
     if (!is_dues || charge == treasury.book().charges.end()) return {};
-    if (charge->second.withdrawn_at)
+    if (charge->second.withdrawn_at) {
         if (auto agreed = location.doubts.settle(
                 Doubt::withdrawn, "the treasurer has withdrawn these dues", "Pay them anyway?");
             !agreed)
             return agreed;
+    }
     const auto statement = wallet.statement();
     const Cents paid = statement ? treasury.paid_by_others(*address, *statement) : 0;
     if (paid == 0) return {};

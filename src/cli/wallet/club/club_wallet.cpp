@@ -233,11 +233,12 @@ Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> p
     for (const ClubBooks::Funding& each : treasury().books().vouchers) by_voucher.insert(each.user);
     std::set<std::string> proposed;
     for (const KnownMember* each : payees) {
-        if (each->has_left)
+        if (each->has_left) {
             if (auto meant = doubts_.settle(Doubt::left, each->shown() + " has left the club",
                                             "Pay anyway?");
                 !meant)
                 return meant;
+        }
         if (!each->is_confirmed && treasury().is_treasurer() &&
             (treasury().may_enter() || by_voucher.contains(each->address)))
             proposed.insert(each->shown());

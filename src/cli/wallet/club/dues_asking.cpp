@@ -64,12 +64,13 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
     if (!plan) return unexpected{plan.error()};
     say_aside(plan->remarks);
-    if (!is_second_look && !plan->similar_note.empty())
+    if (!is_second_look && !plan->similar_note.empty()) {
         if (auto meant = doubts.settle(Doubt::repeat,
                                        "there are dues with a similar name: " + plan->similar_note,
                                        "Are these other dues?");
             !meant)
             return unexpected{meant.error()};
+    }
     if (!is_second_look && club != nullptr && club->can_enter() &&
         std::ranges::count(plan->kept, std::optional<std::size_t>{}) > 0)
         if (auto agreed = ask_to_go_on("Charge these dues?"); !agreed)

@@ -107,13 +107,14 @@ std::size_t rows_in_next_payment(std::span<const Payout> rest) {
 Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signers,
                            const Doubts& doubts) {
     Result<void> settled;
-    if (!plan.old_time.empty())
+    if (!plan.old_time.empty()) {
         settled = doubts.settle(
             Doubt::old_run,
             fmt::format("rows of this table were paid on {} UTC, and would be skipped; for new "
                         "payments, give their run a new name, such as --run \"June 2027\"",
                         plan.old_time),
             "Is this still that run?");
+    }
     if (settled && plan.twin) {
         const std::string run = plan.twin->run.empty()
                                     ? "another run"

@@ -157,13 +157,14 @@ std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> order
         payouts.push_back({address_of(salt, prefix_), voucher_salt_amount, "salt of vouchers"});
     // The order of outputs is public, and must not follow the list. Only the issuer has the seed.
     std::multimap<Hash256, const VoucherOrder*> shuffled;
-    for (const VoucherOrder& each : orders)
+    for (const VoucherOrder& each : orders) {
         shuffled.emplace(tagged_hasher("bezant/voucher/order")
                              .update(seed_.view())
                              .update(salt.view())
                              .update(as_bytes(each.name))
                              .finish(),
                          &each);
+    }
     std::uint32_t index = 0;
     for (const auto& [rank, order] : shuffled) {
         Amount amount = order->amount;

@@ -166,16 +166,8 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             obey_about_servers(turn, input);
             break;
         case SigningInput::Kind::force:
-            if (const auto signers = whole(input.bytes, decode_signers);
-                signers && recovery_.check_force(*signers)) {
-                recovery_.force(turn, *signers);
-                report_gossip_.forget_twin();
-            }
-            break;
         case SigningInput::Kind::resume:
-            if (!recovery_.check_resume()) break;
-            recovery_.resume(turn);
-            report_gossip_.forget_twin();
+            overrule_stop(turn, input);
             break;
         case SigningInput::Kind::notes:
             if (auto notes = content_in<SignerNotes>(input.bytes)) {
@@ -202,6 +194,18 @@ void SignedChain::obey(Turn& turn, const SigningInput& input) {
             return;
     }
     agenda_.is_review_due = agenda_.is_report_due = true;
+}
+
+void SignedChain::overrule_stop(Turn& turn, const SigningInput& input) {
+    if (input.kind == SigningInput::Kind::resume) {
+        if (!recovery_.check_resume()) return;
+        recovery_.resume(turn);
+    } else {
+        const auto signers = whole(input.bytes, decode_signers);
+        if (!signers || !recovery_.check_force(*signers)) return;
+        recovery_.force(turn, *signers);
+    }
+    report_gossip_.forget_twin();
 }
 
 void SignedChain::obey_about_machine(Turn& turn, const SigningInput& input) {

@@ -83,6 +83,7 @@ private:
     void obey(Turn& turn, const SigningInput& input);
     void advance(Turn& turn);
     void begin_height();
+    void overrule_stop(Turn& turn, const SigningInput& input);
     void obey_about_machine(Turn& turn, const SigningInput& input);
     void obey_about_servers(const Turn& turn, const SigningInput& input);
     void obey_about_copy(Turn& turn, const SigningInput& input);

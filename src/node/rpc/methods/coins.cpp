@@ -78,12 +78,13 @@ Answer get_tx_out_set_info(const Call& call) {
     const Amount reserve = held[book.treasurer()];
     object["in_reserve"] = in_json(reserve);
     // Below that, the larger entries of the register cannot be paid.
-    if (reserve < bezants(1))
+    if (reserve < bezants(1)) {
         object["warning"] = fmt::format(
             "the treasurer's wallet has only {}, so she can neither top up nor change the "
             "register: "
             "let the bar or a member pay her, for example by 'bezant wallet cash-out'",
             money_text(reserve, rules.currency));
+    }
     for (const Register::Term& term : book.terms)
         sum.value -= std::exchange(held[term.treasurer], {}).value;
     object["in_circulation"] = in_json(sum);

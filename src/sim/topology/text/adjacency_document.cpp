@@ -86,12 +86,13 @@ bool has_link_values(const json::key_value_pair& row) {
 }
 
 /// Returns the object inside {"neighbours": {"0": [1]}}, and any other object as it is.
-const json::object& without_outer_key(const json::object& object) {
-    const json::object* inner = object.size() == 1 ? object.begin()->value().if_object() : nullptr;
+const json::object* without_outer_key(const json::object* object) {
+    const json::object* inner =
+        object->size() == 1 ? object->begin()->value().if_object() : nullptr;
     const bool has_rows = inner != nullptr && std::ranges::any_of(*inner, [](const auto& row) {
                               return array_in(row.value()) != nullptr;
                           });
-    return has_rows ? *inner : object;
+    return has_rows ? inner : object;
 }
 
 Result<std::vector<AdjacencyRow>, TopologyError> rows_in_json(const json::object& object) {
@@ -137,7 +138,7 @@ Result<Topology, TopologyError> topology_from_adjacency_document(std::string_vie
     if (!object) return topology_from_toml(text, options);
     const auto value = json_from_text(json_from_python_dict(*object));
     if (!value) return refuse_syntax(value.error());
-    return topology_from_json(without_outer_key(value->get_object()), options);
+    return topology_from_json(*without_outer_key(&value->get_object()), options);
 }
 
 }  // namespace bezant::sim
