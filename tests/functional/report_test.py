@@ -82,7 +82,7 @@ class ReportTest(ProgramTest):
         page = self.page("simulate", "--seed", 7, "--rounds", 2, "--set", 'workload.amount_min="0.2"')
         digest = self.digest("simulate", "--seed", 7, "--rounds", 2, "--set", 'workload.amount_min="0.2"')
         self.assertIn(digest, page.source)
-        command, scenario = page.texts["pre"]
+        _chain, command, scenario = page.texts["pre"]
         self.assertEqual(self.digest(*shlex.split(command)[1:]), digest)
         (self.folder / "scenario.toml").write_text(scenario)
         self.assertEqual(self.digest("simulate", "scenario.toml"), digest)

@@ -79,7 +79,7 @@ class SimulateViewTest(ProgramTest):
         without_file = answers()
         private.write_text(SECRET + "\n")
         self.assertEqual(answers(), without_file)
-        self.assertEqual(without_file.count(f"the page may not read the file '{private}'"), 7)
+        self.assertEqual(without_file.count(f"the page may not read the file '{private}'"), 8)
         self.assertIn("may not read", self.refusal("names=/dev/stdin"))
 
     def test_the_files_of_the_command_line_and_its_scenario_work(self):

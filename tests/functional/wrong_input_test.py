@@ -55,7 +55,7 @@ FLAGS = [
     (["--seed", "99999999999999999999999"], "write a whole number from 0 to"),
     (["--participants", "0"], "--participants 0: "),
     (["--participants", "999999999"], "write a whole number from 2 to 100000"),
-    (["--rounds", "0"], "--rounds 0: "),
+    (["--rounds", "-1"], "--rounds -1: "),
     (["--topology", ""], "topology: no network is given"),
     (["--topology", "regular:x"], "'x' is not a whole number"),
     (["--topology", "regular"], "write 'regular:8'"),

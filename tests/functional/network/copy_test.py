@@ -192,7 +192,8 @@ class CopyTest(ClubFolderTest):
     def test_only_a_copy_that_is_written_on_another_device_counts(self):
         self.wait_for_status("ada", *WELL, saying="is on this disk")
         self.stop(self.node)
-        other = Path(self.enterContext(tempfile.TemporaryDirectory(dir="/dev/shm")))
+        place = next(each for each in ("/dev/shm", "/var/tmp") if os.stat(each).st_dev != self.folder.stat().st_dev)
+        other = Path(self.enterContext(tempfile.TemporaryDirectory(dir=place)))
         self.node = self.running("ada", "--copy", other / "stick")
         self.wait_for_status("ada", GOOD, "lone_signer")
         self.pay()
