@@ -22,7 +22,8 @@ PRINTED = {
     "CODE": r"^(?:bezant wallet hand-over )?([0-9a-f]{72})$",
     "PAYMENT": r"^ *payment ([0-9a-f]{64})$",
 }
-ANSWERS = {"assword: $": "correct horse", r"\[y/N\] $": "y", "an invitation: $": "Chess Club", "Pawn: $": "Pawn", " down: $": ""}
+ANSWERS = {"assword: $": "correct horse", r"\[y/N\] $": "y", "an invitation: $": "Chess Club", "Pawn: $": "Pawn", " down: $": "",
+           "Enter for none: $": ""}
 
 PASSWORD = "--password-file password"
 CLUB = f"""bezant club chess --name 'Chess Club' --unit Pawn {PASSWORD} \\
