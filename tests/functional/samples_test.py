@@ -407,12 +407,12 @@ class WalletsOf50e74a1(SignedClub):
         paid, = (row["txid"] for row in self.answers[f"wallet statement --json {wallet}"] if row["note"] == note)
         again = self.json_of(f"wallet send {STRANGER} {amount} --idempotency-key {key} --json {wallet}", *PASSWORD)
         self.assertEqual(again["txid"], paid)
-        # After twenty days, the command cannot tell a repeat from a new month, and stops.
+        # After a day the command doubts that this is a repeat, and after twenty days it refuses.
         repeat = bezant(*f"wallet send --table {table} --json {wallet}".split(), *PASSWORD, folder=self.folder)
         if repeat.returncode == 0:
             self.assertEqual(json.loads(repeat.stdout)["txids"], [])
         else:
-            self.assertRegex(repeat.stderr, rf"{table}:2: this row was paid on .*\n.*--run")
+            self.assertRegex(repeat.stderr, rf"{table}:2: this row was paid on .*\n.*--run|--despite old-run")
 
     def test_wallets_keep_their_records_and_pay_only_what_is_open(self):
         ada, mia, requests = "--data node", "--wallet mia.bzw", self.links["requests"]
