@@ -249,7 +249,6 @@ private:
         HttpResponse response = co_await server_.service->answer(head, parser.get().body());
         watch->is_answered = true;
         if (watch->has_begun) {
-            // The watch may have seen the end of the stream, which no later read would see again.
             beast::error_code ignored;
             stream_.socket().cancel(ignored);
             co_await asio::post(server_.loop, asio::use_awaitable);
@@ -267,17 +266,15 @@ private:
         bool has_begun = false;
         bool is_answered = false;
     };
-
-    /// Tells the service of a hang-up as long as the result exists. The socket must be cancelled
-    /// before that ends, because it is the buffer. An answer that does not wait costs no system
-    /// call.
+    /// Tells the service of a hang-up while the result exists. That is the buffer, so the socket
+    /// must be cancelled first. An answer that does not wait costs no system call.
     std::shared_ptr<HangUpWatch> watch_for_hang_up(const RequestHead& head, AnswerForm& form) {
         auto watch = std::make_shared<HangUpWatch>();
         const auto notice = [this, &head, &form, weak = std::weak_ptr{watch}](
                                 const beast::error_code& ended, std::size_t /*bytes*/) {
             const auto alive = weak.lock();
             if (!alive || server_.stopped) return;
-            if (alive->is_answered) {
+            if (alive->is_answered) {  // no later read would see this end of the stream again
                 if (ended && ended != asio::error::operation_aborted) form.keep_alive = false;
             } else if (ended || !server_.service->allows_pipelining()) {
                 form.keep_alive = false;
@@ -288,8 +285,8 @@ private:
             const auto alive = weak.lock();
             if (!alive || server_.stopped) return;
             alive->has_begun = true;
-            stream_.socket().async_receive(asio::buffer(&alive->byte, 1), Tcp::socket::message_peek,
-                                           notice);
+            const auto buffer = asio::buffer(&alive->byte, 1);
+            stream_.socket().async_receive(buffer, Tcp::socket::message_peek, notice);
         });
         return watch;
     }
