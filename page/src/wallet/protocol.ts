@@ -260,6 +260,8 @@ export interface Requests extends DeskRequests {
   blankCards: [{ count: number }, BlankCard[]];
   /** Fails for a wrong PIN. It opens the card if this page `needsPin`; otherwise only the worker's memory keeps its secret. */
   unlockCard: [{ link: string; pin: string }, null];
+  /** Forgets the secrets that only the worker's memory has. */
+  lockCards: [Nothing, null];
   /** Gives the choice that opens a card in the next page. It stores the wallet of a card that was unlocked here. */
   chooseCard: [{ link: string; isChosen: boolean }, Choice];
   otherCard: [{ link: string }, OtherCard];
@@ -346,7 +348,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "unlockCard" | "chooseCard" | "openDesk" | "lockDesk" | "deskOrder" | "status";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "unlockCard" | "lockCards" | "chooseCard" | "openDesk" | "lockDesk" | "deskOrder" | "status";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {

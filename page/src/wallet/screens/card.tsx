@@ -62,6 +62,7 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
   useEffect(() => {
     if (hasWallet && isUnknown) ask("otherCard", { link }).then((found) => (found.kind === "same" ? replace(home) : setCard(found)), (error: unknown) => setCard(errorText(error)));
   }, [link, hasWallet, isUnknown]);
+  useEffect(() => () => void ask("lockCards", {}), []);
   const stay = <Link press={() => (view ? replace(home) : openLink(hasDesk ? `#${/network=\w+/.exec(link)?.[0]}&wallet=desk` : "#"))}>{t("Close")}</Link>;
   if (card === null || typeof card === "string")
     return <Page title={t("Card")} corner={stay}>{card ? <Alert>{card}</Alert> : <p className="soft">{t("One moment …")}</p>}</Page>;

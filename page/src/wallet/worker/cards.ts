@@ -7,7 +7,7 @@ import { randomHex, type Module } from "./module";
 import { allRecords } from "./records";
 import { keyOf } from "./slots";
 
-type CardAnswers = { [Each in "blankCards" | "unlockCard" | "otherCard" | "chooseCard"]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
+type CardAnswers = { [Each in "blankCards" | "unlockCard" | "lockCards" | "otherCard" | "chooseCard"]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
 
 /** What the requests about cards need of the page's session. */
 export interface CardSession {
@@ -27,10 +27,14 @@ export async function keepCard({ module, keeper, choice, joining }: CardSession,
   await keeper.act(() => keeper.record ?? module.ask("card", request), { changes });
 }
 
+/** Tells the other tabs that a wallet was removed. One of them may still ask whether to use that card, and must then forget its secret. */
+export const removals = new BroadcastChannel("bezant-wallet-removals");
+
 export function cardAnswers(session: CardSession, { network, slot, needsPin }: Opened, inviting: Inviting): CardAnswers {
   const { module, keeper, joining } = session;
   /** The secrets that a PIN has unlocked in this page, by their cards' ids. */
   const unlocked = new Map<string, string>();
+  removals.onmessage = () => unlocked.clear();
   const read = (link: string): Promise<Link> => keeper.step(() => module.ask("link", { link }));
   const stored = async (cardId: string): Promise<string | undefined> => (await allRecords()).find((record) => record.network === keyOf(network, cardId))?.card;
   return {
@@ -44,6 +48,7 @@ export function cardAnswers(session: CardSession, { network, slot, needsPin }: O
       else unlocked.set(cardId, card);
       return null;
     },
+    lockCards: () => Promise.resolve((unlocked.clear(), null)),
     async otherCard({ link }) {
       const { card: bare, cardId } = await read(link);
       const card = bare || (unlocked.get(cardId) ?? (await stored(cardId)));

@@ -3,7 +3,7 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import { isDeskSlot, type AnswerOf, type Link, type ModuleName, type Name, type Opened, type RequestOf, type Standing } from "../protocol";
-import { cardAnswers, keepCard, type CardSession } from "./cards";
+import { cardAnswers, keepCard, removals, type CardSession } from "./cards";
 import { deskAnswers, type Inviting } from "./desk";
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
@@ -122,7 +122,7 @@ function answersOf(session: CardSession, opened: Opened, url: string): Answers {
     amount: reading("amount"),
     picture: reading("picture"),
     confirmWords: () => keeper.act(() => (keeper.expectWallet(), null), { changes: { areWordsWritten: true } }),
-    remove: () => keeper.act(() => null, { changes: null }).then(() => desk.lockDesk({})),
+    remove: () => keeper.act(() => null, { changes: null }).then(() => (removals.postMessage(null), desk.lockDesk({}))),
     showEntries: ({ entries }) => keeper.step(() => ((keeper.entries = entries), null)),
     wake: ({ isVisible }) => keeper.step(() => keeper.wake(isVisible).then(() => null)),
     words: (request) => reading("words")({ ...request, card: keeper.record?.card }),
