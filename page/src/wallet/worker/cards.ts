@@ -18,6 +18,8 @@ export interface CardSession {
   choice: Choice | null;
   /** Gives what the module needs to join the page's network. */
   joining: () => Promise<object>;
+  /** The same for a card's link, whose further servers stand in while the page's server is off. */
+  joiningBy: (card: string) => Promise<object>;
 }
 
 /** Makes the wallet of a card's secret in the keeper's slot, unless another tab has done so. */
@@ -63,7 +65,7 @@ export function cardAnswers(session: CardSession, { network, slot, needsPin }: O
       if (!card) return choice;
       const second = await module.another();
       const unseen = new Keeper(second, keyOf(network, choice.slot), session.link, () => undefined);
-      await keepCard({ ...session, choice, module: second, keeper: unseen }, card);
+      await keepCard({ ...session, choice, module: second, keeper: unseen, joining: () => session.joiningBy(link) }, card);
       return choice;
     },
   };

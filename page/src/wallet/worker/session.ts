@@ -159,12 +159,16 @@ export async function openSession(module: Module, { link: text, choice }: Reques
   const keeper = new Keeper(module, keyOf(network, slot), { ...link, text }, tell);
   await keeper.step(() => keeper.followRecord());
   const answering = standIn ? module.ask("link", { link: moved(text, standIn) }) : link;
-  const joining = async (): Promise<object> => {
-    const asked = await askForNetwork(text, answering);
+  const joiningAt = async (invitation: string, standIn: string): Promise<object> => {
+    const asked = await askForNetwork(invitation, module.ask("link", { link: standIn ? moved(invitation, standIn) : invitation }));
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  const session = { module, keeper, link: { ...link, text }, choice, joining };
+  const joiningBy = async (card: string): Promise<object> => {
+    const here = moved(card, link.server);
+    return joiningAt(here, (await findNetwork(module, here, module.ask("link", { link: here }))).standIn);
+  };
+  const session = { module, keeper, link: { ...link, text }, choice, joining: () => joiningAt(text, standIn), joiningBy };
   // A card opens without a question only in a browser that has no wallet of the club or of this page. Otherwise a sticker
   // could hide the owner's wallet behind one of a stranger's network.
   const opensCard = slot === link.cardId && !keeper.record && (choice !== null || (others.length === 0 && records.every(({ page }) => page !== link.server)));
