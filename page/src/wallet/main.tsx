@@ -115,7 +115,8 @@ function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): R
   if (standing.kind === "none") {
     if (screen.name === "create") return <Create made={setNewWords} isDesk={isDeskSlot(opened.slot)} />;
     if (opened.needsPin) return <CardPin link={link} title={opened.name} />;
-    if (opened.cardId) return <AnotherCard link={link} view={null} hasDesk={opened.others.length > 0} />;
+    // A link that has left the address was used, so another tab has removed its wallet.
+    if (opened.cardId && location.hash.includes("card=")) return <AnotherCard link={link} view={null} hasDesk={opened.others.length > 0} />;
     return isDeskSlot(opened.slot) ? <DeskStart opened={opened} isSuccessor={opened.others.some(({ slot }) => isDeskSlot(slot))} /> : <Welcome opened={opened} link={link} />;
   }
   if (screen.name === "remove") return <Remove isCard={standing.isCard} />;
