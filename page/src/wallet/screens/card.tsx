@@ -20,13 +20,14 @@ async function openCard(link: string, isChosen: boolean): Promise<void> {
   openLink(link.slice(link.indexOf("#")), await ask("chooseCard", { link, isChosen }));
 }
 
-export function CardPin({ link, title, corner = <LanguageMenu />, unlocked }: { link: string; title: string; corner?: ReactNode; unlocked?: () => void }): ReactNode {
+export function CardPin({ link, title, corner, unlocked }: { link: string; title: string; corner?: ReactNode; unlocked?: () => void }): ReactNode {
   return (
-    <Page title={title} corner={corner}>
+    <Page title={title} corner={corner ?? <LanguageMenu />}>
       <Form action={t("Open the card")} submit={(typed) => ask("unlockCard", { link, pin: typed("pin") }).then(unlocked)}>
         <p>{t("Type the PIN that is printed below the secret code. This phone asks for it only once.")}</p>
         <Field label={t("PIN")} name="pin" className="pin" lang="en" required {...verbatim} autoCapitalize="characters" />
       </Form>
+      {!corner && <Link press={() => openLink(link.slice(link.indexOf("#")).replace(/&card=\w+/, ""))}>{t("Close")}</Link>}
     </Page>
   );
 }
