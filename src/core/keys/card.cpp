@@ -30,6 +30,7 @@ Fixed first_of(ByteView bytes) {
 char as_printed(char typed) {
     const char upper = typed >= 'a' && typed <= 'z' ? static_cast<char>(typed - 'a' + 'A') : typed;
     if (upper == 'O') return '0';
+    if (upper == 'U') return 'V';
     return upper == 'I' || upper == 'L' ? '1' : upper;
 }
 

@@ -26,7 +26,8 @@ TEST(Card, APinMayBeTypedAsItLooks) {
 
 TEST(Card, AWrongPinOpensNoOtherWallet) {
     EXPECT_EQ(unlock_card(printed_card, "0111-Z99Y").error().what, "the PIN is wrong");
-    for (const char* typed : {"", "0111-Z99", "0111-Z99Z0", "0111-Z99U", "0111-Z99ä"})
+    EXPECT_EQ(unlock_card(printed_card, "0111-Z99U").error().what, "the PIN is wrong");
+    for (const char* typed : {"", "0111-Z99", "0111-Z99Z0", "0111-Z99!", "0111-Z99ä"})
         EXPECT_EQ(unlock_card(printed_card, typed).error().what,
                   "a PIN has eight letters and digits");
 }
