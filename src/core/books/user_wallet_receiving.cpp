@@ -75,6 +75,12 @@ Decided<RequestReport> in_force(RequestReport report) {
     return {std::move(report), std::move(changes)};
 }
 
+void label_request(WalletRecords& records, const PublicKeyHash& key, const RequestTerms& terms) {
+    if (!terms.note.empty()) records.labels[{LabelKind::address, key.bytes}] = terms.note;
+    if (!terms.run.empty()) records.labels[subject_of(key, RequestFact::run)] = terms.run;
+    if (!terms.member.empty()) records.labels[subject_of(key, RequestFact::member)] = terms.member;
+}
+
 }  // namespace
 
 std::string_view to_text(RequestState state) {
@@ -164,11 +170,12 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
         .owner = address_at(path->index),
         .request = {terms.amount, terms.is_standing,
                     static_cast<std::uint32_t>(unix_seconds(source_.now)), books_.next_height()},
-        .note = terms.note};
+        .note = terms.note,
+        .run = terms.run,
+        .member = terms.member};
     ChangeSet changes{.issued = *path};
     changes.records.requests[made.owner] = made.request;
-    if (!terms.note.empty())
-        changes.records.labels[{LabelKind::address, made.owner.bytes}] = terms.note;
+    label_request(changes.records, made.owner, terms);
     return Decided<RequestReport>{made, std::move(changes)};
 }
 
@@ -191,10 +198,7 @@ Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& 
     if (const auto incomes = books_.incomes_of(address); !incomes.empty())
         time = std::min(time, books_.on_chain(incomes.front().payment)->time);
     changes.records.requests[key] = {terms.amount, terms.is_standing, time, Height{0}};
-    if (!terms.note.empty()) changes.records.labels[{LabelKind::address, key.bytes}] = terms.note;
-    if (!terms.run.empty()) changes.records.labels[subject_of(key, RequestFact::run)] = terms.run;
-    if (!terms.member.empty())
-        changes.records.labels[subject_of(key, RequestFact::member)] = terms.member;
+    label_request(changes.records, key, terms);
     const UserWallet afterwards{books_, keyring_, changes.records, source_};
     return Decided<RequestReport>{afterwards.reports_on({&key, 1}).front(), changes};
 }

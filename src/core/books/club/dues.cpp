@@ -56,11 +56,11 @@ RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& r
                       bool has_currency) {
     RequestTerms terms{due.amount, fmt::format("{}{}{}: {}", note, run.name.empty() ? "" : ", ",
                                                run.name, due.member)};
+    terms.run = run.name;
+    terms.member = due.member;
     if (!has_currency) return terms;
     terms.key =
         fmt::format("dues\n{}\n{}\n{}", likeness_of(note), likeness_of(run.name), due.member);
-    terms.run = run.name;
-    terms.member = due.member;
     return terms;
 }
 

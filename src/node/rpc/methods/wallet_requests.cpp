@@ -28,11 +28,9 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
                              .key = call.arguments.text(4),
                              .run = call.arguments.text(5),
                              .member = call.arguments.text(6)};
-    if (!(terms.key + terms.run + terms.member).empty() &&
-        !call.node.archive().parameters().currency)
-        co_return fail(
-            ErrorCode::invalid_parameter,
-            "parameters 'key', 'run' and 'member' need a network with a unit of its own");
+    if (!terms.key.empty() && !call.node.archive().parameters().currency)
+        co_return fail(ErrorCode::invalid_parameter,
+                       "parameter 'key' needs a network with a unit of its own");
     if (const auto plain = light::check_note(terms.note); !plain)
         co_return fail(ErrorCode::invalid_parameter, "parameter 'note': " + to_text(plain.error()));
     if (!light::check_note(terms.run) || !light::check_note(terms.member))
@@ -92,7 +90,7 @@ std::vector<Method> wallet_request_methods() {
            "the same request, on each "
            "device of the wallet",
            "\"\""},
-          {"run", text, "there, for dues: the name of their run", "\"\""},
+          {"run", text, "for dues: the name of their run", "\"\""},
           {"member", text, "likewise, the name of who is to pay", "\"\""}},
          "The request, as listrequests lists it.",
          {no_wallet,
