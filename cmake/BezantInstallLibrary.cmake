@@ -8,7 +8,7 @@ set(folder ${CMAKE_INSTALL_LIBDIR}/cmake/bezant)
 list(TRANSFORM layers PREPEND bezant_ OUTPUT_VARIABLE libraries)
 install(TARGETS ${libraries} EXPORT bezant DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)
 install(EXPORT bezant FILE bezantTargets.cmake NAMESPACE bezant:: DESTINATION ${folder} COMPONENT development)
-install(DIRECTORY src/core src/sim src/study compat/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/bezant COMPONENT development
+install(DIRECTORY src/core src/sim src/study DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/bezant COMPONENT development
         FILES_MATCHING PATTERN *.hpp)
 install(FILES src/system/sqlite/database.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/bezant/system/sqlite
         COMPONENT development)

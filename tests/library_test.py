@@ -31,6 +31,8 @@ class LibraryTest(unittest.TestCase):
         self.folder = Path(folder.name)
         self.project = self.folder / "project"
         shutil.copytree(ROOT / "tests/library", self.project)
+        for example in (ROOT / "examples").glob("*.cpp"):
+            shutil.copy(example, self.project)
 
     def configure(self, *settings):
         """Optimising takes longer than it saves here. Compiler caches know the sources again in another folder."""
@@ -43,7 +45,7 @@ class LibraryTest(unittest.TestCase):
         for program in programs:
             self.assertIn("\n", run(self.project / "build" / program))
 
-    def test_programs_of_the_first_release_build_with_an_installed_library(self):
+    def test_the_examples_build_with_an_installed_library(self):
         run("cmake", "--install", BUILD, "--prefix", self.folder / "usr", "--component", "development")
         self.configure(f"-DCMAKE_PREFIX_PATH={self.folder / 'usr'}")
         self.build_and_run("adversary", "consensus_rule", "relay_rule", "topology")

@@ -52,9 +52,7 @@ DIRECTLY_BELOW = {
 MAY_INCLUDE: dict[str, set[str]] = {}
 for name, below in DIRECTLY_BELOW.items():
     MAY_INCLUDE[name] = {name}.union(*(MAY_INCLUDE[each] for each in below))
-TOP_FOLDERS = ["bench", "compat", "examples", "fuzz", "tests"]
-# The released examples, which include the forwarding headers of compat/.
-RELEASED = "tests/library/"
+TOP_FOLDERS = ["bench", "examples", "fuzz", "tests"]
 
 # What a deterministic layer must not use: a name for the message, and a pattern.
 OUTSIDE_WORLD = {
@@ -184,8 +182,6 @@ class Checker:
         for match in INCLUDE.finditer(text):
             quote, included = match.groups()
             line, target = line_of(text, match.start()), self.find(included)
-            if not target and path.startswith(RELEASED):
-                target = self.find(f"compat/{included}")
             if target:
                 self.includes[path].append(target)
                 self.check_direction(path, line, target)

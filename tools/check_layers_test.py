@@ -211,11 +211,6 @@ class CheckLayers(unittest.TestCase):
                           {"src/system/http.hpp": LICENCE + "#pragma once\n"})
         self.assert_names("a thread", "#include <mutex>\n", "src/web/run.cpp")
 
-    def test_only_released_examples_use_forwarding_headers(self):
-        old, text = {"compat/base/bytes.hpp": LICENCE + "#pragma once\n"}, LICENCE + '#include "base/bytes.hpp"\n'
-        self.assertEqual(findings({**old, "tests/library/old.cpp": text}), [])
-        self.assert_finds("full path", "examples/new.cpp", text, old)
-
     def test_libsodium_is_in_one_file(self):
         self.assert_finds("names libsodium, as src/core/crypto/hash.cpp", "src/core/crypto/sign.cpp",
                           LICENCE + "#include <sodium.h>\n")

@@ -25,7 +25,7 @@ GATE = [step for step in WITH_LEVEL if step.is_in("gate")]
 PAGE = set(replace(STEPS["main"], paths=["@page"]).inputs_among(name for name in FILES if name.startswith("page/")))
 SELECTED_BY_A_PAGE = [step for step in WITH_LEVEL if step.inputs_among(PAGE)]
 # Where includes, imports and file names are looked for, besides the folder of the file that has them.
-FOLDERS = [ROOT / name for name in ("", "src", "compat", "page", "tests", "tests/functional", "tools")]
+FOLDERS = [ROOT / name for name in ("", "src", "page", "tests", "tests/functional", "tools")]
 
 
 def matching(patterns):

@@ -14,12 +14,14 @@ dependencies:
   - libsodium=1
   - libboost-headers=1.91
   - fmt=12
+  - fast_float=8
   - cli11=2
   - tomlplusplus=3
   - expat=2
   - libsqlite[build_number='>=100']  # the builds without ICU, which is larger than the program
   - rocksdb=11.*=*_default           # without jemalloc
   - openssl=3
+  - libcurl=8.20                     # later builds need ICU, too
   - spdlog=1.17
   - zlib
   # The wheels

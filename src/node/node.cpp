@@ -103,7 +103,6 @@ DriverOptions driver_options(const NodeOptions& options, const Acceptors& accept
 
 ParticipantOptions default_participant_options(const Parameters& parameters) {
     ParticipantOptions options;
-    options.version = protocol_version;
     options.block_relay = BlockRelay::compact;
     options.outbound_slots = default_outbound_slots;
     options.inbound_slots = default_inbound_slots;
@@ -270,6 +269,7 @@ void Node::punish(const PeerReport& peer, Misconduct why) {
         log_.turned_down(peer.address, refusals::no_room.for_operator, now());
     if (why == Misconduct::wrong_network && !peer.outbound)
         log_.turned_down(peer.address, other_network, now());
+    if (why == Misconduct::old_protocol) log_.turned_down(peer.address, old_release, now());
     if (ban_length_ == Duration{} || !deserves_ban(peer.address.host, why)) return;
     bans_.ban(peer.address.host, now(), ban_length_);
     log_.banned(peer, why);

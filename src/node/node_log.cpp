@@ -78,13 +78,22 @@ void NodeLog::recording_ended(const Recorder& recorder) const {
 
 void NodeLog::peer_connected(const PeerReport& peer) {
     log_.of(LogCategory::network)
-        .log(refusing_.contains(peer.dialled_as) ? spdlog::level::debug : spdlog::level::info,
+        .log(refusing_.contains(peer.dialled_as) || old_peers_.contains(peer.identity)
+                 ? spdlog::level::debug
+                 : spdlog::level::info,
              "peer {} connected: {} {}, key {}", peer.id.value, peer.outbound ? "to" : "from",
              to_text(peer.address), key_text(peer.identity));
 }
 
-void NodeLog::closed(const PeerReport& peer, std::string_view why) const {
-    log_.of(LogCategory::network).info("peer {} disconnected: {}", peer.id.value, why);
+// An old node of a club dials again each second.
+void NodeLog::closed(const PeerReport& peer, std::string_view why) {
+    constexpr std::size_t old_peers_max = 100;
+    const bool was_old = old_peers_.erase(peer.identity) > 0;
+    const bool is_old = why == to_text(Misconduct::old_protocol);
+    if (is_old && old_peers_.size() < old_peers_max) old_peers_.insert(peer.identity);
+    log_.of(LogCategory::network)
+        .log(was_old && is_old ? spdlog::level::debug : spdlog::level::info,
+             "peer {} disconnected: {}", peer.id.value, why);
 }
 
 void NodeLog::refused(const NetworkAddress& address, std::string_view why) const {
@@ -109,6 +118,7 @@ void NodeLog::unreachable(const std::string& name, std::string_view why) {
 void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
     if (refusing_.insert(peer.dialled_as).second) closed(peer, why);
     if (why == key_not_allowed) return unreachable(peer.dialled_as, why);
+    if (why == to_text(Misconduct::old_protocol)) return;  // `turned_down` has said so
     // Only a full node sends addresses and nothing else after its hello.
     if (peer.messages_received > 1)
         return unreachable(peer.dialled_as, refusals::no_room.for_caller);

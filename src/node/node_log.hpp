@@ -37,7 +37,7 @@ public:
     void lost_last_write() const;
     void recording_ended(const Recorder& recorder) const;
     void indexed(Height height) const;
-    void closed(const PeerReport& peer, std::string_view why) const;
+    void closed(const PeerReport& peer, std::string_view why);
     void refused(const NetworkAddress& address, std::string_view why) const;
     /// Warns of a refused connection, once an hour for each host and reason, and for 100 at most.
     void turned_down(const NetworkAddress& address, std::string_view why, Time now);
@@ -76,6 +76,7 @@ private:
     const Archive& archive_;
     std::map<std::string, std::set<std::string, std::less<>>> failures_;  ///< by PeerName
     std::set<PublicKey> not_allowed_;
+    std::set<PublicKey> old_peers_;  ///< their last connection has ended for their version
     std::set<std::pair<Host, std::string>> turned_down_;
     std::int64_t hour_ = 0;  ///< in which those were turned down
     std::optional<NodeStatus> logged_;

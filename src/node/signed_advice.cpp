@@ -228,8 +228,8 @@ std::string advice_on_few_signers(const SignedChain& chain) {
             all.size());
     }
     return fmt::format(
-        "payments wait whenever {} is off, because these signers do not take turns: upgrade all "
-        "their nodes, and run 'bezant signers renew' at a quorum of them",
+        "payments wait whenever {} is off, because these signers do not take turns: run "
+        "'bezant signers renew' at a quorum of their nodes",
         names_of_signers(chain, {all.front()}));
 }
 
@@ -300,7 +300,7 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
         case ConditionKind::unlinked:
             return fmt::format(
                 "no link between the club's machines leads to {}: open its port for peers (7433), "
-                "upgrade it, or let a signer admit the machine through which it is connected",
+                "or let a signer admit the machine through which it is connected",
                 names);
         case ConditionKind::disk:
             return advice_on_disk(names);

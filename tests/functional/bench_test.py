@@ -27,11 +27,6 @@ class BenchTest(ProgramTest):
         self.assertRegex(table, r"\n  target +0\.400\n  median propagation")
         self.assertRegex(table, r"\nus/p/b +microseconds")
 
-    def test_figures_of_other_machines_are_not_printed(self):
-        self.assertIsNone(self.figures("sim", "--only", "relay-600")[0]["rival"])
-        for row in self.figures("mine", "--seconds", 0.01):
-            self.assertEqual((row["limit"], row["rival"], row["rival_hashes_per_second"]), (None, None, None))
-
     def test_a_run_of_another_size_has_no_target(self):
         for flag in ("--blocks", "--participants"):
             [row] = self.figures("sim", "--only", "relay-600", flag, 20)

@@ -206,8 +206,9 @@ class HostileTest(unittest.TestCase):
                             raise ConnectionError("it hung up")
 
     def test_first_messages(self):
-        other = st.hello(os.urandom(32))
-        for said, why in ((struct.pack("<I", 0), "empty message"),
+        other, old = st.hello(os.urandom(32)), st.hello(self.genesis, version=4)
+        for said, why in ((struct.pack("<I", len(old)) + old, "old_protocol"),
+                          (struct.pack("<I", 0), "empty message"),
                           (struct.pack("<I", FIRST_MESSAGE_MAX + 1), "too long"),
                           (struct.pack("<I", 2**32 - 1), "too long"),
                           (struct.pack("<I", len(other)) + other, "wrong_network"),
@@ -217,6 +218,7 @@ class HostileTest(unittest.TestCase):
                 stranger = self.stranger(greets=False)
                 stranger.say_bytes(said)
                 self.assert_dropped(stranger, why)
+        self.alice.wait_for("it runs a release before 0.4.0; upgrade it")
 
     def test_garbage(self):
         real = [bytes([st.PING]) + bytes(8), st.headers_message(st.chain_on(self.genesis, self.genesis_time, 3)),
@@ -225,8 +227,10 @@ class HostileTest(unittest.TestCase):
         with self.attack(strangers=2):
             for _ in range(int(40 * SHARE)):
                 stranger = self.stranger()
-                kind, length = self.random.randrange(19, 256), self.random.randrange(5_000)
+                kind, length = self.random.randrange(22, 256), self.random.randrange(5_000)
                 stranger.say(bytes([kind]) + self.random.randbytes(length))
+                self.assertFalse(stranger.is_dropped(), "a later version may have this kind")
+                stranger.say(bytes(1))
                 self.assert_dropped(stranger, "malformed_message")
                 stranger = self.stranger()
                 said = self.random.choice(real)

@@ -179,7 +179,7 @@ class PaymentTest(WalletNodesTest):
 
     def send(self, node, *words, port=None):
         """Runs `bezant wallet send`, directly or through a middleman at this port."""
-        way = () if port is None else ("--host", "127.0.0.1", "--port", port)
+        way = () if port is None else ("--host", "127.0.0.1", "--rpc-port", port)
         return bezant("wallet", "send", *words, "--data", node.folder / "data", "--password-file", "password", *way,
                       folder=self.folder)
 

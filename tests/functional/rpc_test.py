@@ -45,7 +45,7 @@ class RpcTest(ProgramTest):
 
     def rpc(self, *words, answer=b'{"jsonrpc":"2.0","result":null,"id":1}'):
         self.node.answer = answer
-        return bezant("rpc", "--data", self.folder, "--port", self.node.server_port, *words)
+        return bezant("rpc", "--data", self.folder, "--rpc-port", self.node.server_port, *words)
 
     def test_sends_the_cookie_and_the_call(self):
         self.assertEqual(self.rpc("setban", "192.0.2.1", "add", "60").returncode, GOOD)
@@ -90,7 +90,7 @@ class RpcTest(ProgramTest):
         self.node.shutdown()
         self.node.server_close()
         self.assert_refused(ENVIRONMENT, "cannot reach a node at 127.0.0.1:", "rpc", "--data", self.folder,
-                            "--port", self.node.server_port, "uptime")
+                            "--rpc-port", self.node.server_port, "uptime")
 
     def test_a_method_is_needed(self):
         self.assert_refused(USAGE, "no method is named", "rpc", "--named")

@@ -128,8 +128,12 @@ class Samples:
         for fact in facts:
             self.assertIn(fact.replace("sound,", "intact,"), said)  # the released word for the same verdict
 
-    def test_the_record_is_replayed_to_its_end(self):
-        self.assert_contains(json.loads(self.run_good("replay", "peer.bzr", "--json")), self.expected["replay"], "replay")
+    def test_the_record_opens_and_lists_all_its_events(self):
+        """Today's participant decides differently than the one that made the record."""
+        trace = bezant("replay", "peer.bzr", "--trace", folder=self.folder)
+        self.assertIn("use that version", trace.stderr)
+        self.assertEqual([int(line.split()[0]) for line in trace.stdout.splitlines() if line[0].isdigit()],
+                         list(range(1, self.expected["replay"]["events"] + 1)))
 
     def test_sweeps_are_printed_reported_and_plotted_without_their_plans(self):
         for plan in self.folder.glob("*.toml"):

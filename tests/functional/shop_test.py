@@ -126,7 +126,7 @@ class ShopTest(WalletNodesTest):
         self.mine(node, 2_050, address)
         self.call(node, "setlabel", NOBODY, "007")
         comment = '"Zoë", said\n\x1b[31m'
-        self.wallet(node, "send", NOBODY, 1, "--comment", comment, "--password-file", "password")
+        self.wallet(node, "send", NOBODY, 1, "--note", comment, "--password-file", "password")
         rows = list(csv.DictReader(io.StringIO(self.wallet(node, "history", "--csv"))))
         self.assertEqual(len({row["txid"] for row in rows}), 2_051)
         self.assertEqual([rows[0][name] for name in ("amount", "labels", "comment")], ["-1.00", "'007", comment])

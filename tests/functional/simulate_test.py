@@ -214,7 +214,7 @@ class SimulateTest(ProgramTest):
         self.assert_refused(USAGE, "did you mean simulate?", "simulte")
         self.assert_refused(USAGE, "Start here:\n  simulate")
         self.assert_refused(USAGE, "--color: wrong value 'red'; write one of: auto always never", "simulate",
-                            "--colour", "red")
+                            "--color", "red")
         self.assert_refused(USAGE, "name of a folder", "simulate", "--out", "")
         (self.folder / "parts.edges").write_text("0 1\n2 3\n")
         self.assert_refused(INPUT, "2 parts", "simulate", "--topology", "parts.edges")

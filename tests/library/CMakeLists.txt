@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# A project of somebody else that extends the simulator, built by tests/library_test.py. Its programs are those of
-# examples/ as they were first released: later releases must still build them as they are.
+# A project of somebody else that extends the simulator, built by tests/library_test.py. It copies the programs of examples/ here.
 cmake_minimum_required(VERSION 3.25)
 project(outside LANGUAGES CXX)
 

@@ -29,7 +29,7 @@ public:
     void visit(const Host& host) {
         stream_.next_layer().connect({asio::ip::address_v4{host.address}, peer_port}, failure_);
         if (!failure_) stream_.handshake(node::TlsStream::client, failure_);
-        send(Hello{.version = static_cast<std::uint32_t>(luck().between(1, 3)),
+        send(Hello{.version = static_cast<std::uint32_t>(luck().between(4, 9)),
                    .genesis = parameters_.genesis_hash,
                    .nonce = luck().next(),
                    .height = Height{static_cast<std::uint32_t>(luck().below(1'000))}});

@@ -118,7 +118,7 @@ std::vector<std::string> Node::words_of_member() {
     is_indexing_ = plan.serves_wallets;
     if (is_indexing_)
         all.insert(all.end(), {"--index", "--serve-wallets", wallet_server_at(plan.address)});
-    if (plan.has_small_pool) all.insert(all.end(), {"--pool-size", "1"});
+    if (plan.has_small_pool) all.insert(all.end(), {"--mempool-size", "1"});
     return all;
 }
 

@@ -70,7 +70,6 @@ boost::json::object to_json(const Measured& measured, const std::optional<RunCos
     boost::json::object object = to_json(measured);
     object["limit"] =
         value_or_null(target.transform([](const RunCost& cost) { return to_json(cost); }));
-    object["rival"] = nullptr;  // released members stay
     return object;
 }
 

@@ -21,7 +21,7 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
         "Folder of the node (default: $BEZANT_DATA, that of 'bezant club', or ~/.bezant/NETWORK)")
         ->envname(data_variable);
     option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
-    option("--rpc-port,--port", location.port, "PORT",
+    option("--rpc-port", location.port, "PORT",
            "RPC port of the node (default: read from its folder)")
         ->check(allow_port_or_nothing());
     option("--wait", location.wait, "SECONDS",

@@ -19,6 +19,7 @@
 #include "cli/node/wallet_serving.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "core/light/link.hpp"
 #include "core/version/version.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "system/file_lock.hpp"
@@ -94,7 +95,7 @@ bool needs_ipv6(const ClubFlags& flags, const ClubSettings& settings) {
            !settings.has("serve-wallets");
 }
 
-/// Returns the settings that the flags ask for. It writes nothing, and refuses what it can.
+/// Returns the settings that the flags ask for. It stores none of them, and refuses what it can.
 Result<PreparedClub> plan_club(const ClubFlags& flags) {
     const std::filesystem::path& folder = flags.origin.folder;
     const auto settings = ClubSettings::read(folder);

@@ -141,10 +141,13 @@ Result<ClubSettings> ClubSettings::read(const std::filesystem::path& folder) {
     }
     const auto invitation = read_text(system::read_named_file,
                                       (folder / released_invitation_name).string(), toml_bytes_max);
-    if (!invitation || invitation->empty() || settings.has("join")) return settings;
-    const auto changed =
-        settings.change({{"join", {invitation->substr(0, invitation->find_first_of("\r\n"))}}});
-    if (!changed) return unexpected{changed.error()};
+    if (!invitation || invitation->empty()) return settings;
+    const std::string link = invitation->substr(0, invitation->find_first_of("\r\n"));
+    auto moved = settings.has("join") ? Result<void>{} : settings.change({{"join", {link}}});
+    if (moved) moved = settings.write();
+    if (!moved) return unexpected{moved.error()};
+    std::error_code ignored;
+    std::filesystem::remove(folder / released_invitation_name, ignored);
     return settings;
 }
 
@@ -212,12 +215,7 @@ Result<void> ClubSettings::change(const SettingChanges& changes) {
 
 Result<void> ClubSettings::write() {
     const std::string text = fmt::format("{}\n", fmt::join(lines_, "\n"));
-    if (auto written = system::write_private_file(system::resolve_links(path_), as_bytes(text));
-        !written)
-        return written;
-    std::error_code ignored;
-    std::filesystem::remove(path_.parent_path() / released_invitation_name, ignored);
-    return {};
+    return system::write_private_file(system::resolve_links(path_), as_bytes(text));
 }
 
 std::filesystem::path whole_path_of(const std::filesystem::path& path) {

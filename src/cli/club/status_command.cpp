@@ -71,8 +71,6 @@ json::array advice_on_conditions(const json::value& chain, bool of_problems) {
 json::array problems_in(const NodeAnswers& answers) {
     json::array problems = advice_on_conditions(answers.chain, true);
     const std::string advice = text_in(answers.chain, "advice");
-    // An older node has no list of conditions.
-    if (problems.empty() && !advice.empty()) problems.emplace_back(advice);
     // The wallet repeats the node's advice.
     for (const json::value& warning : items_of(member_of(answers.wallet, "warnings")))
         if (warning.is_string() &&

@@ -16,7 +16,7 @@ using ValueCheck = std::function<std::string(const std::string&)>;
 [[nodiscard]] ValueCheck allow(std::string allowed, std::function<bool(const std::string&)> test);
 
 [[nodiscard]] ValueCheck allow_whole_number(std::uint64_t low, std::uint64_t high);
-/// Allows the empty text, too, which means the default: scripts write --port "$PORT".
+/// Allows the empty text, too, which means the default: scripts write --rpc-port "$PORT".
 [[nodiscard]] ValueCheck allow_port_or_nothing();
 [[nodiscard]] ValueCheck allow_number(double low, double high);
 [[nodiscard]] ValueCheck allow_one_of(const std::vector<std::string>& words);

@@ -42,7 +42,7 @@ void add_verbose_flag(CLI::App& app, report::Detail& detail) {
 
 void add_colour_flag(CLI::App& app, Colour& colour) {
     app.add_option_function<std::string>(
-           "--color,--colour",
+           "--color",
            [&colour](const std::string& word) {
                colour = word == "always"  ? Colour::always
                         : word == "never" ? Colour::never

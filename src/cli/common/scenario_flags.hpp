@@ -18,7 +18,7 @@ CLI::Option* add_text_flag(CLI::App& app, const char* name, std::optional<std::s
 /// Adds the flags that choose a scenario and change it, for all commands that run one.
 void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice);
 
-/// Adds the flag --color, and the spelling --colour, which help does not show.
+/// Adds the flag --color.
 void add_colour_flag(CLI::App& app, Colour& colour);
 
 /// Adds --verbose to a command that reports rounds. It must have --json and --view already.

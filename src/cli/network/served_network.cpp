@@ -15,9 +15,6 @@ namespace {
 /// A node dials its named peers for ever, so a server may name only so many.
 constexpr std::size_t served_peers_max = 16;
 
-constexpr const char* advice_to_use_file =
-    "get the network file, and use --network FILE --connect HOST in place of --join";
-
 bool is_on_loopback(const node::PeerName& peer) {
     return peer.address() ? is_loopback(peer.address()->host) : peer.host() == "localhost";
 }
@@ -28,12 +25,6 @@ bool is_this_machine(const std::string& server) {
 }
 
 Error failure_to_ask(const std::string& server, const std::string& why) {
-    // Release 50e74a1 refuses the method for every path but that of wallets.
-    if (why == "HTTP status 405" || why == "HTTP status 404") {
-        return environment_error(
-            fmt::format("{} does not hand out its network file ({})", server, why),
-            fmt::format("ask its owner to upgrade Bezant; or {}", advice_to_use_file));
-    }
     return environment_error(fmt::format("{} does not answer ({})", server, why),
                              "check that its node runs and that this machine reaches it, or take "
                              "the invitation of another member's node");

@@ -93,7 +93,9 @@ private:
         // All lines of the example are comments, so this is no error.
         if (table.empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
         for (const auto& [key, node] : table) {
-            if (auto set = apply(std::string{key.str()}, node); !set) return set;
+            // A stored file may have the name that this key had before 0.3.0.
+            const std::string name{key == "pool-size" ? "mempool-size" : key.str()};
+            if (auto set = apply(name, node); !set) return set;
         }
         return {};
     }
@@ -123,20 +125,12 @@ private:
         return {};
     }
 
-    /// A relative path begins at the folder of this file. Released programs began at the working
-    /// directory, so what exists there is still used.
+    /// A relative path begins at the folder of this file.
     [[nodiscard]] std::string located(const std::string& word) const {
         namespace fs = std::filesystem;
         const char* const home = std::getenv("HOME");
         const bool is_at_home = home != nullptr && (word == "~" || word.starts_with("~/"));
-        std::string meant =
-            is_at_home ? home + word.substr(1) : (fs::path{path_}.parent_path() / word).string();
-        std::error_code ignored;
-        if (!fs::exists(word, ignored) || fs::equivalent(meant, word, ignored)) return meant;
-        print_warning(fmt::format(
-            "{} names {}, which is taken from the working directory; write its whole path", path_,
-            word));
-        return word;
+        return is_at_home ? home + word.substr(1) : (fs::path{path_}.parent_path() / word).string();
     }
 
     CLI::App& app_;

@@ -44,7 +44,7 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "the node lacks. The folder must have the network file, as network.toml");
     app.add_flag("--index", flags.index,
                  "Keep an index of all transactions and addresses, so that calls can look them up");
-    option("--mempool-size,--pool-size", flags.pool_megabytes, "MEGABYTES",
+    option("--mempool-size", flags.pool_megabytes, "MEGABYTES",
            "Size of the mempool; the payments with the lowest fees are evicted (default: "
            "100)")
         ->check(allow_whole_number(1, 100));

@@ -35,7 +35,6 @@ struct ReceivingFlags {
     std::string amount;
     std::string note;
     bool is_standing = false;
-    bool is_link = false;  ///< the released form of a request, `address --link`
     bool lists = false;
     std::string name;
     std::string table;
@@ -43,7 +42,7 @@ struct ReceivingFlags {
     std::string sheet;
 
     [[nodiscard]] RequestTerms terms() const {
-        return {amount_from_text(amount).value_or(Amount{}), note, is_standing, is_link};
+        return {amount_from_text(amount).value_or(Amount{}), note, is_standing};
     }
 };
 
@@ -86,8 +85,6 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
         }
         link.name = flags.name;
         link.member = each.report.member;
-        // Scripts for the released form may pay one link several times.
-        if (flags.is_link && !flags.is_standing) link.kind = light::Link::Kind::unknown;
         requests.emplace_back(listed_in_json(each));
         if (!link.member.empty() && system::is_terminal(system::standard_output))
             text += link.member + ": ";
@@ -253,12 +250,11 @@ Result<void> print_address(const Result<std::string>& address, bool is_json) {
 
 Result<void> hand_out(ReceivingFlags& flags) {
     if (auto found = flags.location.find_file(); !found) {
-        if (flags.lists || flags.is_link) return found;
+        if (flags.lists) return found;
         const auto wallet = open_backend(flags.location, WalletUse::write);
         if (!wallet) return unexpected{wallet.error()};
         return print_address((*wallet)->new_address({}), flags.location.is_json);
     }
-    if (flags.is_link) return make_request(flags);
     const auto file = node::read_wallet_file(flags.location.wallet);
     if (!file) return unexpected{file.error()};
     const WalletNetwork network = network_of(flags.location.wallet, *file);
@@ -267,17 +263,6 @@ Result<void> hand_out(ReceivingFlags& flags) {
         return {};
     }
     return print_address(new_address(flags.location, *file, network), flags.location.is_json);
-}
-
-std::array<CLI::Option*, 3> add_terms(CLI::App& app, ReceivingFlags& flags) {
-    return {
-        app.add_option("--amount", flags.amount, "Amount to ask for (default: the payer chooses)")
-            ->option_text("AMOUNT")
-            ->check(allow_typed_amount()),
-        app.add_option("--note,--comment", flags.note, "What the payment is for")
-            ->option_text("TEXT"),
-        app.add_flag("--standing", flags.is_standing,
-                     "Ask for any number of payments, as with a code that is printed")};
 }
 
 }  // namespace
@@ -291,9 +276,6 @@ Command add_wallet_address(CLI::App& wallet) {
     add_password_file(*app, flags->location.password_file);
     add_node_location(*app, flags->location.node);
     app->get_option("--wallet")->excludes("--network", "--host", "--rpc-port");
-    CLI::Option* const link =
-        app->add_flag("--link", flags->is_link)->excludes("--list")->group("");
-    for (CLI::Option* const term : add_terms(*app, *flags)) term->needs(link)->group("");
     app->footer(
         "For a link with amount and note, use 'bezant wallet request'.\nExample: bezant wallet "
         "address --wallet my.bzw");
@@ -303,7 +285,12 @@ Command add_wallet_address(CLI::App& wallet) {
 Command add_wallet_request(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("request", "Ask for money: print a link for the payer");
     const auto flags = std::make_shared<ReceivingFlags>();
-    add_terms(*app, *flags);
+    app->add_option("--amount", flags->amount, "Amount to ask for (default: the payer chooses)")
+        ->option_text("AMOUNT")
+        ->check(allow_typed_amount());
+    app->add_option("--note", flags->note, "What the payment is for")->option_text("TEXT");
+    app->add_flag("--standing", flags->is_standing,
+                  "Ask for any number of payments, as with a code that is printed");
     app->add_option("--name", flags->name, "Your name, which the payer's phone shows")
         ->option_text("TEXT");
     app->add_option("--table", flags->table,

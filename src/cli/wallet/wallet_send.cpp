@@ -195,7 +195,7 @@ Command add_wallet_send(CLI::App& wallet) {
     options->payment.location.doubts.add_flag(
         *app, {Doubt::repeat, Doubt::old_run, Doubt::sum_row, Doubt::unconfirmed, Doubt::left,
                Doubt::withdrawn, Doubt::other_signers});
-    app->add_option("--note,--comment", options->comment,
+    app->add_option("--note", options->comment,
                     "What the payment is for; only your wallet keeps it (default: the link's note)")
         ->option_text("TEXT");
     app->get_option("address")->required(false);

@@ -272,6 +272,7 @@ Result<void> check_note(std::string_view note) {
         plural_phrase("it may have {count} byte", "it may have {count} bytes", note_bytes_max))};
 }
 
+// Servers of 0.4.0 refuse the question if its genesis is zero.
 Bytes network_request(const Link& link) {
     return encoded(Request{
         .genesis = {{1}},

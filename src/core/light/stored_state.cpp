@@ -166,15 +166,6 @@ void read_requests(Decoder& in, WalletRecords& records) {
     }
 }
 
-/// Whether it has anything that version 2 cannot hold, but for times of silence. Older releases
-/// read all other files.
-bool needs_version_3(const StoredState& stored) {
-    return stored.club != ClubServers{} || stored.ignores_crumbs ||
-           std::ranges::any_of(stored.servers, [](const KnownServer& each) {
-               return each.source != KnownServer::Source::owner;
-           });
-}
-
 void write_club(Encoder& out, const StoredState& stored) {
     for (const KnownServer& server : stored.servers) {
         out.fields(static_cast<std::uint8_t>(server.source),
@@ -219,11 +210,10 @@ Bytes light_file(const StoredState& stored, const RecentChanges* only) {
         for (const TransactionId& id : only->payments) list(stored.payments.at(id));
     }
     for (const KnownServer& server : stored.servers) heights.insert(server.height);
-    const bool is_version_3 = only != nullptr || !excerpts.empty() || needs_version_3(stored);
 
     Bytes bytes;
     Encoder out{bytes};
-    begin_file(out, light_file_magic, is_version_3 ? 3 : 2);
+    begin_file(out, light_file_magic, light_file_version);
     encode(out, stored.parameters);
     out.fields(stored.first_owner, stored.born.value);
     encode_work(out, stored.least_work);
@@ -240,14 +230,12 @@ Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     write_requests(out, records);
     write_flag(out, stored.is_cache);
     if (stored.finality) write_finality(out, *stored.finality);
-    if (is_version_3) {
         write_club(out, stored);
         write_flag(out, stored.ignores_crumbs);
         out.size(excerpts.size());
         for (const PaymentFacts* excerpt : excerpts) write_excerpt(out, *excerpt);
         write_flag(out, only != nullptr);
         if (only != nullptr) out.raw(only->base.view());
-    }
     end_file(out, bytes);
     return bytes;
 }

@@ -104,7 +104,7 @@ void encode(Encoder& out, const StoredState& stored);
 [[nodiscard]] Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes,
                                                                        ByteView base = {});
 
-/// A wallet with up to so many payments needs no base, so older releases can read its file.
+/// A wallet with up to so many payments needs no base: it is written whole in no time.
 inline constexpr std::size_t payments_without_base_max = 500;
 /// After so many changes a new base is written.
 inline constexpr std::size_t recent_changes_max = 200;

@@ -102,11 +102,6 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
 
 Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& question,
                                                  const Refusal& refusal) {
-    // An older server does not know this question, and the wallet works without an answer.
-    if (std::holds_alternative<GetServers>(question)) {
-        take_servers(server.session, {});
-        return {};
-    }
     const auto* offered = std::get_if<Submit>(&question);
     if (offered != nullptr && refusal.why == Refusal::Why::payment) {
         server.session.refused[transaction_id(offered->payment)] = refusal.rule;

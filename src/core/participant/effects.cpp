@@ -37,6 +37,8 @@ std::string_view to_text(Misconduct misconduct) {
             return "no_longer_needed";
         case Misconduct::no_room:
             return "no_room";
+        case Misconduct::old_protocol:
+            return "old_protocol";
     }
     CHECK(false, "all kinds of misconduct are listed above");
 }

@@ -23,7 +23,7 @@ struct MiningJob {
 };
 
 /// Why a connection is ended. An honest peer never causes one of these, except `silent`,
-/// `wrong_network`, `no_longer_needed` and `no_room`.
+/// `wrong_network`, `no_longer_needed`, `no_room` and `old_protocol`.
 enum class Misconduct : std::uint8_t {
     malformed_message,
     unexpected_message,  ///< before hello, a second hello, or an answer without a request
@@ -40,6 +40,7 @@ enum class Misconduct : std::uint8_t {
     self,
     no_longer_needed,  ///< a feeler that has answered, or a peer replaced because its chain lags
     no_room,           ///< evicted in favour of other peers
+    old_protocol,      ///< its hello has a version below ours
 };
 [[nodiscard]] std::string_view to_text(Misconduct misconduct);
 

@@ -105,8 +105,7 @@ void on_event(Turn& turn, const Started&) {
 void on_event(Turn& turn, const PeerConnected& event) {
     const ParticipantState& self = turn.self;
     Peer& peer = add_peer(turn, event);
-    turn.send(peer, Hello{.version = self.options.version,
-                          .genesis = self.archive.parameters().genesis_hash,
+    turn.send(peer, Hello{.genesis = self.archive.parameters().genesis_hash,
                           .nonce = self.hello_nonce,
                           .height = self.chain.height()});
     if (!peer.outbound) evict_if_full(turn, peer);
@@ -169,7 +168,7 @@ void on_event(Turn& turn, const BlockSetAside& event) {
         event.is_aside ? chain.set_aside(event.block) : chain.reconsider(event.block);
     if (change.moved()) follow_tip(turn, change);
     // Branches that had too little work to be kept may be the best now.
-    if (change.moved() && turn.self.options.version >= clock_protocol_version)
+    if (change.moved())
         for (Peer& peer : turn.self.peers.greeted()) ask_headers(turn, peer, chain.tip());
     ask_for_bodies(turn);
 }

@@ -62,8 +62,7 @@ inline constexpr std::size_t replaced_blocks_max = 3;
 inline constexpr std::size_t wanted_payments_max = 100'000;
 /// Payments that one peer has announced and that are not yet requested from any. The first number
 /// is for a new peer (Bitcoin Core's MAX_PEER_TX_ANNOUNCEMENTS). It grows by one for each payment
-/// of the peer that enters the pool, up to the second number, because a peer of an older version
-/// does not wait for room. More are deferred. 4 bytes each.
+/// of the peer that enters the pool, up to the second number. More are deferred. 4 bytes each.
 inline constexpr std::size_t waiting_payments_of_stranger_max = 5'000;
 inline constexpr std::size_t waiting_payments_per_peer_max = 50'000;
 
@@ -141,12 +140,6 @@ inline constexpr Duration silence_max = seconds(1'200);
 
 /// Longest delay before a header with a time in the future is requested again.
 inline constexpr Duration future_header_wait_max = seconds(7'200);
-
-/// Largest difference in age between blocks that were announced as soon as they were made. Miners'
-/// clocks differ, and the search for a nonce may take a while.
-inline constexpr Duration block_age_spread_max = seconds(600);
-/// Blocks that a peer received late and announces now arrive closer together than this.
-inline constexpr Duration old_blocks_apart_min = seconds(60);
 
 /// Simultaneous dials that only test whether an address answers, beside those that fill outbound
 /// slots.

@@ -22,19 +22,7 @@
 
 namespace bezant {
 
-// Versions of the protocol (docs/formats.md, "Versions").
-inline constexpr std::uint32_t first_protocol_version = 1;
-/// From this version on, a participant skips messages of kinds that it does not know.
-inline constexpr std::uint32_t growing_protocol_version = 2;
-/// From this version on, peers compare their clocks, and the members of a small network learn
-/// each other's addresses.
-inline constexpr std::uint32_t clock_protocol_version = 3;
-/// From this version on, a receiver paces the announcements of payments, and asks for deferred ones
-/// again. On a signed network, peers tell each other which keys run.
-inline constexpr std::uint32_t window_protocol_version = 4;
-/// From this version on, a node of a signed network that does not sign needs no votes.
-inline constexpr std::uint32_t follower_protocol_version = 5;
-/// The newest version.
+/// The version of the protocol (docs/formats.md, "Versions"). A peer with a lower one is refused.
 inline constexpr std::uint32_t protocol_version = 5;
 
 // The messages between participants. In memory a message refers to facts by their index in the
@@ -45,7 +33,7 @@ inline constexpr std::uint32_t protocol_version = 5;
 struct Hello {
     static constexpr MessageKind kind = MessageKind::hello;
 
-    std::uint32_t version = first_protocol_version;
+    std::uint32_t version = protocol_version;
     BlockHash genesis;
     std::uint64_t nonce = 0;  ///< random; a participant that receives its own has dialled itself
     Height height;

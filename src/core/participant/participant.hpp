@@ -80,8 +80,6 @@ struct ParticipantOptions {
     AddressBookLimits address_book{};
     Duration address_interval = seconds(30);  ///< mean delay that gathers addresses for a peer
 
-    /// The version of the protocol. Only the replay of an old record has an older one.
-    std::uint32_t version = protocol_version;
     /// While work waits, a signer gives round r this time, multiplied by r + 1. Only a simulation
     /// changes it.
     Duration round_timeout = seconds(1);

@@ -56,15 +56,10 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     /// Returns the time by which blocks are made and judged.
     [[nodiscard]] Time ledger_time(Time now) const { return set_ledger_time.value_or(now); }
 
-    /// Whether both ends of a connection have at least this version of the protocol.
-    [[nodiscard]] bool shares_version(const Peer& peer, std::uint32_t version) const {
-        return peer.version >= version && options.version >= version;
-    }
     /// Whether the network's members are few, and should all know each other. That is so wherever
     /// private addresses count, since these give no protection by network groups.
     [[nodiscard]] bool is_on_small_network() const {
-        return options.address_realm == AddressRealm::private_network &&
-               options.version >= clock_protocol_version;
+        return options.address_realm == AddressRealm::private_network;
     }
 
     // Every event reads these members, so they share four cache lines

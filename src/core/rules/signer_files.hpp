@@ -20,8 +20,7 @@ struct SignerChange {
     Approvals approvals{};
     bool has_rounds = false;  ///< whether the next signers take turns; the approvals sign that, too
 
-    /// Returns a new change. Several signers take turns. For a lone one it makes no difference, so
-    /// that change has the form which older programs can approve.
+    /// Returns a new change. Several signers take turns. A lone one is the fixed proposer.
     [[nodiscard]] static SignerChange to(Signers next, const EpochId& epoch, Signers current);
 
     void approve(const Signer& key);

@@ -15,6 +15,7 @@ std::vector<NodeEvent> Interpreter::receive(PeerId peer, const Message& message,
     Link& link = links_.at(peer);
     if (std::holds_alternative<Hello>(message)) {
         link.has_greeted = true;
+        effects.send(peer, InventoryWindow{.limit = UINT64_MAX});  // it fetches all at once
         effects.send(peer, GetHeaders{.locator = {genesis_index}});
         return {PeerConnects{link.name}};
     }

@@ -40,6 +40,7 @@ bool is_on_purpose(Misconduct why) {
         case Misconduct::self:
         case Misconduct::no_longer_needed:
         case Misconduct::no_room:
+        case Misconduct::old_protocol:
             return false;
     }
     return false;

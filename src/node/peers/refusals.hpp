@@ -40,6 +40,7 @@ inline constexpr std::string_view is_a_copy =
     "two nodes have the same key, as after a data folder was copied; stop one, delete its "
     "identity.key, and start it again";
 inline constexpr std::string_view key_not_allowed = "it lacks this node's key in --allow-peer";
+inline constexpr std::string_view old_release = "it runs a release before 0.4.0; upgrade it";
 inline constexpr std::string_view other_network =
     "it is a node of another network; give both the same --network";
 

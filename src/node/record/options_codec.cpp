@@ -68,13 +68,13 @@ AddressBookLimits decode_address_book_limits(Decoder& in) {
 
 }  // namespace
 
-// All members are listed, so that the compiler reports a new one that is missing here. `dust` and
-// `version` are at the end of the record's start (node/record/record_format.cpp).
+// All members are listed, so that the compiler reports a new one that is missing here. `dust` is
+// at the end of the record's start (node/record/record_format.cpp).
 void encode(Encoder& out, const ParticipantOptions& options) {
     const auto& [mempool, announce, request, ping, block_template, fee_floor, blocks_in_flight,
                  payments_in_flight, waiting_bytes, block_relay, in_memory, mines, payout, work,
                  fork_choice, outbound, inbound, dial, feeler, advertised, realm, book, address,
-                 version, round_timeout] = options;
+                 round_timeout] = options;
     CHECK(round_timeout == ParticipantOptions{}.round_timeout, "a node uses the default timeout");
     CHECK(fork_choice == nullptr, "a node uses the default fork choice");
     encode(out, mempool);

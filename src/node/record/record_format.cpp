@@ -56,10 +56,7 @@ void encode(Encoder& out, const RecordStart& start) {
     encode(out, start.options);
     out.size(start.peers.size());
     out.raw(start.peers);
-    if (start.options.version == first_protocol_version &&
-        start.options.mempool.dust_limit == Amount{})
-        return;
-    out.u32(start.options.version);
+    out.u32(protocol_version);
     out.u64(start.options.mempool.dust_limit.value);
 }
 
@@ -74,9 +71,8 @@ RecordStart decode_record_start(Decoder& in) {
     start.archive_secret = in.u64("archive secret");
     start.options = decode_participant_options(in);
     start.peers = decode_peers(in, start.options);
-    start.options.version = first_protocol_version;
     if (in.failed() || in.left() == 0) return start;
-    start.options.version = in.u32("protocol version");
+    (void)in.u32("protocol version");
     start.options.mempool.dust_limit = Amount{in.u64("dust limit")};
     return start;
 }

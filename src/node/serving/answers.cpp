@@ -32,8 +32,6 @@ Answers::Answers(node::RunningNode& node, PoolIndex& pool_index)
       pool_index_(pool_index) {}
 
 light::Reply Answers::answer(const light::Request& request) {
-    if (archive_.parameters().is_signed() && request.genesis.is_zero())
-        return light::Refusal{Why::unknown_version};
     if (const auto* question = std::get_if<light::GetNetwork>(&request.question))
         return reply_to(*question);
     if (request.genesis != archive_.parameters().genesis_hash)

@@ -132,7 +132,7 @@ Result<void> LightStore::load(light::StoredState stored) {
     stored.is_cache = true;
     payments_ = std::move(content->graph);
     wallet_.emplace(std::move(stored), std::move(keyring), std::move(made));
-    // A released program must not go on with records that are no longer the wallet's.
+    // The file must say that its records have moved, or they would be imported again.
     if (!was_cache) wallet_->source().change();
     return {};
 }

@@ -69,6 +69,8 @@ std::string_view misconduct_text(Misconduct misconduct) {
             return "its silence";
         case wrong_network:
             return "being on another network";
+        case old_protocol:
+            return "an old version of the protocol";
         case self:
             return "a connection to itself";
         case no_longer_needed:

@@ -10,7 +10,8 @@
 namespace bezant::sim {
 
 /// A text for people that knows which participants it mentions, and where. As a string it has their
-/// numbers: "participant 4 crashes". It is a string because released programs use it as one.
+/// numbers: "participant 4 crashes". It is a string because `AttackOutcome` shows it as one
+/// (docs/stability.md).
 class Sentence : public std::string {
 public:
     Sentence() = default;

@@ -17,10 +17,8 @@ enum class TopologyErrorKind : std::uint8_t {
     not_a_number,      ///< a number was expected
     out_of_range,      ///< a number that is too small or too large
     self_loop,         ///< only links of participants to themselves
-    duplicate_edge,    ///< a released name that no error has
     duplicate_node,    ///< the same participant named twice
     unknown_node,      ///< a link to a participant that does not exist
-    numbering_gap,     ///< a released name that no error has
     no_edges,          ///< an empty network
     too_large,         ///< more participants, links or text than allowed
     unsupported,       ///< directed links, hyperedges and the like
@@ -28,12 +26,10 @@ enum class TopologyErrorKind : std::uint8_t {
     impossible_value,  ///< no such network exists
     disconnected,      ///< not connected
 };
-/// The released name.
-using TopologyFault = TopologyErrorKind;
 
 /// What is wrong with a topology, where, and what to do about it.
 struct TopologyError {
-    TopologyErrorKind fault{};  ///< the kind, under its released name
+    TopologyErrorKind fault{};
     std::size_t line = 0;       ///< from 1; 0 if no single line is wrong
     std::string message;        ///< says what is wrong and what to do, without a full stop
 };

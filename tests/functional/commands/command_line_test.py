@@ -151,13 +151,6 @@ class TableTest(ScreenTest):
             self.assertIn(command, commands())
             self.assertIn(flag, ["", "--help", *flags_of(command)])
 
-    def test_every_command_with_a_note_takes_both_spellings(self):
-        self.assertEqual([command for command in leaves() if "--comment" in flags_of(command)], [])
-        noting = [command for command in leaves() if "--note" in flags_of(command)]
-        self.assertIn(("wallet", "send"), noting)
-        for command in noting:
-            self.assertIn("--comment needs a value", self.assert_advised(*command, "--comment"))
-
     def test_a_missing_or_foreign_file_and_a_missing_node_get_advice(self):
         for command in leaves():
             needed = [word for word in arguments_of(command) if word[0] != "["]
@@ -176,8 +169,7 @@ class TableTest(ScreenTest):
         self.assertIn("change", shown)
         self.assert_readable(shown)
 
-    def test_released_names_of_flags_work(self):
-        self.assertIn("cannot read", self.assert_advised("rpc", "--port", 1, "uptime"))
+    def test_a_stored_configuration_may_have_the_earlier_name_of_a_key(self):
         (self.folder / "node.toml").write_text('pool-size = "much"')
         self.assertIn("wrong value 'much'", self.assert_advised("node", "--config", "node.toml"))
 
@@ -198,7 +190,7 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         self.settle()
         run("wallet take-back", *ada, "--all")
         run("wallet name", *ada, "Mia", mia_address)
-        run("wallet send", *ada, "Mia", 20, "--comment", "a remark that is long enough to fill what is left of its line")
+        run("wallet send", *ada, "Mia", 20, "--note", "a remark that is long enough to fill what is left of its line")
         paid = self.listed("ada/ada", "send", "Mia", 1)["txid"]
         self.settle()
         run("wallet comment", *mia, paid, "thanks")

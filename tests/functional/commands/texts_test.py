@@ -62,10 +62,9 @@ class TextsTest(ProgramTest):
         self.assert_refused(USAGE, "did you mean send?", "help", "wallet", "sned")
         self.assert_refused(USAGE, "'bezant node' has no command 'start'", "help", "node", "start")
 
-    def test_color_has_two_spellings_and_texts_show_one(self):
-        for flag in ("--color", "--colour"):
-            self.assertIn("\x1b[", self.run_good("simulate", "--rounds", 1, flag, "always"))
-            self.assertNotIn("\x1b[", self.run_good("simulate", "--rounds", 1, flag, "never"))
+    def test_color_works_and_texts_show_one_spelling(self):
+        self.assertIn("\x1b[", self.run_good("simulate", "--rounds", 1, "--color", "always"))
+        self.assertNotIn("\x1b[", self.run_good("simulate", "--rounds", 1, "--color", "never"))
         for words in (["help", "simulate"], ["man"], ["completions"]):
             self.assertEqual(set(re.findall(r"-(colou?r)\b", self.run_good(*words))), {"color"})
 

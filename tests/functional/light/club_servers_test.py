@@ -92,16 +92,14 @@ class ClubServersTest(ClubTest):
         self.at(ada, "signers", "submit", "next.bzh")
         wait_until(lambda: self.servers() == [url_of(ada), url_of(dee)], "the new signers' servers")
 
-    def test_an_older_server_and_a_forged_notice_add_nothing(self):
+    def test_a_forged_notice_adds_nothing(self):
         self.found("ada", "ben")
         ada, ben = self.start_all("ada", "ben")
         self.invitation(ada, url_of(ben))
         proxy = WalletProxy(self, url_of(ada))
-        proxy.changes[GET_SERVERS] = lambda ask: bytes([1, 5, 0, 0])
+        proxy.changes[GET_SERVERS] = lambda ask: ask().replace(b"127.0.0.1", b"127.0.0.2")
         self.mia_says("create", "mia.bzw", "--server", proxy.url, *PASSWORD)
         self.assertEqual((self.servers(), self.balance()), ([proxy.url], 0))
-        proxy.changes[GET_SERVERS] = lambda ask: ask().replace(b"127.0.0.1", b"127.0.0.2")
-        self.assertEqual(self.servers(), [proxy.url])
         proxy.changes.clear()
         self.assertEqual(self.servers(), [proxy.url, url_of(ada), url_of(ben)])
 

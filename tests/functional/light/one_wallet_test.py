@@ -28,7 +28,7 @@ class OneWalletTest(LightWalletTest):
         return node
 
     def test_keys_notes_and_requests_are_the_same_by_node_and_by_server(self):
-        orders = [("send", STRANGER, 1, "--idempotency-key", key, "--comment", key, *PASSWORD) for key in ("May", "June")]
+        orders = [("send", STRANGER, 1, "--idempotency-key", key, "--note", key, *PASSWORD) for key in ("May", "June")]
         paid = [self.json(*orders[0], "--server", self.url)]
         requests = [self.json("request", "--amount", 2, "--note", "dues of Ben")]
         self.mine()
@@ -94,14 +94,10 @@ class OneWalletTest(LightWalletTest):
         self.assertEqual(len({self.json("request", wallet="old.bzw")["address"] for _ in range(21)}), 21)
         self.assertEqual(self.spendable(*PASSWORD, wallet="old.bzw"), 9)
 
-    def test_only_the_released_form_makes_a_link_without_a_server(self):
-        link = ("address", "--link", "--note", "tea")
+    def test_a_request_needs_a_server(self):
         self.mia("balance", "--server", self.url)
-        self.assertEqual(self.mia(*link).stdout, self.mia(*link).stdout)
-        self.assertNotIn("kind=", self.mia(*link).stdout)
         self.ada.stop()
         self.mia("request", code=ENVIRONMENT)
-        self.assertIn("may have been used", self.mia(*link).stderr)
 
     def test_a_lost_database_does_not_have_a_key_paid_again(self):
         order = ("send", STRANGER, 1, "--idempotency-key", "May", "--server", self.url, *PASSWORD)

@@ -28,7 +28,7 @@ class ClubTest(ProgramTest):
         invitation = invitation_of(node)
         self.assertIn("a wallet on network club", self.run_good("wallet", "create", "mia.bzw", "--server", invitation, *PASSWORD))
         self.assertIn("network       club", self.run_good("wallet", "show", "mia.bzw"))
-        link = self.run_good("wallet", "address", "mia.bzw", "--link", "--amount", 2.5, "--note", "=Kuchen & Tee ☕").strip()
+        link = self.run_good("wallet", "request", "mia.bzw", "--amount", 2.5, "--note", "=Kuchen & Tee ☕").strip()
         self.assertIn("2.50 BZT to tbzt1", self.run_good("wallet", "send", link, "--data", "ada/data", *PASSWORD))
         self.assertIn('"=Kuchen & Tee ☕"', self.run_good("wallet", "history", "--data", "ada/data", "--count", 100))
         wait_until(lambda: amounts_in(bezant("wallet", "balance", "--wallet", "mia.bzw", folder=self.folder).stdout)[0] == 2.5,
@@ -75,7 +75,7 @@ class TerminalTest(LightWalletTest):
     def test_it_prints_what_a_node_with_the_same_keys_prints(self):
         shutil.copy(self.folder / "mia.bzw", self.folder / "twin.bzw")
         self.ask(self.ada, "generatetoaddress", 2, self.address)
-        paid = self.mia("send", STRANGER, 1, "--server", self.url, "--comment", "rent", "--fee-rate", 7, *PASSWORD)
+        paid = self.mia("send", STRANGER, 1, "--server", self.url, "--note", "rent", "--fee-rate", 7, *PASSWORD)
         self.mine()
         twin = self.start("twin", "--connect", self.ada.address)
         self.agree(self.ada, twin)
@@ -119,7 +119,7 @@ class TerminalTest(LightWalletTest):
         for code, message, words in ((INPUT, "at most 4.99", [STRANGER, 6]), (USAGE, "no amount is named", [STRANGER]),
                                      (INPUT, "copy the whole address", [STRANGER[:-1], 1]),
                                      (INPUT, "--max-fee", [STRANGER, 1, "--fee-rate", 1_000_000]),
-                                     (USAGE, "control characters", [STRANGER, 1, "--comment", "\x1b[2J"])):
+                                     (USAGE, "control characters", [STRANGER, 1, "--note", "\x1b[2J"])):
             self.assertIn(message, self.mia("send", *words, *PASSWORD, code=code).stderr)
         self.mia("send", STRANGER, 1, "--password-file", "wrong", code=INPUT)
         self.assertEqual((self.mempool(), self.spendable()), ([], 5))
@@ -176,7 +176,7 @@ class TerminalTest(LightWalletTest):
         self.assertIn("is for network classroom", self.mia("balance", code=INPUT).stderr)
 
     def test_a_backup_keeps_notes_and_idempotency_keys(self):
-        order = ("send", STRANGER, 1, "--idempotency-key", "rent-1", "--comment", "rent", *PASSWORD)
+        order = ("send", STRANGER, 1, "--idempotency-key", "rent-1", "--note", "rent", *PASSWORD)
         paid = self.mia(*order, "--server", self.url)
         self.assertIn("idempotency keys  1", self.run_good("wallet", "backup", "mia.bzw", "monday.backup"))
         self.run_good("wallet", "recover", "new.bzw", "monday.backup")

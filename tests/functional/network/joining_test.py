@@ -119,12 +119,12 @@ class ConfigurationTest(WalletNodesTest):
         log = self.configured("no-listen = true\nno-rpc = true", "--listen", "127.0.0.1:0", "--rpc-listen", "127.0.0.1:0")
         self.assertEqual(len(signs.findall(log)), 2)
 
-    def test_paths_begin_at_the_file_unless_a_released_program_has_put_them_elsewhere(self):
+    def test_paths_begin_at_the_file(self):
         quiet = "--no-listen", "--no-rpc"
         self.assertIn("blocks in etc/here", self.configured('data = "here"', *quiet))
         self.assertIn(f"blocks in {self.folder}/home", self.configured('data = "~/home"', *quiet))
         (self.folder / "etc/home").mkdir()
-        self.assertRegex(self.configured('data = "home"', *quiet), "(?s)from the working directory.*blocks in home")
+        self.assertIn("blocks in etc/home", self.configured('data = "home"', *quiet))
 
     def test_an_empty_list_of_allowed_peers_admits_nobody(self):
         (self.folder / "closed.toml").write_text("allow-peer = []")

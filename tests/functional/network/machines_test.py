@@ -1,14 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Members' machines join a club from its invitation, with the commands of docs/start-network.md."""
-import http.server
 import json
 import os
 import re
 import shutil
 import subprocess
 import sys
-import threading
 import unittest
 import urllib.request
 from pathlib import Path
@@ -139,16 +137,6 @@ class Club(MachinesTest):
         self.assertFalse((self.folder / "ben/data/signer.key").exists())
 
 
-class ReleasedServer(http.server.BaseHTTPRequestHandler):
-    """Answers as the server of release 50e74a1 does."""
-
-    def do_POST(self):
-        self.send_error(405)
-
-    def log_message(self, *_):
-        pass
-
-
 class Refusals(MachinesTest):
     def assert_no_join(self, code, message, invitation, *flags, data="new"):
         self.assert_refused(code, message, "node", "--join", invitation, "--data", data, *LOOPBACK, *flags)
@@ -170,11 +158,6 @@ class Refusals(MachinesTest):
         self.assertEqual(list(self.folder.glob("local/data/signer.key*")), [])
         ada.stop()
         self.assert_no_join(ENVIRONMENT, f"{url} does not answer", invitation)
-
-    def test_a_server_of_an_earlier_release(self):
-        with http.server.HTTPServer(("127.0.0.1", 0), ReleasedServer) as server:
-            threading.Thread(target=server.handle_request, daemon=True).start()
-            self.assert_no_join(ENVIRONMENT, "upgrade", f"http://127.0.0.1:{server.server_port}/#network={'0' * 16}")
 
     def test_a_server_tells_only_its_network_and_needs_a_node_that_listens(self):
         ada = self.founder()

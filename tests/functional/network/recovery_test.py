@@ -202,7 +202,7 @@ class LoneSigner(ClubTest):
     def test_a_handover_to_a_key_that_never_ran_stopped_the_club(self):
         self.at(self.ada, "signers", "change", "next.bzh", "--signer", "ada/own.key", "--signer", "cy/own.key")
         refusal = bezant("signers", "submit", "next.bzh", "--data", "ada/data", folder=self.folder)
-        self.assertIn(f"no node of this release runs with {self.keys['cy'][:8]}", refusal.stderr)
+        self.assertIn(f"no node runs with {self.keys['cy'][:8]}", refusal.stderr)
         self.wait_for(self.start("cy", self.ada), state="up_to_date")
         self.at(self.ada, "signers", "submit", "next.bzh")
 

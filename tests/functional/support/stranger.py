@@ -101,8 +101,8 @@ def headers_message(headers):
     return bytes([HEADERS]) + size(len(headers)) + b"".join(headers)
 
 
-def hello(genesis, height=0):
-    return struct.pack("<BI32s8sI", HELLO, 1, genesis, os.urandom(8), height)
+def hello(genesis, height=0, version=5):
+    return struct.pack("<BI32s8sI", HELLO, version, genesis, os.urandom(8), height)
 
 
 class Stranger:

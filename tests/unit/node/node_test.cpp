@@ -334,7 +334,6 @@ TEST_F(NodeTest, SavesWhatItKnowsOfPeersWhenItEnds) {
 
 TEST(NodeOptions, AreThoseOfTheRealWorld) {
     const ParticipantOptions options = default_participant_options(*built_in_parameters("main"));
-    EXPECT_EQ(options.version, protocol_version);
     EXPECT_EQ(options.block_relay, BlockRelay::compact);
     EXPECT_GT(options.outbound_slots, 0U);
     EXPECT_LT(options.inbound_slots, 1'000U);

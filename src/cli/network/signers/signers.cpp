@@ -63,7 +63,6 @@ Result<void> show_signers_of_wallet(const SignersFlags& flags) {
 
 /// Says who answers, how many more may fail, and how the club could be safer.
 void print_safety(const json::value& info) {
-    if (member_of(info, "may_fail").is_null()) return;  // an older node
     const Signers all = signers_in(info);
     const Signers reachable = signers_in(info, "reachable");
     Signers absent = all;
@@ -76,8 +75,8 @@ void print_safety(const json::value& info) {
                                         : "none; payments wait until a signer returns");
     if (all.size() > 3 && proposers_in(info) == Proposers::first) {
         print_fact("note",
-                   "the proposer can stop the club. Upgrade all signers' nodes, and run 'bezant "
-                   "signers renew' at a quorum of them: then they take turns");
+                   "the proposer can stop the club. Run 'bezant signers renew' at a quorum of "
+ "the signers' nodes: then they take turns");
     }
 }
 

@@ -109,9 +109,7 @@ Result<json::value> await_handover(const SignersFlags& flags, const std::string&
         if (!info || polls == polls_max || text_in(*info, "epoch") != epoch ||
             text_in(*info, "state") != "up_to_date")
             return info;
-        // An older node lists no changes.
-        const json::value& changes = member_of(*info, "changes");
-        if (!changes.is_null() && std::ranges::none_of(items_of(changes), is_ready) &&
+        if (std::ranges::none_of(items_of(member_of(*info, "changes")), is_ready) &&
             ++idle_polls > idle_polls_max)
             return info;
         std::this_thread::sleep_for(std::chrono::milliseconds{50});

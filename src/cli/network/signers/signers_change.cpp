@@ -54,8 +54,6 @@ Result<void> begin_change(const SignersFlags& flags) {
     SignerChange change = SignerChange::to(
         named->list, fixed_from_hex<EpochId>(text_in(*info, "epoch_id")).value_or(EpochId{}),
         signers_in(*info));
-    // An older node could not read a change to rounds.
-    if (member_of(*info, "rounds").is_null()) change.has_rounds = false;
     if (change.current == change.next && proposers_in(*info) == proposers_of(change.has_rounds))
         return unexpected{usage_error("these are the signers already", "name another list")};
     for (const SigningKey& key : named->at_hand) change.approve(key);

@@ -170,13 +170,8 @@ Result<void> force_signers(const SignersFlags& flags) {
     auto info = settled_info(flags);
     if (!info) return unexpected{info.error()};
     print_signers(named->list, Proposers::unknown);
-    // An older node keeps only its chain, tells of later blocks by its stop, and names no block.
-    const bool is_older = member_of(*info, "last_kept_by_force").is_null();
-    const auto kept = count_in(*info, is_older ? "blocks" : "blocks_kept_by_force");
-    const std::string stop = text_in(*info, "stop");
-    const bool has_later_blocks =
-        is_older ? stop == "missing_blocks" || stop == "conflict"
-                 : member_of(*info, "later_blocks_proven") == json::value(true);
+    const auto kept = count_in(*info, "blocks_kept_by_force");
+    const bool has_later_blocks = member_of(*info, "later_blocks_proven") == json::value(true);
     print_fact("keeps", fmt::format("the chain of this node, up to height {}", kept));
     print_fact("undoes", has_later_blocks ? "later blocks, which are known to exist"
                                           : "any other block that a node or wallet has");
@@ -186,14 +181,11 @@ Result<void> force_signers(const SignersFlags& flags) {
         !agreed)
         return agreed;
     // While the operator reads, the node may learn of a rival of a block that it would have kept.
-    std::vector arguments{json_text(rpc::keys_in_json(named->list))};
-    if (!is_older) arguments.push_back(text_in(*info, "last_kept_by_force"));
-    info = ask_node(flags, "forcehandover", arguments);
+    info = ask_node(flags, "forcehandover", {json_text(rpc::keys_in_json(named->list)), text_in(*info, "last_kept_by_force")});
     if (!info) return unexpected{info.error()};
     say(fmt::format(
         "\nTell each member who has a node to run:\n  bezant signers accept {}\nLight wallets and "
-        "phones need "
-        "the new invitation, which this node prints if it runs with --index --serve-wallets.\n",
+        "phones need the new invitation, which 'bezant status' shows.\n",
         text_in(*info, "epoch")));
     return {};
 }

@@ -50,14 +50,12 @@ std::optional<HistoryItem> state_in(const json::value& answer) {
     const auto number = [&](std::string_view name) {
         return static_cast<std::uint32_t>(std::max<std::int64_t>(count_in(answer, name), 0));
     };
-    // An older node does not weigh confirmations.
-    const bool is_weighed = !member_of(answer, "weighed_confirmations").is_null();
     HistoryItem item{
         .payment = {},
         .status = *status,
         .time = count_in(answer, "time"),
         .confirmations = number("confirmations"),
-        .weighed_confirmations = number(is_weighed ? "weighed_confirmations" : "confirmations"),
+        .weighed_confirmations = number("weighed_confirmations"),
         .rivals = ids_in(answer, "walletconflicts"),
         .is_final = member_of(answer, "final") == json::value(true),
         .is_stuck = member_of(answer, "stuck") == json::value(true),

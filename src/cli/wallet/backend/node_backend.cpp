@@ -123,18 +123,10 @@ public:
         if (!state) return unexpected{state.error()};
         const auto chain = ask("getblockchaininfo");
         if (!chain) return unexpected{chain.error()};
-        RunFacts facts{.now = system::time_of_day(),
+        RunFacts facts{.now = from_unix_seconds(count_in(*state, "time")),
                        .has_signed_blocks = !member_of(*chain, "signers").is_null(),
                        .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit")),
                        .currency = currency_in(*state)};
-        if (member_of(*state, "time").is_null()) {
-            if (!std::exchange(has_warned_of_age_, true))
-                print_warning(
-                    "the node is older than this program: it pays no table with --run, and does "
-                    "not say whether blocks were undone; update it");
-            return facts;
-        }
-        facts.now = from_unix_seconds(count_in(*state, "time"));
         facts.has_undone_blocks = member_of(*state, "undone_blocks") == json::value(true);
         facts.requests_left = static_cast<std::uint32_t>(count_in(*state, "requests_left"));
         return facts;
@@ -172,8 +164,7 @@ public:
 
     Result<ListedRequest> request(const RequestTerms& terms) override {
         Arguments arguments{text_argument("note", terms.note),
-                            fmt::format("standing={}", terms.is_standing),
-                            fmt::format("repeat_last={}", terms.may_repeat_last)};
+                            fmt::format("standing={}", terms.is_standing)};
         if (terms.amount > Amount{}) arguments.push_back("amount=" + to_text(terms.amount));
         for (const auto& [name, text] :
              {std::pair{"key", terms.key}, {"run", terms.run}, {"member", terms.member}})
@@ -220,9 +211,7 @@ public:
         if (!first) return unexpected{first.error()};
         const std::string own = text_in(wallet_info(), "lasting_address");
         const auto owner = owner_of_address(own, prefix_of_address(own));
-        if (!owner)
-            return unexpected{environment_error(
-                "the node is older than this program, and knows no register", "start it again")};
+        if (!owner) return not_understood("getwalletinfo");
         return ClubIdentity{*hash, first->transactions.front(), std::string{prefix_of_address(own)},
                             *owner};
     }
@@ -466,7 +455,6 @@ private:
     rpc::HttpClient node_;
     WalletLocation location_;
     std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
-    bool has_warned_of_age_ = false;
     std::optional<json::value> wallet_info_;  ///< as it was at the first question
     std::vector<SecretBuffer> passwords_;     ///< the readings of the password; none if unlocked
 };

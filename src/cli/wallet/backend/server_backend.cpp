@@ -146,7 +146,7 @@ public:
         // Topics never collide, so a request with one needs no server.
         if (auto synced = check_synced("so it cannot know which addresses were paid");
             !synced && !rules().currency)
-            return terms.may_repeat_last ? link_without_server(terms) : unexpected{synced.error()};
+            return unexpected{synced.error()};
         if (driver_->has_secret() && decider().needs_keys_to_request()) {
             fmt::print(stderr, "the wallet derives more addresses with its password\n");
             if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
@@ -334,17 +334,6 @@ private:
             !synced)
             print_warning(synced.error().what);
         return address;
-    }
-
-    /// `address --link` works without a server. It then makes no request, but labels an address.
-    Result<ListedRequest> link_without_server(const RequestTerms& terms) {
-        const auto address = issue(UserWallet::AddressUse::one_payer, terms.note);
-        if (!address) return unexpected{address.error()};
-        print_warning("the link is not listed among the wallet's requests");
-        const RequestReport report{
-            address->owner, {terms.amount, terms.is_standing, 0, {}}, terms.note};
-        return ListedRequest{report,
-                             link_to(report, invitation_of(wallet_), rules().address_prefix)};
     }
 
     /// Returns the limits of the flags, or else the fee rate that the servers advise.

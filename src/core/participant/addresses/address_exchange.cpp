@@ -92,7 +92,7 @@ void recognise_sender(const Turn& turn, Peer& peer, HeardAddress& heard, bool is
     // On a small network an inbound peer names itself first; later ones may share its host.
     const bool is_own = is_unspecified(heard.address.host) ||
                         (is_first && heard.address.host == peer.address->host);
-    if (!turn.self.shares_version(peer, clock_protocol_version) || !is_own) return;
+    if (!is_own) return;
     heard = {.address = {peer.address->host, heard.address.port}, .heard_at = seconds_of(turn.now)};
     peer.listening_port = heard.address.port;
 }
@@ -198,8 +198,7 @@ void answer_addresses(Turn& turn, Peer& peer) {
 
 void begin_exchange(Turn& turn, Peer& peer) {
     if (!takes_part(peer)) return;
-    const ParticipantOptions& options = turn.self.options;
-    const bool asks_named = options.outbound_slots > 0 && options.version >= clock_protocol_version;
+    const bool asks_named = turn.self.options.outbound_slots > 0;
     if (peer.purpose == ConnectionPurpose::slot || (peer.outbound && asks_named)) {
         peer.addresses_asked = true;
         peer.address_credit = peer.address_credit + address_credit_max;

@@ -117,7 +117,6 @@ std::optional<BlockIndex> process_each_header(Turn& turn, Peer& peer,
                                               std::span<const BlockIndex> headers) {
     std::optional<BlockIndex> last;
     for (const BlockIndex header : headers) {
-        if (peer.headers_asked && turn.self.chain.has_header(header)) ++peer.headers_not_kept;
         if (!process_header(turn, peer, header)) break;
         last = header;
     }
@@ -160,7 +159,6 @@ void keep_until_early(Turn& turn, Peer& peer, std::span<const BlockIndex> timely
         peer.known_branches.add(*last, turn.self.archive.blocks());
     if (!peer.dropped) refuse_early(turn, peer, rest.front());
     if (peer.dropped) return;
-    peer.headers_not_kept += rest.size() + 1;
     compare_clocks(turn, peer, rest.back().time, !peer.headers_asked);
     finish_header_request(turn, peer, 0, genesis_index);
     ask_for_bodies(turn);
@@ -198,7 +196,6 @@ void drop_weak_chain(Turn& turn, Peer& peer, std::size_t unchecked = 0) {
     const std::uint64_t cost =
         was_announced ? 1 + seen * useless_per_weak_headers / headers_per_message_max
                       : (1 + seen / headers_per_message_max) * useless_per_weak_headers;
-    peer.headers_not_kept += seen;
     peer.presync.reset();
     charge_useless_message(turn, peer, std::min(cost, useless_per_weak_chain_max));
     peer.known_branches.add(start, turn.self.archive.blocks());

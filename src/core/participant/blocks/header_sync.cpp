@@ -38,17 +38,6 @@ void note_answer(Peer& peer) {
     peer.unconnected = 0;
 }
 
-/// Requests headers that the peer may have sent before. The quota of a peer before version 3 is
-/// never renewed, so the connection ends before that peer would ban us; the next one has a new
-/// quota.
-void ask_once_more(Turn& turn, Peer& peer) {
-    const bool is_quota_low = peer.version < clock_protocol_version &&
-                              turn.self.options.version >= clock_protocol_version &&
-                              peer.headers_not_kept > service_slack / 2;
-    if (is_quota_low) return disconnect(turn, peer, Misconduct::no_longer_needed);
-    ask_headers(turn, peer, known_to_ask_from(turn.self));
-}
-
 }  // namespace
 
 void ask_headers_if_due(Turn& turn, Peer& peer) {
@@ -105,9 +94,9 @@ void process_unconnected_headers(Turn& turn, Peer& peer, const BlockHeader& firs
     // Such blocks do not raise our height, by which their quota grows.
     if (continues) peer.unasked_blocks = 0;
     const bool is_postponed =
-        peer.future_header_at && self.options.version >= clock_protocol_version &&
+        peer.future_header_at &&
         last.time > latest_time(self.ledger_time(turn.now), self.archive.parameters());
-    if (!peer.dropped && !is_postponed) ask_once_more(turn, peer);
+    if (!peer.dropped && !is_postponed) ask_headers(turn, peer, known_to_ask_from(turn.self));
 }
 
 void postpone_early_header(Turn& turn, Peer& peer, const BlockHeader& header,
@@ -129,7 +118,7 @@ void postpone_early_header(Turn& turn, Peer& peer, const BlockHeader& header,
 void retry_future_header(Turn& turn, Peer& peer) {
     if (!peer.future_header_at || turn.now < *peer.future_header_at) return;
     peer.future_header_at.reset();
-    ask_once_more(turn, peer);
+    ask_headers(turn, peer, known_to_ask_from(turn.self));
 }
 
 void give_up_headers(Turn& turn, Peer& peer) {

@@ -7,7 +7,6 @@
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
-#include "core/participant/payments/payment_deferral.hpp"
 #include "core/participant/peers/clock_comparison.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/peers/liveness.hpp"
@@ -25,10 +24,11 @@ void on_message(Turn& turn, Peer& peer, const Hello& hello) {
         return disconnect_for_misconduct(turn, peer, Misconduct::wrong_network);
     if (hello.nonce == self.hello_nonce)
         return disconnect_for_misconduct(turn, peer, Misconduct::self);
+    if (hello.version < protocol_version)
+        return disconnect_for_misconduct(turn, peer, Misconduct::old_protocol);
     peer.greeted = true;
     peer.height = hello.height;
     peer.version = hello.version;
-    open_windows(turn, peer);
     if (peer.outbound && peer.address) record_greeting(turn, peer);
     if (peer.dropped) return;
     ping_inbound_peer(turn, peer);
@@ -51,8 +51,6 @@ void on_message(Turn& turn, Peer& peer, const Pong& pong) {
 }
 
 void on_message(Turn& turn, Peer& peer, const ClockMessage& message) {
-    if (!turn.self.shares_version(peer, clock_protocol_version))
-        return on_message(turn, peer, Malformed{.fault = "kind", .is_of_unknown_kind = true});
     charge_useless_message(turn, peer);
     process_clock(turn, peer, message);
 }
@@ -63,7 +61,7 @@ void on_message(Turn& turn, Peer& peer, const SigningMessage& /*message*/) {
 }
 
 void on_message(Turn& turn, Peer& peer, const Malformed& message) {
-    if (message.is_of_unknown_kind && turn.self.shares_version(peer, growing_protocol_version))
+    if (message.is_of_unknown_kind)
         return charge_useless_message(turn, peer);
     if (!message.rejection) return penalise(turn, peer, Misconduct::malformed_message);
     penalise_for(turn, peer, Misconduct::malformed_message, "a message", **message.rejection);

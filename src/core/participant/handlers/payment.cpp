@@ -18,8 +18,6 @@ void on_message(Turn& turn, Peer& peer, const Inventory& inventory) {
 }
 
 void on_message(Turn& turn, Peer& peer, const InventoryWindow& window) {
-    if (!turn.self.shares_version(peer, window_protocol_version))
-        return on_message(turn, peer, Malformed{.fault = "kind", .is_of_unknown_kind = true});
     process_window(turn, peer, window);
 }
 

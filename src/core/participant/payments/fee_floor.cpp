@@ -52,7 +52,6 @@ void plan_to_tell(Turn& turn, Peer& peer, Amount floor) {
 /// so this at most doubles the messages.
 void offer_room(Turn& turn) {
     for (Peer& peer : turn.self.peers.greeted()) {
-        if (!turn.self.shares_version(peer, window_protocol_version)) continue;
         tell_fee_floor(turn, peer);
         ask_for_all(turn, peer);
     }

@@ -129,7 +129,7 @@ void announce_again(Turn& turn, Peer& peer) {
     // A peer that refuses them once more has fetched and verified so much in vain.
     constexpr std::size_t bytes_max = 500'000;
     ParticipantState& self = turn.self;
-    if (self.options.version < growing_protocol_version || peer.dropped) return;
+    if (peer.dropped) return;
     if (peer.repeated_up_to == peer.round_end) {
         peer.repeated_up_to = 0;
         peer.round_end = peer.waiting_up_to;

@@ -20,11 +20,6 @@ std::uint64_t queue_length_max(const Peer& peer) {
 
 }  // namespace
 
-void open_windows(const Turn& turn, Peer& peer) {
-    if (turn.self.shares_version(peer, window_protocol_version))
-        peer.our_window = peer.their_window = waiting_payments_of_stranger_max;
-}
-
 std::size_t room_for_announcements(const Peer& peer) {
     return static_cast<std::size_t>(queue_length_max(peer)) - peer.payments_waiting.size();
 }
@@ -47,8 +42,7 @@ Retry retry_after(const Refusal& refusal) {
 }
 
 void defer(const Turn& turn, Peer& peer, std::vector<TransactionIndex> payments, Retry retry) {
-    if (payments.empty() || retry == Retry::never ||
-        !turn.self.shares_version(peer, window_protocol_version))
+    if (payments.empty() || retry == Retry::never)
         return;
     peer.retry = std::max(peer.retry, retry);
     if (retry == Retry::when_idle) turn.self.retries_when_idle = true;
@@ -84,8 +78,7 @@ void ask_again(const Turn& turn, Retry occasion) {
 }
 
 void ask_for_all(const Turn& turn, const Peer& peer) {
-    if (turn.self.shares_version(peer, window_protocol_version))
-        turn.send(peer,
+    turn.send(peer,
                   InventoryWindow{.limit = peer.our_window, .again = InventoryWindow::Again::all});
 }
 

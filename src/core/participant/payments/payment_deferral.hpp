@@ -13,11 +13,7 @@ class Turn;
 // The receiver's half of the promise that no announced payment is forgotten
 // (docs/design/relay.md). Each one is fetched, refused for good or for lack of room, or *deferred*:
 // its id goes back to the peers that announced it, and they are asked to announce it again once the
-// verdict may have changed. So the receiver holds nothing for a deferred payment. Nothing here has
-// an effect on a connection below window_protocol_version.
-
-/// Gives a new connection its first windows, which no message tells.
-void open_windows(const Turn& turn, Peer& peer);
+// verdict may have changed. So the receiver holds nothing for a deferred payment.
 
 /// Returns how many more of the peer's announcements may wait to be requested.
 [[nodiscard]] std::size_t room_for_announcements(const Peer& peer);

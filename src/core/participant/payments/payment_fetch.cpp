@@ -16,13 +16,6 @@ namespace bezant {
 
 namespace {
 
-/// The first version of the protocol counts orphans that the pool has dropped, too. Records of
-/// released programs depend on that.
-bool waits_as_orphan(const ParticipantState& self, TransactionIndex payment) {
-    return self.orphans.contains(payment) &&
-           (self.options.version < growing_protocol_version || self.pool.is_orphan(payment));
-}
-
 /// Reads the newest blocks, which a start leaves in the storage. A peer that is a little behind
 /// announces their payments, and these must not look new.
 void load_newest_blocks(ParticipantState& self) {
@@ -60,8 +53,7 @@ void assign_to_next(Turn& turn, PeerId failed, TransactionIndex payment) {
 bool enqueue(ParticipantState& self, Peer& peer, TransactionIndex payment) {
     if (room_for_announcements(peer) == 0) return false;
     if (!self.payment_requests.announced(payment, peer.id))
-        return self.options.version < window_protocol_version ||
-               self.payment_requests.wanted(payment);
+        return                self.payment_requests.wanted(payment);
     peer.payments_waiting.push_back(payment);
     return true;
 }
@@ -98,13 +90,11 @@ void process_announcement(Turn& turn, Peer& peer, std::span<const TransactionInd
     std::vector<TransactionIndex> without_room;
     Retry retry = Retry::never;
     for (const TransactionIndex payment : payments) {
-        // Older versions read no further than the first payment without room.
-        if (!without_room.empty() && self.options.version < window_protocol_version) break;
         if (self.relay.mark_known(payment, peer.slot) || is_on_chain(self, payment)) continue;
         if (self.refused.contains(payment)) {
             retry = std::max(retry, self.refused.retry_of(payment));
             if (self.refused.retry_of(payment) != Retry::never) refused.push_back(payment);
-        } else if (waits_as_orphan(self, payment)) {
+        } else if (self.orphans.contains(payment) && self.pool.is_orphan(payment)) {
             self.orphans.add_announcer(payment, peer.id);
         } else if (!enqueue(self, peer, payment)) {
             without_room.push_back(payment);

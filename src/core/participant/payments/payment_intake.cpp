@@ -191,7 +191,7 @@ void submit(Turn& turn, TransactionIndex payment) {
 
 void expire(Turn& turn, TransactionIndex payment) {
     remove_evicted(turn.self, turn.self.pool.remove(payment));
-    if (turn.self.options.version >= window_protocol_version) turn.self.refused.clear();
+    turn.self.refused.clear();
     ask_again(turn, Retry::after_removal);
     consider_fee_floor(turn);
 }

@@ -49,9 +49,7 @@ void release_descendants(ParticipantState& self, std::span<const TransactionInde
 }  // namespace
 
 void extend_relay(ParticipantState& self, const PoolChange& change) {
-    if (self.options.version < window_protocol_version) {
-        for (const TransactionIndex payment : change.returned) self.relay.add(payment);
-    } else if (!change.returned.empty()) {
+    if (!change.returned.empty()) {
         reorder_relay(self);
     } else if (self.relay.size() < self.pool.size()) {
         release_descendants(self, change.confirmed);

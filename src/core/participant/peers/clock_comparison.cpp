@@ -24,7 +24,7 @@ bool is_tolerated(const ParticipantState& self, Duration difference) {
 Duration common_difference(ParticipantState& self) {
     std::vector<Duration> differences;
     for (const Peer& peer : self.peers.greeted()) {
-        if (peer.clock && peer.clock->is_sure) differences.push_back(peer.clock->ahead);
+        if (peer.clock) differences.push_back(peer.clock->ahead);
     }
     if (differences.empty()) return self.clock_difference;
     const auto middle =
@@ -54,7 +54,7 @@ void ask_those_that_agreed(Turn& turn) {
 }
 
 void believe(Turn& turn, Peer& peer, Duration ahead) {
-    peer.clock = PeerClock{.ahead = ahead, .since = turn.now, .is_sure = true};
+    peer.clock = PeerClock{.ahead = ahead, .since = turn.now};
     peer.clock_differs = !is_tolerated(turn.self, ahead);
     if (peer.clock_differs) {
         watch_requests(turn, peer);
@@ -75,8 +75,7 @@ void report_clock_difference(Turn& turn) {
 }
 
 void tell_time(Turn& turn, const Peer& peer) {
-    if (turn.self.shares_version(peer, clock_protocol_version))
-        send_time(turn, peer, ClockMessage::Role::statement);
+    send_time(turn, peer, ClockMessage::Role::statement);
 }
 
 void ask_time(Turn& turn, Peer& peer) {
@@ -102,19 +101,8 @@ void process_clock(Turn& turn, Peer& peer, const ClockMessage& message) {
 
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced) {
     const Duration ahead = from_unix_seconds(block_time) - turn.self.ledger_time(turn.now);
-    if (peer.states_time) {
-        const bool is_early = ahead > Duration{} && !is_tolerated(turn.self, ahead);
-        if (is_early || (is_announced && contradicts(turn.self, peer, ahead))) ask_time(turn, peer);
-        return;
-    }
-    const bool is_old = ahead < Duration{} && !is_tolerated(turn.self, ahead);
-    if (is_old && !is_announced) return;
-    if (!peer.clock || size_of(ahead - peer.clock->ahead) > block_age_spread_max)
-        peer.clock = PeerClock{.ahead = ahead, .since = turn.now};
-    peer.clock->is_sure = !is_old || turn.now - peer.clock->since >= old_blocks_apart_min;
-    // While no difference is reported, one more peer that agrees with us changes nothing.
-    const bool was_right = turn.self.clock_difference == Duration{};
-    if (!was_right || !is_tolerated(turn.self, ahead)) report_clock_difference(turn);
+    const bool is_early = ahead > Duration{} && !is_tolerated(turn.self, ahead);
+    if (is_early || (is_announced && contradicts(turn.self, peer, ahead))) ask_time(turn, peer);
 }
 
 }  // namespace bezant

@@ -19,14 +19,8 @@ class Turn;
 // a false time, so a time that contradicts what we believe only causes a question. Its answer gives
 // the least difference that the round trip allows. The question is repeated while the clocks
 // differ.
-//
-// A peer of a version before 3 states no time, so its blocks are believed:
-//
-// - A block that is too far ahead of our clock shows at once that the clocks differ.
-// - A block that is too far behind our clock may be old, and new to the peer alone. It counts if
-//   the peer announced it, and announced another one as old as that at least a minute before.
 
-/// States our time to a peer that understands it.
+/// States our time to a new peer.
 void tell_time(Turn& turn, const Peer& peer);
 
 /// Asks a peer that states its time for it, unless a question is open.
@@ -37,7 +31,7 @@ void process_clock(Turn& turn, Peer& peer, const ClockMessage& message);
 /// Reports whether the clocks of most peers differ from ours, if that is news.
 void report_clock_difference(Turn& turn);
 
-/// Compares our clock with the time of the newest block that a peer told us of. The caller has
+/// Asks a peer for its time if the newest block that it told us of suggests another clock. The caller has
 /// checked the block's proof of work. `is_announced`: the peer sent it without a request.
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced);
 

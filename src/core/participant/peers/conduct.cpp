@@ -29,6 +29,7 @@ std::uint32_t conduct_score(Misconduct misconduct) {
         case Misconduct::self:
         case Misconduct::no_longer_needed:
         case Misconduct::no_room:
+        case Misconduct::old_protocol:
             return conduct_score_max;
     }
     CHECK(false, "all kinds of misconduct are listed above");
@@ -75,7 +76,7 @@ void disconnect(Turn& turn, Peer& peer, Misconduct why) {
 void disconnect_for_misconduct(Turn& turn, Peer& peer, Misconduct why) {
     if (peer.dropped) return;
     disconnect(turn, peer, why);
-    const bool may_be_innocent = why == Misconduct::silent || why == Misconduct::withheld_data;
+    const bool may_be_innocent = why == Misconduct::silent || why == Misconduct::withheld_data || why == Misconduct::old_protocol;
     if (peer.outbound && peer.address && !may_be_innocent)
         turn.self.outbound.shunned.add(*peer.address);
     turn.effects.notice(PeerDropped{.peer = peer.id, .misconduct = why});

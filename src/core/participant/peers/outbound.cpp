@@ -17,11 +17,7 @@ constexpr std::int64_t rest_seconds = 60;
 constexpr std::uint32_t rest_doublings_max = 8;
 
 /// Whether the network is small and signed, so that payments wait while its nodes are apart.
-/// Earlier versions make no difference, and their records must replay.
-bool is_in_club(const ParticipantState& self) {
-    return self.is_signed && self.is_on_small_network() &&
-           self.options.version >= window_protocol_version;
-}
+bool is_in_club(const ParticipantState& self) { return self.is_signed && self.is_on_small_network(); }
 
 bool fills_slot(const Peer& peer) {
     return peer.purpose == ConnectionPurpose::slot && !peer.dropped;

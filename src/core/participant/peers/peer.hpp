@@ -63,8 +63,7 @@ struct ChainWatch {
 /// The difference between a peer's clock and ours (core/participant/peers/clock_comparison.hpp).
 struct PeerClock {
     Duration ahead;        ///< of our clock; negative if behind
-    Time since;            ///< when its blocks began to show this difference
-    bool is_sure = false;  ///< whether enough blocks showed it
+    Time since;            ///< when it was measured
 };
 
 /// All that a participant stores about one peer. It is plain data; the functions that use a member
@@ -92,9 +91,9 @@ struct alignas(2 * cache_line_bytes) Peer {
     /// Payments with a lower fee for each kilobyte are not announced to it.
     Amount their_floor;
     std::uint64_t payments_announced = 0;     ///< to it, which limits its requests
-    std::uint64_t their_window = UINT64_MAX;  ///< how far `payments_announced` may grow
+    std::uint64_t their_window = waiting_payments_of_stranger_max;  ///< how far `payments_announced` may grow
     std::uint64_t announcements_heard = 0;
-    std::uint64_t our_window = UINT64_MAX;  ///< how far `announcements_heard` may grow
+    std::uint64_t our_window = waiting_payments_of_stranger_max;  ///< how far `announcements_heard` may grow
     std::uint64_t payments_served = 0;
     /// Announced payments, to be requested when there is room.
     boost::container::small_vector<TransactionIndex, 2> payments_waiting;
@@ -151,7 +150,6 @@ struct alignas(2 * cache_line_bytes) Peer {
     bool headers_seen = false;      ///< whether its headers were requested at least once
     std::uint32_t unconnected = 0;  ///< consecutive messages with headers whose parent is unknown
     BlockHash last_unconnected;
-    std::uint64_t headers_not_kept = 0;      ///< because they were early, weak or known
     std::unique_ptr<HeaderPresync> presync;  ///< of a chain that has not shown enough work yet
 
     // Its clock (core/participant/peers/clock_comparison.hpp).

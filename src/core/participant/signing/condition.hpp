@@ -20,7 +20,7 @@ enum class ConditionKind : std::uint8_t {
     no_spare,       ///< these signers do not answer, and no other may fail
     few_signers,    ///< the list tolerates no failure, although it has several signers
     single_point,   ///< the links between a quorum lead through each of these
-    unlinked,       ///< only strangers, or nodes of an older release, lead to these signers
+    unlinked,       ///< only strangers lead to these signers
     no_page,        ///< this one has the members' page, and is off or silent
     single_server,  ///< members cannot pay without any one of these, although the signers go on
     copy,   ///< this node cannot keep its second copy of the blocks; only the driver knows that

@@ -10,7 +10,7 @@
 namespace bezant {
 
 void Handovers::take(Turn& turn, Peer& peer, const SignerChange& change) {
-    if (peers_.of_current(turn, peer) == nullptr) return;
+    if (peers_.of_sender(turn, peer) == nullptr) return;
     using enum PendingChanges::Outcome;
     const auto outcome =
         keeps_rounds(change) ? changes_.merge(change, chain_.epochs().current(), false) : no_news;
@@ -55,7 +55,7 @@ void Handovers::advance(Turn& turn) {
     }
     for (auto& [id, view] : peers_.all()) {
         const Peer& peer = *turn.self.peers.find(id);
-        if (!peers_.has_present_epoch(view) || !peers_.is_current(peer)) continue;
+        if (!peers_.has_present_epoch(view)) continue;
         for (const auto& [change, stamp] : changes_.entries())
             if (stamp > view.changes_told) turn.send(peer, SigningMessage{change});
         view.changes_told = changes_.last_stamp();
@@ -76,7 +76,7 @@ bool Handovers::is_approved(const SignedBlock& proposed) const {
     return keeps_rounds(change) && change.awaited().empty();
 }
 
-/// Whether a change leaves rounds only for a lone signer. Otherwise a member with an older program
+/// Whether a change leaves rounds only for a lone signer. Otherwise a change file that release 0.2.0 has written
 /// could bring the fixed proposer back, and nobody would notice.
 bool Handovers::keeps_rounds(const SignerChange& change) const {
     return change.has_rounds || !chain_.has_rounds() || change.next.size() == 1;
@@ -87,7 +87,7 @@ Result<void> Handovers::check_change(const SignerChange& change) const {
     const Signers proposer{chain_.signers().front()};
     if (!chain_.has_rounds() && !presence_.absent_of(proposer).empty()) {
         return unexpected{input_error(
-            "the proposer's node is off, or too old to take a change from this one",
+            "the proposer's node is off",
             "start the node that signs with " + short_keys(proposer) + ", or submit there")};
     }
     return check_safe(change);
@@ -122,8 +122,6 @@ Signers Handovers::absent_of(const Signers& keys) const {
     return absent;
 }
 
-// An older node says nothing of its key, and takes no part in rounds. So beside one, a key that may
-// be its own must be known to run before it gets rounds, and is trusted to run without them.
 Result<void> Handovers::check_safe(const SignerChange& change) const {
     if (chain_.epochs().handovers().size() + handovers_reserved >= handovers_max) {
         return unexpected{input_error("this chain has had " +
@@ -136,22 +134,17 @@ Result<void> Handovers::check_safe(const SignerChange& change) const {
         return list.size() - absent_of(list).size() >= quorum_of(list.size());
     };
     Signers absent = absent_of(change.next);
-    const bool may_be_old =
-        presence_.sees_old_node() && std::ranges::any_of(absent, [&](const PublicKey& key) {
-            return !chain_.has_rounds() || !position_in(change.current, key);
-        });
     if (!change.has_rounds) {
-        if ((may_be_old && !chain_.has_rounds()) ||
-            (!position_in(absent, change.next.front()) && runs_quorum(change.next)))
+        if (!position_in(absent, change.next.front()) && runs_quorum(change.next))
             return {};
-    } else if (!may_be_old && runs_quorum(change.next)) {
+    } else if (runs_quorum(change.next)) {
         if (runs_quorum(change.current)) return {};
         absent = absent_of(change.current);
     }
     return unexpected{input_error(
-        "payments would wait after this handover, because no node of this release runs with " +
+        "payments would wait after this handover, because no node runs with " +
             short_keys(absent),
-        "upgrade or start each, with --sign and its key, and with --connect to this node")};
+        "start each, with --sign and its key, and with --connect to this node")};
 }
 
 Result<void> Handovers::check_approve(const Signers& signers) const {

@@ -100,15 +100,10 @@ Signers SignedChain::awaited() const {
     return keys.empty() ? all : keys;
 }
 
-// An older node does not tell its key, so beside one the voters of the tip count, too.
 Signers SignedChain::reachable() const {
     const Signers& all = chain_.signers();
     const RunningKeys running = presence_.running_keys();
     const HeightRounds* const rounds = consensus_.rounds();
-    const std::optional<Certificate>& tip = chain_.tip_certificate();
-    const Signers voters = rounds == nullptr && tip && presence_.sees_old_node()
-                               ? epochs().voters_of(*tip)
-                               : Signers{};
     // A follower gets only some heartbeats, so it prefers a report. Without any heartbeat it knows
     // only of signers who sent none for the last block.
     const auto is_silent = [&](std::size_t signer) {
@@ -125,9 +120,7 @@ Signers SignedChain::reachable() const {
     };
     Signers keys;
     for (std::size_t i = 0; i < all.size(); ++i) {
-        const bool runs = running.distances.contains(all[i])
-                              ? signs(all[i])
-                              : position_in(voters, all[i]).has_value();
+        const bool runs = running.distances.contains(all[i]) && signs(all[i]);
         if (runs && (rounds == nullptr || !is_silent(i))) keys.push_back(all[i]);
     }
     return keys;

@@ -23,11 +23,7 @@ std::optional<Condition> SignedChain::condition_of_quorum() const {
     const LinkGraph::Tolerance tolerance =
         machines_.own() ? links_.tolerance(keys) : LinkGraph::Tolerance{spare};
     const bool lacks_links = tolerance.failures < std::min(spare, 1);
-    // A signer of release 0.2.0 tells neither key nor links, and takes no turns.
-    Signers apart = lacks_links ? links_.unlinked_of(keys) : Signers{};
-    std::erase_if(apart, [this](const PublicKey& key) {
-        return !chain_.has_rounds() && !machines_.machine_of(key);
-    });
+    const Signers apart = lacks_links ? links_.unlinked_of(keys) : Signers{};
     if (!apart.empty()) return of_signers(unlinked, apart);
     if (all.size() > 1 && (!chain_.has_rounds() || quorum_of(all.size()) == all.size()))
         return Condition{few_signers};

@@ -46,8 +46,8 @@ struct RunningKeys {
     static constexpr std::size_t count_max = 64;
     static constexpr std::uint8_t distance_max = 2;
 
-    /// The number of connections from the sender to each key's node. The key of zeros stands for a
-    /// node whose version cannot tell.
+    /// The number of connections from the sender to each key's node. Nodes of 0.4.0 may list
+    /// the key of zeros, which means nothing here.
     std::map<PublicKey, std::uint8_t> distances;
     std::set<PublicKey> stopped{};  ///< those of them that do not sign until they are resumed
 

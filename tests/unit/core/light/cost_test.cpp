@@ -201,7 +201,6 @@ TEST(WalletCost, AFileThatHasLargePaymentsWholeShrinksWhenItIsOpened) {
         old.payments.insert_or_assign(TransactionId{whole.id}, std::move(whole));
     }
     const Bytes file = encoded(old);
-    ASSERT_EQ(file[light_file_magic.size()], 2);
     LightWallet opened{stored_state_from_bytes(file).value(), mia.world.wallet->keyring()};
     EXPECT_TRUE(opened.source().take_changed());
     EXPECT_LT(encoded(opened.stored()).size(), file.size() - 70'000);

@@ -233,8 +233,13 @@ TEST_F(LightDocument, File) {
     more.u8(1);
     more.fields(header.time, std::uint32_t{1});
     more.u8(0);
+    Bytes third = second;
     more.raw(sha256(second).view());
-    EXPECT_EQ(encoded(memory), second);
+    third[light_file_magic.size()] = 3;
+    // The server's source and time of silence, three lists, a flag, the excerpts, and no base.
+    third.resize(third.size() + 5 + 3 + 1 + 1 + 1);
+    Encoder{third}.raw(sha256(third).view());
+    EXPECT_EQ(encoded(memory), third);
     EXPECT_EQ(stored_state_from_bytes(second).value().records, memory.records);
     for (std::size_t size = 0; size < second.size(); ++size)
         EXPECT_FALSE(stored_state_from_bytes(ByteView{second}.first(size)));

@@ -11,9 +11,10 @@ constexpr Duration a_day = seconds(86'400);
 
 class ClockComparison : public testing::Test {
 protected:
-    /// A peer that was asked for its headers, and had none.
+    /// A peer that was asked for its headers, and had none. Its clock is right.
     std::shared_ptr<Stranger> peer() {
         const auto stranger = network.stranger(0);
+        network.says(*stranger, ClockMessage{network.now(), ClockMessage::Role::statement});
         network.says(*stranger, Headers{});
         return stranger;
     }
@@ -26,6 +27,15 @@ protected:
         network.says(stranger, Headers{.headers = {index}});
         if (network[0].chain().has_header(index))
             network.says(stranger, BlockMessage{.block = index});
+        answers(stranger, ahead);
+    }
+    /// The peer tells its time, if it was asked for that.
+    void answers(Stranger& stranger, Duration ahead = {}) {
+        using enum ClockMessage::Role;
+        const bool is_asked =
+            std::ranges::count(stranger.heard<ClockMessage>(), question, &ClockMessage::role) > 0;
+        stranger.inbox.clear();
+        if (is_asked) network.says(stranger, ClockMessage{network.now() + ahead, answer});
         EXPECT_TRUE(stranger.connected);
     }
     /// By how many seconds the peers' clocks are ahead, according to each notice.
@@ -66,39 +76,13 @@ TEST_F(ClockComparison, ReportsThatTheClockIsRightAgain) {
     EXPECT_EQ(told(), (Told{"86400", "0", "172800"}));
 }
 
-TEST_F(ClockComparison, ReportsAfterTwoBlocksThatTheClockIsAhead) {
+TEST_F(ClockComparison, AnOldBlockOnlyCausesAQuestion) {
     const auto stranger = peer();
     network.set_clock_ahead(0, a_day);
-    announces_new_block(*stranger);
-    network.run_for(seconds(59));
-    announces_new_block(*stranger);
+    network.says(*stranger, BlockMessage{.block = network.block_on(genesis_index)});
     EXPECT_EQ(told(), Told{}) << "the peer may announce old blocks that it has just received";
-    network.run_for(seconds(1));
-    announces_new_block(*stranger);
+    answers(*stranger);
     EXPECT_EQ(told(), Told{"-86400"});
-}
-
-TEST_F(ClockComparison, AWholeBlockCountsLikeItsHeader) {
-    const auto stranger = peer();
-    network.set_clock_ahead(0, a_day);
-    const auto blocks = network.chain_on(genesis_index, 2);
-    network.says(*stranger, BlockMessage{.block = blocks[0]});
-    network.run_for(seconds(60));
-    network.says(*stranger, BlockMessage{.block = blocks[1]});
-    EXPECT_EQ(told().size(), 1U);
-}
-
-TEST_F(ClockComparison, OldBlocksOfAnIdleNetworkDoNotCount) {
-    const auto stranger = network.stranger(0);
-    network.set_clock_ahead(0, a_day);
-    announces_new_block(*stranger);  // the answer to the question that each peer is asked
-    const auto other = peer();
-    network.run_for(seconds(60));
-    announces_new_block(*stranger);
-    EXPECT_EQ(told(), Told{}) << "only one of the two blocks was announced";
-    network.run_for(seconds(3'600));
-    announces_new_block(*stranger, seconds(-1'000));
-    EXPECT_EQ(told(), Told{}) << "the two are not of the same age";
 }
 
 TEST_F(ClockComparison, HalfOfThePeersAreNotEnough) {
@@ -115,6 +99,8 @@ TEST_F(ClockComparison, HalfOfThePeersAreNotEnough) {
 TEST(ClockComparisonOfNewcomers, ComparesTheTimesOfAChainThatMustShowItsWork) {
     TestNetwork network{1, {.options = {.minimum_work = Uint256::power_of_two(77)}}};
     const auto stranger = network.stranger(0);
+    network.says(*stranger, ClockMessage{network.now(), ClockMessage::Role::statement});
+    stranger->inbox.clear();
     const Parameters& parameters = network.archive().parameters();
     BlockHeader header{.version = 2,
                        .previous = parameters.genesis_hash,
@@ -123,10 +109,10 @@ TEST(ClockComparisonOfNewcomers, ComparesTheTimesOfAChainThatMustShowItsWork) {
                        .target = parameters.target_limit,
                        .nonce = 0};
     network.says(*stranger, NewHeaders{.headers = {header}});
-    EXPECT_TRUE(network.effects(0).of_kind("clock_differs").empty()) << "it breaks another rule";
+    EXPECT_TRUE(stranger->heard<ClockMessage>().empty()) << "it breaks another rule";
     header.version = 1;
     network.says(*stranger, NewHeaders{.headers = {header}});
-    EXPECT_EQ(network.effects(0).of_kind("clock_differs").size(), 1U);
+    EXPECT_EQ(stranger->heard<ClockMessage>().size(), 1U);
 }
 
 }  // namespace

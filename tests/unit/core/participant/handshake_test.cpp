@@ -61,27 +61,26 @@ TEST_F(Handshake, RefusesAnyMessageBeforeHello) {
 }
 
 TEST_F(Handshake, ReportsMalformedBytesEvenBeforeHello) {
-    EXPECT_FALSE(stranger_who_says(Malformed{.fault = "kind"})->connected);
+    for (const bool is_of_unknown_kind : {false, true})
+        EXPECT_FALSE(
+            stranger_who_says(Malformed{.fault = "kind", .is_of_unknown_kind = is_of_unknown_kind})
+                ->connected);
     EXPECT_EQ(dropped_for(), "malformed_message");
 }
 
-TEST(ProtocolVersions, AnUnknownKindIsSkippedOnlyIfBothSidesCanGrow) {
-    for (const std::uint32_t ours : {1U, 2U}) {
-        for (const std::uint32_t theirs : {0U, 1U, 2U, 77U}) {
-            TestNetwork::Settings settings;
-            settings.options.version = ours;
-            TestNetwork network{1, settings};
-            const auto stranger = network.stranger(0, false);
-            Hello hello = network.hello();
-            hello.version = theirs;
-            network.says(*stranger, hello);
-            network.says(*stranger, decode_message(Bytes{200, 1, 2}, network.archive()));
-            EXPECT_EQ(stranger->connected, ours == 2 && theirs >= 2) << ours << " " << theirs;
-            if (!stranger->connected) continue;
-            network.says(*stranger, decode_message(Bytes{0}, network.archive()));
-            EXPECT_FALSE(stranger->connected) << "no version has the kind 0";
-        }
-    }
+TEST_F(Handshake, RefusesOnlyOlderVersions) {
+    Hello hello = network.hello();
+    for (hello.version = 0; hello.version < protocol_version + 3; ++hello.version)
+        EXPECT_EQ(stranger_who_says(hello)->connected, hello.version >= 5) << hello.version;
+    EXPECT_EQ(dropped_for(), "old_protocol");
+}
+
+TEST_F(Handshake, SkipsAMessageOfALaterVersion) {
+    const auto stranger = network.stranger(0);
+    network.says(*stranger, decode_message(Bytes{200, 1, 2}, network.archive()));
+    EXPECT_TRUE(stranger->connected);
+    network.says(*stranger, decode_message(Bytes{0}, network.archive()));
+    EXPECT_FALSE(stranger->connected) << "no version has the kind 0";
 }
 
 TEST_F(Handshake, PenalisesASecondHello) {

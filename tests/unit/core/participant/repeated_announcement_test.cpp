@@ -8,14 +8,8 @@
 namespace bezant::test {
 namespace {
 
-class RepeatedAnnouncement : public testing::TestWithParam<std::uint32_t> {
+class RepeatedAnnouncement : public testing::Test {
 protected:
-    static ParticipantOptions options() {
-        ParticipantOptions chosen;
-        chosen.version = GetParam();
-        return chosen;
-    }
-    static bool is_of_nodes() { return GetParam() == protocol_version; }
     TransactionIndex submit(std::size_t coin) {
         const auto payment =
             network.archive().add_transaction(network.payment(0, coin, network.person(9).owner));
@@ -36,32 +30,30 @@ protected:
         network.run_for(seconds(1));
     }
 
-    TestNetwork network{1, {.coins_each = 3'900, .options = options()}};
+    TestNetwork network{1, {.coins_each = 3'900}};
     std::shared_ptr<Stranger> peer = network.stranger(0);
 };
 
-TEST_P(RepeatedAnnouncement, APeerThatRefusedAPaymentHearsOfItAgainUntilItIsConfirmed) {
+TEST_F(RepeatedAnnouncement, APeerThatRefusedAPaymentHearsOfItAgainUntilItIsConfirmed) {
     const std::vector payment{submit(0)};
-    const auto repeated = is_of_nodes() ? payment : std::vector<TransactionIndex>{};
     EXPECT_EQ(heard_in_an_interval(), payment) << "a young payment is announced once";
-    EXPECT_EQ(heard_in_an_interval(), repeated);
-    EXPECT_EQ(heard_in_an_interval(), repeated);
+    EXPECT_EQ(heard_in_an_interval(), payment);
+    EXPECT_EQ(heard_in_an_interval(), payment);
     network.mine(0);
     EXPECT_TRUE(heard_in_an_interval().empty());
 }
 
-TEST_P(RepeatedAnnouncement, ALongQueueIsRepeatedInTurnsOfOneMessage) {
+TEST_F(RepeatedAnnouncement, ALongQueueIsRepeatedInTurnsOfOneMessage) {
     std::vector<TransactionIndex> all;
     for (std::size_t coin = 0; coin < 1'200; ++coin) all.push_back(submit(coin));
     EXPECT_EQ(heard_in_an_interval(), all);
-    const auto middle = all.begin() + (is_of_nodes() ? inventory_per_message_max : 0);
-    const auto end = is_of_nodes() ? all.end() : middle;
+    const auto middle = all.begin() + inventory_per_message_max;
     EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
-    EXPECT_EQ(heard_in_an_interval(), std::vector(middle, end));
+    EXPECT_EQ(heard_in_an_interval(), std::vector(middle, all.end()));
     EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
 }
 
-TEST_P(RepeatedAnnouncement, LargePaymentsAreRepeatedInTurnsOfFewerBytes) {
+TEST_F(RepeatedAnnouncement, LargePaymentsAreRepeatedInTurnsOfFewerBytes) {
     const std::vector outputs(2'000, Output{Amount{1'000}, network.person(9).owner});
     std::vector<TransactionIndex> all;
     for (std::size_t coin = 0; coin < 8; ++coin) {
@@ -71,15 +63,15 @@ TEST_P(RepeatedAnnouncement, LargePaymentsAreRepeatedInTurnsOfFewerBytes) {
     }
     EXPECT_EQ(heard_in_an_interval(), all);
     const std::size_t fitting = 500'000 / encoded_size_of_transaction(1, outputs.size());
-    EXPECT_EQ(heard_in_an_interval().size(), is_of_nodes() ? fitting + 1 : 0);
+    EXPECT_EQ(heard_in_an_interval().size(), fitting + 1);
 }
 
-TEST_P(RepeatedAnnouncement, AnEmptyPoolSendsNoInventory) {
+TEST_F(RepeatedAnnouncement, AnEmptyPoolSendsNoInventory) {
     heard_in_an_interval();
     EXPECT_TRUE(peer->heard<Inventory>().empty());
 }
 
-TEST_P(RepeatedAnnouncement, NewPaymentsDoNotPutOffTheNextRound) {
+TEST_F(RepeatedAnnouncement, NewPaymentsDoNotPutOffTheNextRound) {
     std::size_t coin = 0;
     const TransactionIndex oldest = submit(coin++);
     std::ptrdiff_t times = 0;
@@ -87,27 +79,27 @@ TEST_P(RepeatedAnnouncement, NewPaymentsDoNotPutOffTheNextRound) {
         for (int i = 0; i < (interval == 0 ? 1'100 : 900); ++i) submit(coin++);
         times += std::ranges::count(heard_in_an_interval(), oldest);
     }
-    EXPECT_EQ(times, is_of_nodes() ? 3 : 1);
+    EXPECT_EQ(times, 3);
 }
 
-TEST_P(RepeatedAnnouncement, NothingIsRepeatedBelowThePeersFeeFloor) {
+TEST_F(RepeatedAnnouncement, NothingIsRepeatedBelowThePeersFeeFloor) {
     const std::vector payment{submit(0)};
     EXPECT_EQ(heard_in_an_interval(), payment);
     network.says(*peer, FeeFloor{.fee_per_kilobyte = bezants(1)});
     EXPECT_TRUE(heard_in_an_interval().empty());
 }
 
-TEST_P(RepeatedAnnouncement, APaymentThatWasBelowTheFloorIsSentOnceItIsAnnounced) {
+TEST_F(RepeatedAnnouncement, APaymentThatWasBelowTheFloorIsSentOnceItIsAnnounced) {
     network.says(*peer, FeeFloor{.fee_per_kilobyte = bezants(1)});
     const std::vector payment{submit(0)};
     EXPECT_TRUE(heard_in_an_interval().empty());
     network.says(*peer, FeeFloor{.fee_per_kilobyte = Amount{1}});
-    EXPECT_EQ(heard_in_an_interval() == payment, is_of_nodes());
+    EXPECT_EQ(heard_in_an_interval(), payment);
     network.says(*peer, GetData{.payments = payment, .blocks = {}});
-    EXPECT_EQ(peer->heard<PaymentMessage>().size(), is_of_nodes() ? 1U : 0U);
+    EXPECT_EQ(peer->heard<PaymentMessage>().size(), 1U);
 }
 
-TEST_P(RepeatedAnnouncement, AnOrphanThatThePoolDroppedIsFetchedAgain) {
+TEST_F(RepeatedAnnouncement, AnOrphanThatThePoolDroppedIsFetchedAgain) {
     const Person owner = TestNetwork::person(0);
     const Transaction parent = network.payment(0, 0, owner.owner);
     const auto bring = [&](const Transaction& payment) {
@@ -124,11 +116,8 @@ TEST_P(RepeatedAnnouncement, AnOrphanThatThePoolDroppedIsFetchedAgain) {
     ASSERT_FALSE(network[0].mempool().is_orphan(child) || network[0].mempool().contains(child));
     peer->inbox.clear();
     network.says(*peer, Inventory{.payments = {child}});
-    EXPECT_EQ(peer->heard<GetData>().size(), is_of_nodes() ? 1U : 0U);
+    EXPECT_EQ(peer->heard<GetData>().size(), 1U);
 }
-
-INSTANTIATE_TEST_SUITE_P(Versions, RepeatedAnnouncement,
-                         testing::Values(first_protocol_version, protocol_version));
 
 }  // namespace
 }  // namespace bezant::test

@@ -23,7 +23,7 @@ protected:
         carol.fill(3);
         ParticipantStart start{
             .signer = std::make_unique<SigningKey>(SigningKey::from_seed(SecretSeed{carol})),
-            .options = {.version = first_protocol_version},
+            .options = {},
             .seed = 1,
             .archive_secret = 2,
             .peers = {.book = AddressBook{secret(), {}, AddressRealm::internet}, .anchors = {}}};
@@ -143,6 +143,8 @@ protected:
         const Bytes book = encode_address_book(begin.peers.book, {});
         out.count(book.size(), "address book length");
         out.raw(book, "address book");
+        out.u32(5, "protocol version");
+        out.u64(0, "dust limit");
     }
     void annotate_end(Annotated& out) const {
         out.u64(2, "event count");

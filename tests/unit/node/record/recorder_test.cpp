@@ -131,7 +131,7 @@ TEST_F(ARecorder, IsReplayedWithTheNumberOfAPeerThatLeftOrWasDropped) {
     happen(PeerConnected{.peer = peer});
     happen(PeerDisconnected{peer});
     happen(PeerConnected{.peer = peer});
-    const Bytes nonsense(20, 0xff);
+    const Bytes nonsense(20, 0);
     recorder->record_arrival(peer, nonsense, network.now());
     participant->handle(MessageArrived{peer, decode_message(nonsense, participant->facts())},
                         network.now(), recorder->effects());

@@ -21,8 +21,6 @@ Graph drawn(MadeGraph (*law)(std::uint32_t, std::uint32_t, Random&), std::uint32
     return *law(12, links, random);
 }
 
-static_assert(std::is_same_v<TopologyFault, decltype(TopologyError::fault)>, "released names stay");
-
 TEST(TopologySpec, EachNameGivesItsNetwork) {
     EXPECT_EQ(made("ring", 12)->graph, *ring(12));
     EXPECT_EQ(made("line", 12)->graph, *line(12));

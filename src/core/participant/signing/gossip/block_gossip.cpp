@@ -22,25 +22,16 @@ std::pair<Height, std::size_t> progress_in(const SigningStatus& status) {
 
 }  // namespace
 
-/// Returns the open proposal, if the peer may see it. An older node would take the approvals of a
-/// handover to rounds for forged ones, and disconnect.
-const Consensus::OpenProposal* BlockGossip::proposal_for(const Peer& peer) const {
-    const Consensus::OpenProposal* const open = consensus_.open_proposal();
-    const bool is_too_new =
-        open != nullptr && begins_rounds(self_.archive.blocks()[open->block].header);
-    return is_too_new && !peers_.is_current(peer) ? nullptr : open;
-}
-
-SigningStatus BlockGossip::status_for(const Peer& peer, bool with_handovers) const {
+SigningStatus BlockGossip::own_status(bool with_handovers) const {
     SigningStatus own{.tip = chain_.tip_certificate(), .evidence = consensus_.evidence()};
     if (with_handovers) own.handovers = chain_.epochs().handovers();
-    const Consensus::OpenProposal* const open = proposal_for(peer);
+    const Consensus::OpenProposal* const open = consensus_.open_proposal();
     if (open != nullptr && chain_.mode() != CertifiedChain::Mode::halted) own.open = open->votes;
     return own;
 }
 
 void BlockGossip::greet(Turn& turn, const Peer& peer) const {
-    turn.send(peer, SigningMessage{status_for(peer, true)});
+    turn.send(peer, SigningMessage{own_status(true)});
 }
 
 void BlockGossip::send_status(Turn& turn) {
@@ -52,9 +43,8 @@ void BlockGossip::send_status(Turn& turn) {
     }
     if (!std::exchange(agenda_.is_status_due, false)) return;
     agenda_.is_ahead_untold = false;
-    const bool with_handovers = std::exchange(agenda_.has_new_epoch, false);
-    for (const Peer& peer : turn.self.peers.greeted())
-        turn.send(peer, SigningMessage{status_for(peer, with_handovers)});
+    const SigningStatus status = own_status(std::exchange(agenda_.has_new_epoch, false));
+    for (const Peer& peer : turn.self.peers.greeted()) turn.send(peer, SigningMessage{status});
 }
 
 void BlockGossip::take(Turn& turn, Peer& peer, const SigningStatus& status) {
@@ -86,7 +76,7 @@ void BlockGossip::take(Turn& turn, Peer& peer, const SigningStatus& status) {
     learn_from_peer(turn, peer, status.handovers.has_value());
     // A peer on a shorter branch cannot see the conflict by itself.
     if (status.tip && view.claimed_height() < chain_.tip().height && chain_.rival_of(*status.tip)) {
-        SigningStatus reply = status_for(peer, false);
+        SigningStatus reply = own_status(false);
         reply.evidence = consensus_.evidence({&*status.tip, 1});
         turn.send(peer, SigningMessage{std::move(reply)});
     }
@@ -111,7 +101,7 @@ void BlockGossip::learn_from_peer(Turn& turn, Peer& peer, bool with_handovers) {
 }
 
 void BlockGossip::take(Turn& turn, Peer& peer, const GetSignedBlocks& request) {
-    const Consensus::OpenProposal* const open = proposal_for(peer);
+    const Consensus::OpenProposal* const open = consensus_.open_proposal();
     const Archive& archive = self_.archive;
     const Height tip = chain_.tip().height;
     SignedBlocks answer;
@@ -146,10 +136,6 @@ void BlockGossip::take(Turn& turn, Peer& peer, const SignedBlocks& answer) {
     if (asked_ == peer.id) asked_.reset();
     bool has_helped = false;
     for (const SignedBlock& block : answer.blocks) {
-        // An older node passes on such a proposal with approvals that do not allow it.
-        if (!peers_.is_current(peer) && begins_rounds(block.block.header) &&
-            !chain_.epochs().has_quorum(block.certificate))
-            continue;
         const Consensus::Verdict verdict = consensus_.take_block(turn, block);
         if (verdict == invalid) return penalise(turn, peer, Misconduct::invalid_block);
         has_helped = has_helped || verdict == taken;

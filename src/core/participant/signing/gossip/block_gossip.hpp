@@ -39,8 +39,7 @@ public:
     [[nodiscard]] bool is_fetching() const { return asked_.has_value(); }
 
 private:
-    [[nodiscard]] SigningStatus status_for(const Peer& peer, bool with_handovers) const;
-    [[nodiscard]] const Consensus::OpenProposal* proposal_for(const Peer& peer) const;
+    [[nodiscard]] SigningStatus own_status(bool with_handovers) const;
     void learn_from_peer(Turn& turn, Peer& peer, bool with_handovers);
     [[nodiscard]] bool has_news(const PeerView& view) const;
 

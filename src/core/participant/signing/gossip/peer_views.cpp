@@ -8,9 +8,9 @@
 
 namespace bezant {
 
-PeerView* PeerViews::of_current(Turn& turn, Peer& peer) {
+PeerView* PeerViews::of_sender(Turn& turn, Peer& peer) {
     const auto view = views_.find(peer.id);
-    if (view != views_.end() && is_current(peer)) return &view->second;
+    if (view != views_.end()) return &view->second;
     penalise(turn, peer, Misconduct::malformed_message);
     return nullptr;
 }
@@ -20,10 +20,6 @@ bool PeerViews::forget_gone() {
                const Peer* const peer = self_.peers.find(each.first);
                return peer == nullptr || peer->dropped;
            });
-}
-
-bool PeerViews::is_current(const Peer& peer) const {
-    return self_.shares_version(peer, window_protocol_version);
 }
 
 bool PeerViews::is_named(PeerId peer) const {

@@ -49,14 +49,11 @@ public:
 
     [[nodiscard]] std::map<PeerId, PeerView>& all() { return views_; }
     [[nodiscard]] const std::map<PeerId, PeerView>& all() const { return views_; }
-    /// Returns the view of a peer that may send the messages of the current version, which follow
-    /// its first status. Otherwise disconnects the peer, and returns null.
-    [[nodiscard]] PeerView* of_current(Turn& turn, Peer& peer);
+    /// Returns the view of a peer that has sent its first status. Otherwise disconnects the peer, and returns null.
+    [[nodiscard]] PeerView* of_sender(Turn& turn, Peer& peer);
     /// Returns whether a peer was gone. Afterwards each view is of a connected peer.
     bool forget_gone();
 
-    /// Whether the connection has the version with rounds, changes, running keys and servers.
-    [[nodiscard]] bool is_current(const Peer& peer) const;
     /// Whether the operator has named this peer.
     [[nodiscard]] bool is_named(PeerId peer) const;
     /// Whether a connected peer has sent its status.

@@ -16,13 +16,12 @@ constexpr Duration presence_spacing = milliseconds(100);
 }  // namespace
 
 void Presence::greet(Turn& turn, const Peer& peer) const {
-    if (!peers_.is_current(peer)) return;
     if (!told_keys_.distances.empty()) turn.send(peer, SigningMessage{told_keys_});
     if (told_servers_ != WalletServers{}) turn.send(peer, SigningMessage{told_servers_});
 }
 
 void Presence::take(Turn& turn, Peer& peer, const RunningKeys& keys) {
-    PeerView* const view = peers_.of_current(turn, peer);
+    PeerView* const view = peers_.of_sender(turn, peer);
     if (view == nullptr) return;
     charge_useless_message(turn, peer);
     view->keys = keys;
@@ -30,7 +29,7 @@ void Presence::take(Turn& turn, Peer& peer, const RunningKeys& keys) {
 }
 
 void Presence::take(Turn& turn, Peer& peer, const WalletServers& told) {
-    PeerView* const view = peers_.of_current(turn, peer);
+    PeerView* const view = peers_.of_sender(turn, peer);
     if (view == nullptr) return;
     charge_useless_message(turn, peer, 1 + told.of_signers.size());
     const auto is_valid = [&](const ServerNotice& notice) {
@@ -77,8 +76,7 @@ void Presence::tell_servers(Turn& turn) {
     WalletServers told{own_server_};
     for (const auto& [key, notice] : servers_of_signers_) told.of_signers.push_back(notice);
     if (std::exchange(told_servers_, told) == told) return;
-    for (const Peer& peer : turn.self.peers.greeted())
-        if (peers_.is_current(peer)) turn.send(peer, SigningMessage{told});
+    for (const Peer& peer : turn.self.peers.greeted()) turn.send(peer, SigningMessage{told});
 }
 
 std::vector<ServerNotice> Presence::servers() const {
@@ -111,8 +109,6 @@ RunningKeys Presence::running_keys() const {
     if (const auto own = voter_.key()) add(*own, 0, voter_.is_suspended());
     for (const auto& [id, view] : peers_.all()) {
         if (view.is_quiet()) continue;
-        const Peer* const peer = self_.peers.find(id);
-        if (peer != nullptr && peer->version < window_protocol_version) add({}, 1, false);
         // A peer that follows other signers passes on no votes.
         const bool relays = !peers_.first_unaccepted(view);
         for (const auto& [key, distance] : view.keys.distances)
@@ -140,8 +136,7 @@ void Presence::tell(Turn& turn) {
     for (const PublicKey& key : all.stopped)
         if (nearest.distances.contains(key)) nearest.stopped.insert(key);
     if (std::exchange(told_keys_, nearest) != nearest) {
-        for (const Peer& peer : turn.self.peers.greeted())
-            if (peers_.is_current(peer)) turn.send(peer, SigningMessage{nearest});
+        for (const Peer& peer : turn.self.peers.greeted()) turn.send(peer, SigningMessage{nearest});
     }
     tell_servers(turn);
     alarm_.set(turn, presence_spacing);

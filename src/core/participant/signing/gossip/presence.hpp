@@ -31,10 +31,8 @@ public:
     /// Returns its own key and all that peers have told who still answer, however many and however
     /// far. The nearest report says whether a key is stopped.
     [[nodiscard]] RunningKeys running_keys() const;
-    /// Returns those of the keys that are not known to run with this version of the protocol.
+    /// Returns those of the keys that are not known to run.
     [[nodiscard]] Signers absent_of(const Signers& keys) const;
-    /// Whether a node of an older version is at most three connections away.
-    [[nodiscard]] bool sees_old_node() const { return absent_of({PublicKey{}}).empty(); }
     /// Returns the verified notices of all known servers of wallets, this node's too: first those
     /// of the present signers in the order of the list, then this node's and those of its peers,
     /// oldest connection first. Anybody can be a peer. No key occurs twice, and only a signer's URL

@@ -48,7 +48,7 @@ void ReportGossip::note_message(PeerId peer) {
 }
 
 void ReportGossip::take(Turn& turn, Peer& peer, const MachineReport& report) {
-    PeerView* const view = peers_.of_current(turn, peer);
+    PeerView* const view = peers_.of_sender(turn, peer);
     if (view == nullptr) return;
     charge_useless_message(turn, peer);
     const bool is_peers_own = report.id == view->id;
@@ -160,10 +160,7 @@ void ReportGossip::tell(Turn& turn) {
     const bool tells_all = !spacing_alarm_.is_set();
     if (tells_all) renew_report(turn.now);
     for (auto& [id, view] : peers_.all()) {
-        const Peer& peer = *self_.peers.find(id);
-        if ((tells_all || !view.reports_known) &&
-            self_.shares_version(peer, follower_protocol_version))
-            tell(turn, peer, view);
+        if (tells_all || !view.reports_known) tell(turn, *self_.peers.find(id), view);
     }
     if (!tells_all) return;
     agenda_.is_report_due = false;

@@ -43,7 +43,7 @@ void VoteGossip::charge_repeat(Turn& turn, Peer& peer, PeerView& view) const {
 // Votes beyond the next round are no merit, because one signer can make any number of them.
 void VoteGossip::take(Turn& turn, Peer& peer, const RoundVotes& message) {
     using enum Consensus::Verdict;
-    PeerView* const view = peers_.of_current(turn, peer);
+    PeerView* const view = peers_.of_sender(turn, peer);
     if (view == nullptr) return;
     const HeightRounds* const rounds = consensus_.rounds();
     if (rounds == nullptr || chain_.mode() != CertifiedChain::Mode::following)
@@ -79,7 +79,7 @@ void VoteGossip::take(Turn& turn, Peer& peer, const RoundVotes& message) {
 }
 
 void VoteGossip::take(Turn& turn, Peer& peer, const GetProposedBlock& request) {
-    PeerView* const view = peers_.of_current(turn, peer);
+    PeerView* const view = peers_.of_sender(turn, peer);
     if (view == nullptr) return;
     const HeightRounds* const rounds = consensus_.rounds();
     const ProposedBlock* const held = rounds != nullptr ? rounds->held(request.subject) : nullptr;
@@ -111,13 +111,7 @@ bool VoteGossip::is_amiss(const HeightRounds& rounds, const VoteRoutes& routes) 
     const bool is_late =
         flushes_ >= flushes_until_late ||
         (rounds.tally().wished_by(1) > 0 && rounds.highest_quorum(VotePhase::prepare) == nullptr);
-    return is_late || distrusted_heights_ > 0 || !routes.reaches_all || routes.has_old_peer;
-}
-
-/// Whether all peers get the heartbeats. Followers then see who has missed the last height, and who
-/// is back.
-bool VoteGossip::are_heartbeats_news(const HeightRounds& rounds, const VoteRoutes& routes) const {
-    return routes.has_old_peer || (rounds.was_missed() && chain_.tip().height > Height{0});
+    return is_late || distrusted_heights_ > 0 || !routes.reaches_all;
 }
 
 void VoteGossip::relay(Turn& turn) {
@@ -129,16 +123,16 @@ void VoteGossip::relay(Turn& turn) {
     const BlockName tip = chain_.tip();
     const auto own = voter_.position();
     const VoteRoutes& routes =
-        routes_ ? *routes_ : routes_.emplace(self_, peers_, chain_.signers(), own);
+        routes_ ? *routes_ : routes_.emplace(peers_, chain_.signers(), own);
     if (consensus_.has_timed_out() && rounds->highest_quorum(VotePhase::prepare) == nullptr)
         distrusted_heights_ = 1 + heights_of_distrust;
     const bool is_for_all = is_amiss(*rounds, routes);
-    const bool sends_heartbeats = are_heartbeats_news(*rounds, routes);
+    // Followers then see who has missed the last height, and who is back.
+    const bool sends_heartbeats = rounds->was_missed() && tip.height > Height{0};
     for (const auto& [id, view] : peers_.all()) {
         const Peer& peer = *self_.peers.find(id);
         const std::optional<Certificate>& shown = view.status.tip;
-        if (!peers_.is_current(peer) ||
-            (shown ? shown->decision.block != tip : tip.height != Height{0}))
+        if (shown ? shown->decision.block != tip : tip.height != Height{0})
             continue;
         if (const auto route = routes.recipients.find(id); route != routes.recipients.end()) {
             relay_to(turn, peer, route->second);

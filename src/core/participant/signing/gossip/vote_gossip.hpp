@@ -32,8 +32,6 @@ public:
 private:
     void charge_repeat(Turn& turn, Peer& peer, PeerView& view) const;
     [[nodiscard]] bool is_amiss(const HeightRounds& rounds, const VoteRoutes& routes) const;
-    [[nodiscard]] bool are_heartbeats_news(const HeightRounds& rounds,
-                                           const VoteRoutes& routes) const;
     void relay_to(Turn& turn, const Peer& peer, SignerSet direct);
     void send_votes(Turn& turn, const Peer& peer, std::vector<Ballot> ballots);
     void fetch_proposed(Turn& turn, const Hash256& subject);

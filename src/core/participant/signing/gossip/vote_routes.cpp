@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/signing/gossip/vote_routes.hpp"
 
-#include "core/participant/participant_state.hpp"
-
 namespace bezant {
 
-VoteRoutes::VoteRoutes(const ParticipantState& self, const PeerViews& peers, const Signers& signers,
+VoteRoutes::VoteRoutes(const PeerViews& peers, const Signers& signers,
                        std::optional<std::size_t> own) {
     struct Hop {
         std::uint8_t distance = UINT8_MAX;
@@ -14,9 +12,7 @@ VoteRoutes::VoteRoutes(const ParticipantState& self, const PeerViews& peers, con
     std::vector<Hop> nearest(signers.size());
     for (const auto& [id, view] : peers.all()) {
         SignerSet direct;
-        const std::uint32_t version = self.peers.find(id)->version;
-        bool takes_part = version >= window_protocol_version && version < follower_protocol_version;
-        has_old_peer = has_old_peer || takes_part;
+        bool takes_part = false;
         for (std::size_t i = 0; i < signers.size(); ++i) {
             const auto found = view.keys.distances.find(signers[i]);
             if (found == view.keys.distances.end()) continue;

@@ -11,15 +11,12 @@ namespace bezant {
 /// routes when a height is late.
 struct VoteRoutes {
     /// `own` is the position of the node's key in the list.
-    VoteRoutes(const ParticipantState& self, const PeerViews& peers, const Signers& signers,
+    VoteRoutes(const PeerViews& peers, const Signers& signers,
                std::optional<std::size_t> own);
 
     /// Each of these peers, with the signers who send it their votes themselves.
     std::map<PeerId, SignerSet> recipients;
     bool reaches_all = true;  ///< each signer is at most three connections away
-    /// A peer has version 4. It judges by votes who runs, and expects that signers send theirs to
-    /// all peers.
-    bool has_old_peer = false;
 };
 
 }  // namespace bezant

@@ -15,21 +15,10 @@ bool is_tolerated_difference(std::int64_t ahead) {
 
 }  // namespace
 
-/// Returns the signer that a peer of an older release claims to be, if that may be believed.
-std::optional<PublicKey> ClubLinks::older_signer_at(PeerId peer, const PeerView& view) const {
-    if (self_.peers.find(peer)->version >= follower_protocol_version) return std::nullopt;
-    for (const auto& [key, distance] : view.keys.distances)
-        if (distance == 0 && position_in(chain_.signers(), key) && !machines_.machine_of(key))
-            return key;
-    return std::nullopt;
-}
-
 // A peer that has just started is no link until its new report has replaced that of its last run.
 // Otherwise other nodes could read the old report, and count a starting key as signing.
-bool ClubLinks::is_link(PeerId peer, const PeerView& view) const {
+bool ClubLinks::is_link(const PeerView& view) const {
     if (view.is_quiet() || !peers_.has_present_epoch(view)) return false;
-    if (self_.peers.find(peer)->version < follower_protocol_version)
-        return machines_.has(view.id) || older_signer_at(peer, view);
     if (!view.report || !machines_.has(view.id)) return false;
     const MachineReport* const newest = machines_.report_of(view.report->key);
     return view.report->epoch == chain_.epochs().current().id &&
@@ -39,7 +28,7 @@ bool ClubLinks::is_link(PeerId peer, const PeerView& view) const {
 MachineReport::Links ClubLinks::own_links() const {
     MachineReport::Links links;
     for (const auto& [peer, view] : peers_.all()) {
-        if (!is_link(peer, view) || links.size() == MachineReport::links_max) continue;
+        if (!is_link(view) || links.size() == MachineReport::links_max) continue;
         const std::int64_t ahead = std::clamp(
             unix_seconds(Time{} + self_.peers.find(peer)->clock.value_or(PeerClock{}).ahead),
             -MachineReport::clock_seconds_max, MachineReport::clock_seconds_max);
@@ -50,8 +39,6 @@ MachineReport::Links ClubLinks::own_links() const {
 
 MachineId ClubLinks::machine_of(const PublicKey& key) const {
     if (const auto proved = machines_.machine_of(key)) return *proved;
-    for (const auto& [peer, view] : peers_.all())
-        if (older_signer_at(peer, view) == key) return view.id;
     return Decoder{key.view()}.u64("id");
 }
 
@@ -91,12 +78,6 @@ LinkGraph ClubLinks::graph() const {
     for (const auto& [id, report] : reports) {
         for (const auto& [other, ahead] : report->links)
             if (id != own && other != own && confirms(other, id)) graph.link(id, other, ahead);
-    }
-    for (const auto& [peer, view] : peers_.all()) {
-        if (!direct.contains(view.id) || !older_signer_at(peer, view)) continue;
-        for (const auto& [key, distance] : view.keys.distances)
-            if (distance == 1 && position_in(chain_.signers(), key) && !machines_.machine_of(key))
-                graph.link(view.id, machine_of(key), 0);
     }
     return graph;
 }

@@ -12,9 +12,6 @@ inline constexpr Duration clock_tolerance = seconds(120);
 
 /// Derives from the reports how the club's machines are linked, and what their clocks show. It has
 /// no state. A link through a stranger does not count, because a stranger may leave at any time.
-///
-/// A signer's node of an older release makes no report. It is believed as to its key and its links,
-/// but only until any report of that key is known.
 class ClubLinks {
 public:
     ClubLinks(const ParticipantState& self, const CertifiedChain& chain, const PeerViews& peers,
@@ -42,8 +39,7 @@ public:
     [[nodiscard]] std::map<MachineId, Duration> wrong_clocks(Time now) const;
 
 private:
-    [[nodiscard]] std::optional<PublicKey> older_signer_at(PeerId peer, const PeerView& view) const;
-    [[nodiscard]] bool is_link(PeerId peer, const PeerView& view) const;
+    [[nodiscard]] bool is_link(const PeerView& view) const;
     [[nodiscard]] std::map<MachineId, const MachineReport*> live_reports() const;
     [[nodiscard]] LinkGraph graph() const;
 

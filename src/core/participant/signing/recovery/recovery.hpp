@@ -66,9 +66,8 @@ public:
     /// Suspends the key if a consent has a handover that it has forced, and that its files lack.
     /// They are then older than that handover, and the key may have signed blocks after it.
     void check_own_handovers(Turn& turn, const Consent& consent);
-    /// Makes a forced handover on the last final block that the node holds, and accepts it. The new
-    /// list has rounds, unless one of its keys may run on an older node. `check_force` must allow
-    /// it.
+    /// Makes a forced handover on the last final block that the node holds, and accepts it. Several
+    /// signers take turns. `check_force` must allow it.
     void force(Turn& turn, const Signers& signers);
     /// Returns the consent that withdraws the last accepted forced handover, if there is one. It
     /// keeps the earlier forced handovers.

@@ -87,7 +87,7 @@ TEST(NetworkAddress, RefusesOtherTextWithAReason) {
         EXPECT_EQ(error_of(text), says(NetworkAddressError::bad_ipv4)) << text;
     for (const auto* text : {"[]:1", "[:]:1", "[:::]:1", "[1::2::3]:1", "[1:2:3:4:5:6:7]:1",
                              "[1:2:3:4:5:6:7:8:9]:1", "[1::2:3:4:5:6:7:8]:1", "[12345::]:1",
-                             "[g::]:1", "[::1%eth0]:1", "[::1.2.3.4]:1", "[1:]:1", "[:1]:1"})
+                             "[g::]:1", "[::1%eth0]:1", "[::1.2.3]:1", "[1:]:1", "[:1]:1"})
         EXPECT_EQ(error_of(text), says(NetworkAddressError::bad_ipv6)) << text;
     EXPECT_EQ(error_of("[::ffff:102:304]:1"), says(NetworkAddressError::ipv4_in_brackets));
 }

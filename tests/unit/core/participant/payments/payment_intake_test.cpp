@@ -265,7 +265,7 @@ TEST_F(PoolOfTwoThatTellsNoFloor, SetsNoTimerWhenItsFloorRises) {
 class AnnouncingAgain : public PaymentArrival {
 protected:
     AnnouncingAgain()
-        : PaymentArrival({.coins_each = 50, .options = {.version = protocol_version}}) {}
+        : PaymentArrival({.coins_each = 50}) {}
 
     void run_until_repeated() { network.run_for(network.options().ping_interval * 2 + seconds(1)); }
 };

@@ -12,10 +12,8 @@ constexpr Duration three_hours = seconds(10'800);
 
 class HonestPeer : public WithAPeer {};
 
-TEST(HonestPeers, AReleasedNodeWithASlowClockMayAskForAllHeadersAfterEachBlock) {
-    TestNetwork network{2, {.vary = [](std::size_t i, ParticipantOptions& options) {
-                            if (i == 1) options.version = growing_protocol_version;
-                        }}};
+TEST(HonestPeers, ANodeWithASlowClockStaysConnectedThroughManyBlocks) {
+    TestNetwork network{2};
     network.set_clock_ahead(1, Duration{} - three_hours);
     network.line();
     for (int i = 0; i < 300; ++i) {
@@ -36,37 +34,6 @@ TEST_F(HonestPeer, PostponedHeadersAreNeitherKeptNorRequestedForEachBlock) {
     EXPECT_EQ(network.archive().blocks().size(), 1U);
     network.run_for(seconds(5'020));
     EXPECT_FALSE(peer->heard<GetHeaders>().empty());
-}
-
-TEST_F(HonestPeer, AReleasedNodeIsLeftBeforeItsQuotaIsUsedUp) {
-    peer = network.stranger(0, false);
-    Hello hello = network.hello();
-    hello.version = growing_protocol_version;
-    says(hello);
-    std::size_t served = 0;
-    for (; peer->connected && served < service_slack; served += 500) {
-        std::vector headers(500, early_block(1).header);
-        for (std::size_t i = 1; i < headers.size(); ++i)
-            headers[i].previous = block_hash(headers[i - 1]);
-        says(NewHeaders{headers});
-        network.run_for(seconds(20));
-    }
-    EXPECT_LT(served, service_slack);
-    EXPECT_TRUE(network.effects(0).of_kind("peer_dropped").empty());
-}
-
-TEST_F(HonestPeer, KnownHeadersCountTowardsTheQuotaOfAReleasedNode) {
-    peer = network.stranger(0, false);
-    Hello hello = network.hello();
-    hello.version = growing_protocol_version;
-    says(hello);
-    const auto branch = network.chain_on(genesis_index, 600);
-    for (int i = 0; i < 12; ++i) {
-        says(Headers{branch});
-        says(NewHeaders{{BlockHeader{}}});
-    }
-    EXPECT_FALSE(peer->connected);
-    EXPECT_TRUE(network.effects(0).of_kind("peer_dropped").empty());
 }
 
 TEST_F(HonestPeer, ABacklogBeyondAllCreditEndsTheConnectionWithoutBlame) {

@@ -70,10 +70,10 @@ protected:
     }
     void pong(PeerId peer) { says(peer, Pong{.nonce = sent.heard<Ping>().back().nonce}); }
     [[nodiscard]] bool is_connected(PeerId peer) const { return self->peers.find(peer) != nullptr; }
-    /// The peer announces a block whose time is so many seconds ahead of our clock.
+    /// The peer answers that its clock is so many seconds ahead of ours.
     void shows_clock(PeerId peer, std::int64_t ahead) {
-        Turn turn{*self, now, effects};
-        compare_clocks(turn, *self->peers.find(peer), seconds_of(now + seconds(ahead)), true);
+        using enum ClockMessage::Role;
+        for (const auto role : {statement, answer}) says(peer, ClockMessage{now + seconds(ahead), role});
     }
 
     const NetworkAddress first = address_in(1, 1);
@@ -316,17 +316,6 @@ TEST_F(PeerUpkeep, ToleratesAClockAsFarAheadAsABlockMayBe) {
     begin();
     shows_clock(greet(), most + 1);
     EXPECT_EQ(self->clock_difference, seconds(most + 1));
-}
-
-TEST_F(PeerUpkeep, BlocksThatDifferInAgeByTenMinutesShowOneClock) {
-    for (const std::int64_t spread : {600, 601}) {
-        begin();
-        const PeerId peer = greet();
-        shows_clock(peer, -86'400);
-        now = now + old_blocks_apart_min;
-        shows_clock(peer, -86'400 - spread);
-        EXPECT_EQ(self->clock_difference, seconds(spread == 600 ? -86'400 : 0));
-    }
 }
 
 TEST_F(PeerUpkeep, OneWrongClockOfThreeIsNotReportedWhicheverItIs) {

@@ -61,7 +61,6 @@ public:
         std::multimap<Time, Timer> slow_timers;
         bool cheats = false;   ///< it signs on although it has seen the votes of its twin
         bool censors = false;  ///< it hears of no payment of others
-        std::uint32_t version = protocol_version;
         std::size_t side = 0;
         std::uint64_t identity = 0;  ///< unless it is 0, the machine makes reports
         Duration clock_ahead;
@@ -116,9 +115,8 @@ public:
 
     void start(Machine& machine, bool awaits_peers = false) {
         if (machine.participant) return;
-        ParticipantOptions options{
+        const ParticipantOptions options{
             .announce_interval = announce_interval, .ping_interval = {}, .mines = true};
-        options.version = machine.version;
         machine.participant =
             std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
                                           Random{random.next()}, machine.disk.chain);

@@ -50,24 +50,12 @@ public:
     Twins world{1, {0, 1, 2, 3}, {0, 1, 2, 3, 4}, true};
 };
 
-TEST_F(VotesOfFour, AFollowerGetsOnlyCertifiedBlocksUnlessItsProgramIsOlder) {
+TEST_F(VotesOfFour, AFollowerGetsOnlyCertifiedBlocks) {
     std::size_t fewest = SIZE_MAX;
     for (int block = 0; block < 4; ++block) fewest = std::min(fewest, copies_of_proposal());
     EXPECT_EQ(fewest, 3U);
     EXPECT_TRUE(world.do_all_agree());
     EXPECT_EQ(follower().signing().failures_tolerated(), 1);
-
-    world.stop(follower());
-    follower().version = window_protocol_version;
-    world.heal();
-    for (int block = 0; block < 4; ++block) {
-        world.pay(follower());
-        while (follower().participant->mempool().size() > 0 &&
-               !follower().signing().consensus().rounds()->has_begun())
-            world.run(1);
-        EXPECT_TRUE(follower().signing().consensus().rounds()->has_begun());
-        world.run();
-    }
 }
 
 TEST_F(VotesOfFour, AFollowerCarriesTheVotesOfSignersWithoutALinkAtOnce) {

@@ -1,5 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-#pragma once
-
-// A released path (docs/stability.md).
-#include "core/participant/participant.hpp"  // IWYU pragma: export
