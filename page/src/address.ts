@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The address's fragment says what is shown, so that a link shows it again:
 // #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3&follow=block:2, or #step=pay
-import { stepOfOldLesson } from "./lessons/old_steps";
 import { blockNumber, participantNumber, paymentNumber } from "./numbers";
 import type { Action, Choice, Effort } from "./protocol";
 import { type Place, type Selection, type Traveller, viewNames } from "./view";
@@ -63,10 +62,9 @@ function followedOf(text: string | null): Traveller | null {
   return kind === "payment" ? { kind, number: paymentNumber(Number(number)) } : null;
 }
 
+/** A link to the lessons that names no step shows their opening. */
 function stepOf(values: URLSearchParams): string | null {
-  const lesson = values.get("lesson");
-  if (values.get("view") === "lessons") return "start";
-  return values.get("step") ?? (lesson === null ? null : stepOfOldLesson(lesson));
+  return values.get("step") ?? (values.has("lesson") || values.get("view") === "lessons" ? "start" : null);
 }
 
 export function readAddress(fragment: string): Address {

@@ -19,10 +19,9 @@ import "./pictures/people.css";
 import "./pictures/pictures.css";
 import "./race/race.css";
 import "./ending.css";
-import { currentStep } from "./old_steps";
 import { partOf, parts, placeAfter, stepNamed, steps } from "./path";
 import { HurryContext } from "./playback";
-import { noProgress, useProgress } from "./progress";
+import { noProgress, type Progress, recallProgress, rememberProgress } from "./progress";
 import type { Answers, Step } from "./step";
 import { MovesContext } from "./task";
 
@@ -33,6 +32,26 @@ interface Scene {
 }
 
 const linkTo = (choice: Choice, at: number | null = null): string => writeAddress({ ...readAddress(""), choice, at });
+
+/** The progress, which follows that of other tabs, and a function that changes it. `step` is the one that is shown. */
+function useProgress(step: string | undefined): [Progress, (progress: Progress) => void] {
+  const [progress, setProgress] = useState(recallProgress);
+  const [lastStep, setLastStep] = useState(step);
+  if (step !== undefined && step !== lastStep) setLastStep(step);
+  useEffect(() => {
+    if (step !== undefined) rememberProgress({ ...recallProgress(), step });
+  }, [step]);
+  useEffect(() => {
+    const follow = (): void => setProgress(recallProgress());
+    window.addEventListener("storage", follow);
+    return () => window.removeEventListener("storage", follow);
+  }, []);
+  const change = (changed: Progress): void => {
+    rememberProgress(changed);
+    setProgress(changed);
+  };
+  return [{ ...progress, step: lastStep ?? progress.step }, change];
+}
 
 /** The step with the run of these answers. While that is simulated, the scene before it stays. */
 function useScene(session: Session, step: Step | undefined, answers: Answers): { scene: Scene | null; isLoading: boolean } {
@@ -68,8 +87,7 @@ function PartMenu({ name, go }: { name: string; go: (name: string) => void }): R
 }
 
 /** `place` is the name of a step, "end", "report", or anything else for the opening. */
-export function Lessons({ session, place, go }: { session: Session; place: string; go: (name: string) => void }): ReactNode {
-  const name = currentStep(place);
+export function Lessons({ session, place: name, go }: { session: Session; place: string; go: (name: string) => void }): ReactNode {
   const step = stepNamed(name);
   const isOpening = !step && name !== "end" && name !== "report";
   const [progress, setProgress] = useProgress(step?.name);

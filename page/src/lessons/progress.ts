@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The student's progress, which the browser keeps.
-import { useEffect, useState } from "react";
 import { recall, remember } from "../storage";
-import { currentAnswers, currentStep } from "./old_steps";
 import type { Answers } from "./step";
+import { grace, ivan } from "./world";
 
-interface Progress {
+export interface Progress {
   /** The name of the step that was shown last; empty before the first. */
   step: string;
   answers: Answers;
@@ -15,32 +14,26 @@ export const noProgress: Progress = { step: "", answers: {} };
 
 const key = "bezant-lessons";
 
-/** What cannot be read counts as no progress. */
-function recallProgress(): Progress {
-  const { step = "", ...answers } = Object.fromEntries(new URLSearchParams(recall("localStorage", key) ?? ""));
-  return { step: currentStep(step), answers: currentAnswers(answers) };
+/** Steps of release 0.2.0 that are now part of another. */
+const successors = new Map(Object.entries({ spot: "bank", change: "pay", buy: "twice", right: "vote", lost: "heal" }));
+
+/** Release 0.2.0 saved the first seller in `buy`, and only the second one in `twice`. */
+function withBothSellers({ buy, ...answers }: Answers): Answers {
+  const { twice } = answers;
+  if (twice?.includes(",") || (buy ?? twice) === undefined) return answers;
+  const first = buy ?? `${grace}`;
+  const example = first === `${ivan}` ? grace : ivan;
+  return { ...answers, twice: `${first},${twice === first ? example : (twice ?? "")}` };
 }
 
-function rememberProgress({ step, answers }: Progress): void {
+/** The progress that any release has saved, with today's steps and answers. What cannot be read counts as no progress. */
+export function readProgress(saved: string): Progress {
+  const { step = "", ...answers } = Object.fromEntries(new URLSearchParams(saved));
+  return { step: successors.get(step) ?? step, answers: withBothSellers(answers) };
+}
+
+export const recallProgress = (): Progress => readProgress(recall("localStorage", key) ?? "");
+
+export function rememberProgress({ step, answers }: Progress): void {
   remember("localStorage", key, new URLSearchParams({ ...answers, step }).toString());
-}
-
-/** The progress, which follows that of other tabs, and a function that changes it. `step` is the one that is shown. */
-export function useProgress(step: string | undefined): [Progress, (progress: Progress) => void] {
-  const [progress, setProgress] = useState(recallProgress);
-  const [lastStep, setLastStep] = useState(step);
-  if (step !== undefined && step !== lastStep) setLastStep(step);
-  useEffect(() => {
-    if (step !== undefined) rememberProgress({ ...recallProgress(), step });
-  }, [step]);
-  useEffect(() => {
-    const follow = (): void => setProgress(recallProgress());
-    window.addEventListener("storage", follow);
-    return () => window.removeEventListener("storage", follow);
-  }, []);
-  const change = (changed: Progress): void => {
-    rememberProgress(changed);
-    setProgress(changed);
-  };
-  return [{ ...progress, step: lastStep ?? progress.step }, change];
 }

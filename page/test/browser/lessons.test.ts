@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
-import { stepOfOldLesson } from "../../src/lessons/old_steps";
 import { others } from "../../src/lessons/world";
 import { violationsIn } from "../axe";
 import { look } from "../lessons/screen";
@@ -284,10 +283,10 @@ visit(
 );
 
 visit(
-  "the laboratory is one click away with the student's run, and old links lead to the matching step",
+  "the laboratory is one click away with the student's run, and a link without a known step shows the opening",
   async (visitor) => {
     const { page } = visitor;
-    const student = await studentAt(visitor, "#lesson=4.1&scenario=classroom&set=seed=1&at=3");
+    const student = await studentAt(visitor, "#step=twice&scenario=classroom&set=seed=1&at=3");
     await student.see(({ step }) => step === "twice");
     await student.press("Heidi");
     await page.getByRole("link", { name: "Laboratory" }).click();
@@ -299,14 +298,11 @@ visit(
     await page.goForward();
     await visitor.press("Lessons");
     await student.see(({ step }) => step === "twice");
-    for (const link of ["#view=lessons", "#lesson=7.1", "#step=nowhere"]) {
+    for (const link of ["#view=lessons", "#lesson=3.2", "#step=buy", "#step=nowhere"]) {
       await page.goto("about:blank");
       await studentAt(visitor, link);
       await eventually(async () => assert.equal((await student.see()).title, "Money without a bank"));
     }
-    [5, 6, 4, 3, 4, 4].forEach((count, lesson) => {
-      for (let step = 1; step <= count; step += 1) assert.ok(stepNames.includes(stepOfOldLesson(`${lesson + 1}.${step}`)));
-    });
   },
   still,
 );
@@ -426,7 +422,7 @@ visit(
 );
 
 visit(
-  "links and progress of commit 50e74a1 lead to the matching step, with the same sellers and deeds",
+  "progress that version 0.2.0 has saved leads to the matching step, with the same sellers and deeds",
   async (visitor) => {
     const student = await studentAt(visitor, opening);
     await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "bank=200&spot=1&cover=both&buy=7&twice=1&right=2&nonce=1000&heal=1&majority=60+6&step=right"));
@@ -434,10 +430,6 @@ visit(
     await student.see();
     assert.equal((await student.press("Go on")).step, "vote");
     assert.match((await student.press("Back")).picture, /A: to Heidi B: to Bob/);
-    for (const [old, name] of Object.entries({ spot: "bank", change: "pay", buy: "twice", right: "vote", lost: "heal", majority: "majority" })) {
-      await studentAt(visitor, `#step=${old}`);
-      await student.see(({ step }) => step === name);
-    }
     await studentAt(visitor, "#step=report");
     assert.match((await student.see(({ title }) => title === "What you did")).picture, /Forged 200.*Relinked.*Heidi and Bob.*Mined a block/);
   },

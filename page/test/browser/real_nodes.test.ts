@@ -29,6 +29,6 @@ visit("a payment between real nodes is made and confirmed", async (visitor) => {
 visit("a link to a lesson orders nothing from real nodes", async (visitor) => {
   const orders: string[] = [];
   visitor.page.on("request", (request) => orders.push(request.postData() ?? ""));
-  await visitor.open("#lesson=1.1");
+  await visitor.open("#step=pay");
   assert.doesNotMatch(orders.join(), /"kind"/);
 });

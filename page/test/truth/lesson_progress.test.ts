@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { doneIn, withAnswer } from "../../src/lessons/deeds";
-import { currentAnswers } from "../../src/lessons/old_steps";
+import { readProgress } from "../../src/lessons/progress";
 import { isWinnable } from "../../src/lessons/race/rules";
 import type { Answers } from "../../src/lessons/step";
 
@@ -39,8 +39,20 @@ void test("an answer changes only itself, and no deed leaves the sheet", () => {
   assert.equal(everDone.size, steps.filter(({ deed }) => deed).length);
 });
 
-void test("a clicker of commit 50e74a1 that named Ivan twice has meant Grace", () => {
-  assert.deepEqual(currentAnswers({ buy: "8", twice: "8" }), { twice: "8,6" });
+void test("the progress that each release has saved opens, and stays the same when it is saved again", () => {
+  const releases: [release: string, saved: string, step: string, answers: Answers][] = [
+    ["0.2.0", "bank=200&buy=7&twice=1&nonce=1000&step=right", "vote", { bank: "200", twice: "7,1", nonce: "1000" }],
+    ["0.2.0, with one seller", "buy=7&step=buy", "twice", { twice: "7," }],
+    ["0.2.0, whose clicker named Ivan twice and meant Grace", "buy=8&twice=8&step=lost", "heal", { twice: "8,6" }],
+    ["0.2.0, without answers", "step=spot", "bank", {}],
+    ["0.2.0, at the change", "pay=1&step=change", "pay", { pay: "1" }],
+    ["0.3.0", "twice=7%2C1&vote=9&step=vote", "vote", { twice: "7,1", vote: "9" }],
+    ["0.4.0", "twice=7%2C1&vote=9+7&nonce=1000+12&step=nonce", "nonce", { twice: "7,1", vote: "9 7", nonce: "1000 12" }],
+  ];
+  for (const [release, saved, step, answers] of releases) {
+    assert.deepEqual(readProgress(saved), { step, answers }, release);
+    assert.deepEqual(readProgress(new URLSearchParams({ ...answers, step }).toString()), { step, answers }, release);
+  }
 });
 
 void test("the last race needs few draws", () => {

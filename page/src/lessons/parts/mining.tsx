@@ -50,7 +50,7 @@ const enough = "1000";
 
 const isMined = (answer = ""): boolean => answer.split(" ")[0] === enough;
 
-/** How many hashes the student's block has taken. Commit 50e74a1 did not keep that. */
+/** How many hashes the student's block has taken, if the answer says so. */
 export const triesOf = (answer = ""): number | undefined => (/^1000 \d{1,4}$/.test(answer) ? Number(answer.split(" ")[1]) : undefined);
 
 function TryNonces({ run, answer, give }: StepProps): ReactNode {

@@ -39,7 +39,7 @@ function SpendTwice({ run, answers, give }: StepProps): ReactNode {
 /** Three presses beat any majority of nine. */
 const invented = { min: 0, max: 9, step: 3 };
 
-/** The invented voters vote for the payment that is behind; in a tie for the second. Votes for another seller do not count. An answer of version 0.3.0 names no seller. */
+/** The invented voters vote for the payment that is behind; in a tie for the second. Votes for another seller do not count. Votes that name no seller always count. */
 function Vote({ run, answers, answer, give }: StepProps): ReactNode {
   const sellers = sellersOf(answers);
   const moment = new Replay(run).at(before(1)[1]);
