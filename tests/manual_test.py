@@ -20,7 +20,7 @@ ANSWERS = {
     "I forgot my password": "troubleshooting.html#wallets",
     "phones cannot connect to the class": "troubleshooting.html#teaching",
     "How do I avoid paying twice?": "wallet.html#pay-only-once",
-    "How do I upgrade?": "upgrade.html",
+    "How do I upgrade?": "changelog.html#upgrade",
     "backup wallet": "wallet.html#back-up",
     "disk full": "troubleshooting.html#full-disk",
     "selfish mining": "attacks.html#selfish",

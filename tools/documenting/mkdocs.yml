@@ -7,7 +7,7 @@ markdown_extensions: [{toc: {anchorlink: true}}, sane_lists]  # a numbered list 
 nav:
   - Overview: index.md
   - install.md
-  - upgrade.md
+  - changelog.md
   - Troubleshooting: troubleshooting.md
   - Teach and learn:
       - Teach in five minutes: start-teaching.md

@@ -7,7 +7,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 SOURCES = "source"
 PLACES = {"README.md": "index.md", "CONTRIBUTING.md": "contributing.md", "SECURITY.md": "security.md",
-          "lab/handout.md": "handout.md"}
+          "CHANGELOG.md": "changelog.md", "lab/handout.md": "handout.md"}
 PICTURES = (".png", ".svg")
 FENCE = re.compile(r"(^ *```.*?^ *```)", re.MULTILINE | re.DOTALL)
 LINKED_FILE = re.compile(r"(?<=\]\()[^)\s#:]+(?=[#)])")
