@@ -34,7 +34,7 @@ include(BezantMpi)
 # One static library a layer: each may use those named before it.
 # The module for Python has another way to fail.
 bezant_compile_alone(${PROJECT_SOURCE_DIR}/src/core/base/check.cpp)
-bezant_layer(core/base)
+bezant_layer(core/base LIBRARIES PkgConfig::utf8proc Iconv::Iconv)
 bezant_layer(core/text DEPENDS base LIBRARIES Boost::json fmt::fmt tomlplusplus::tomlplusplus)
 # Each for another processor.
 file(GLOB mining_kernels CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/core/crypto/mining/*.cpp)
@@ -52,8 +52,10 @@ bezant_layer(core/ledger DEPENDS crypto)
 bezant_layer(core/rules DEPENDS ledger LIBRARIES Boost::headers)
 bezant_layer(core/chain DEPENDS rules)
 bezant_layer(core/mempool DEPENDS chain)
-bezant_layer(core/participant DEPENDS mempool)
-bezant_layer(sim DEPENDS participant text LIBRARIES fmt::fmt EXPAT::EXPAT Iconv::Iconv)
+# The headers of Windows' sockets define many macros.
+bezant_compile_alone(${PROJECT_SOURCE_DIR}/src/core/participant/addresses/network_address_text.cpp)
+bezant_layer(core/participant DEPENDS mempool LIBRARIES $<$<PLATFORM_ID:Windows>:ws2_32>)
+bezant_layer(sim DEPENDS participant text LIBRARIES fmt::fmt EXPAT::EXPAT)
 bezant_embed_files(bezant_sim)
 bezant_layer(study/statistics DEPENDS base LIBRARIES Boost::headers)
 bezant_layer(study/report DEPENDS sim statistics)
@@ -64,8 +66,7 @@ if(BEZANT_PROGRAM)
   bezant_layer(class DEPENDS web)
   bezant_layer(lab DEPENDS web)
   bezant_layer(core/keys DEPENDS ledger LIBRARIES Boost::headers)
-  include(BezantUnicode)
-  bezant_layer(core/books DEPENDS keys chain text LIBRARIES bezant_unicode)
+  bezant_layer(core/books DEPENDS keys chain text)
   bezant_layer(core/light DEPENDS books)
 endif()
 if(is_module)
@@ -73,7 +74,7 @@ if(is_module)
   return()
 endif()
 if(WIN32)
-  bezant_layer(system/os EXCEPT posix DEPENDS base LIBRARIES advapi32 bcrypt crypt32 iphlpapi mswsock ole32 shell32 ws2_32)
+  bezant_layer(system/os EXCEPT posix DEPENDS base LIBRARIES advapi32 bcrypt iphlpapi mswsock ole32 shell32 ws2_32)
 else()
   bezant_layer(system/os EXCEPT windows DEPENDS base LIBRARIES Threads::Threads ${CMAKE_DL_LIBS})
 endif()
@@ -92,9 +93,9 @@ include(BezantPage)
 bezant_layer(cli/view DEPENDS web http)
 # What `wallet`, `verify` and `show` share with a node. It runs on every system.
 bezant_layer(
-  node/shared DEPENDS light http sqlite
-  SOURCES node/node_status node/peers/name_lookup node/peers/peer_name node/rpc/client/http_client
-          node/rpc/client/http_connection node/rpc/json/ledger_json node/wallet/legacy/light_import
+  node/shared DEPENDS light http sqlite LIBRARIES CURL::libcurl
+  SOURCES node/node_status node/peers/peer_name node/rpc/client/http_client
+          node/rpc/client/http_transfer node/rpc/json/ledger_json node/wallet/legacy/light_import
           node/rpc/json/spent_json node/rpc/json/wallet_json node/wallet/light_store node/wallet/shared_wallet_file
           node/wallet/wallet_backup node/wallet/wallet_database node/wallet/wallet_database_file node/signed_status
           node/signed_advice node/server_advice node/conditions node/machine_names)

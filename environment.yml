@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # What Bezant needs, from conda-forge, for users who cannot install packages. `./run` makes this environment in
-# build/conda by itself; see docs/install.md. React comes from npm (tools/react).
+# build/conda by itself; see docs/install.md. React comes from npm (tools/react), and qrcodegen from its repository.
 name: bezant
 channels:
   - conda-forge
@@ -13,6 +13,7 @@ dependencies:
   - pkg-config
   - esbuild
   - nodejs
+  - git
   # Libraries; tools/packages.txt says what each is for
   - libsodium
   - libboost-devel>=1.81
@@ -22,6 +23,9 @@ dependencies:
   - expat
   - libsqlite
   - libutf8proc
+  - fast_float
+  - libcurl
+  - mimalloc
   - rocksdb
   - openssl>=3
   - spdlog>=1.15

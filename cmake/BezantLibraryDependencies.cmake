@@ -8,6 +8,8 @@ if(BEZANT_PORTABLE)
 else()
   find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS json)
   find_package(fmt REQUIRED)
+  find_path(BEZANT_FAST_FLOAT fast_float/fast_float.h REQUIRED)  # beside the headers of Boost
+  pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
   find_package(tomlplusplus REQUIRED)
 endif()
 find_package(EXPAT REQUIRED)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# The libraries of BezantLibraryDependencies.cmake for WebAssembly, under the same names. Boost and toml++ are compiled
+# The libraries of BezantLibraryDependencies.cmake for WebAssembly, under the same names. Boost, fast_float and toml++ are compiled
 # from the system's headers; libsodium, Expat and fmt from its source packages.
-enable_language(C)
+include(BezantCompiledLibraries)
 set(libraries ${PROJECT_BINARY_DIR}/libraries)
 execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${libraries} libsodium expat fmtlib
                 COMMAND_ERROR_IS_FATAL ANY)
@@ -9,7 +9,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS /var/lib/dpkg/sta
 
 # Links, because the other headers of the system are for its own processor.
 file(MAKE_DIRECTORY ${libraries}/include)
-foreach(folder boost toml++)
+foreach(folder boost fast_float toml++)
   file(CREATE_LINK /usr/include/${folder} ${libraries}/include/${folder} SYMBOLIC)
 endforeach()
 add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/wasm/libraries/compiled_parts.cpp

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The libraries that the build for archive and wheels (tools/portable.sh) compiles itself.
+include(BezantCompiledLibraries)
+bezant_compiled_library(PkgConfig::qrcodegencpp qr-code-generator cpp qrcodegen.cpp)
 find_path(BEZANT_PORTABLE_HEADERS boost/json/src.hpp REQUIRED)
 add_library(Boost::headers INTERFACE IMPORTED)
 target_include_directories(Boost::headers INTERFACE ${BEZANT_PORTABLE_HEADERS})

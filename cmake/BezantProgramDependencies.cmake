@@ -2,44 +2,39 @@
 # What the program uses besides.
 if(NOT BEZANT_CROSS)
   find_package(CLI11 REQUIRED)
+  find_package(CURL 7.87 REQUIRED)
 endif()
 if(BEZANT_NODES)
   find_package(RocksDB REQUIRED)
   find_package(spdlog REQUIRED)
 endif()
 
-# The program's allocator, if the system has it. The scenario ten-thousand takes 1.35 times as long with that of glibc
-# (Zen 3), mostly because of its small pages. Sanitizers bring their own.
-option(BEZANT_MIMALLOC "Allocate memory with mimalloc, if it is found" ON)
+# The program's allocator. The scenario ten-thousand takes 1.35 times as long with that of glibc (Zen 3), mostly because of its
+# small pages. Sanitizers bring their own.
 add_library(bezant_allocator INTERFACE)
-if(BEZANT_MIMALLOC AND NOT BEZANT_SANITIZE)
-  find_package(mimalloc QUIET) # asked for one version, it would refuse later ones
-  if(BEZANT_PORTABLE OR (mimalloc_FOUND AND mimalloc_VERSION VERSION_GREATER_EQUAL 2.0))
-    target_link_libraries(bezant_allocator INTERFACE mimalloc)
-    target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
-  else()
-    message(STATUS "mimalloc 2 or later is not found: the program uses the system's allocator")
+if(NOT BEZANT_SANITIZE)
+  if(NOT BEZANT_PORTABLE)
+    find_package(mimalloc REQUIRED) # asked for one version, it would refuse later ones
   endif()
+  target_link_libraries(bezant_allocator INTERFACE mimalloc)
+  target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
 endif()
 
-# Draws the invitation of a node that serves wallets, if the system has it. conda-forge has none, so the archive takes Debian's
-# static library, which asks nothing of a newer glibc.
-add_library(bezant_qr_codes INTERFACE)
-if(BEZANT_CROSS)
-  set(qrcodegencpp_FOUND OFF)
-elseif(BEZANT_PORTABLE)
-  set(qrcodegencpp_FOUND ON)
-  target_include_directories(bezant_qr_codes SYSTEM INTERFACE /usr/include/qrcodegen)
-  set(qr_library /usr/lib/x86_64-linux-gnu/libqrcodegencpp.a)
-else()
+if(NOT BEZANT_PORTABLE)
   pkg_check_modules(qrcodegencpp QUIET IMPORTED_TARGET qrcodegencpp)
-  set(qr_library PkgConfig::qrcodegencpp)
 endif()
-if(qrcodegencpp_FOUND)
-  target_link_libraries(bezant_qr_codes INTERFACE ${qr_library})
-  target_compile_definitions(bezant_qr_codes INTERFACE BEZANT_QR_CODES)
-elseif(BEZANT_NODES)
-  message(STATUS "qrcodegen is not found: a node prints its invitation without a QR code")
+# conda-forge has no qrcodegen, so the first build of the whole program clones its release 1.8.0.
+if(NOT TARGET PkgConfig::qrcodegencpp)
+  include(ExternalProject)
+  set(folder ${PROJECT_BINARY_DIR}/libraries/qrcodegen)
+  ExternalProject_Add(qrcodegen_sources SOURCE_DIR ${folder} GIT_REPOSITORY https://github.com/nayuki/QR-Code-generator
+                      GIT_TAG 720f62bddb7226106071d4728c292cb1df519ceb UPDATE_COMMAND "" CONFIGURE_COMMAND "" BUILD_COMMAND ""
+                      INSTALL_COMMAND "" BUILD_BYPRODUCTS ${folder}/cpp/qrcodegen.cpp EXCLUDE_FROM_ALL ON)
+  add_library(qrcodegen STATIC ${folder}/cpp/qrcodegen.cpp)
+  target_include_directories(qrcodegen SYSTEM PUBLIC ${folder}/cpp)
+  target_compile_options(qrcodegen PRIVATE -w)
+  add_dependencies(qrcodegen qrcodegen_sources)
+  add_library(PkgConfig::qrcodegencpp ALIAS qrcodegen)
 endif()
 
 # Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/system/http) and not

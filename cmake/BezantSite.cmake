@@ -38,7 +38,7 @@ set(react_libraries ${BEZANT_NODE_PATH}/react ${BEZANT_NODE_PATH}/react-dom ${BE
 set(page_libraries ${react_libraries} ${BEZANT_NODE_PATH}/qrcode-generator ${npm_folder}/node_modules/qr)
 # libc++abi and compiler-rt come from the same source package as libc++.
 set(module_libraries ${module_folder}/libraries/libsodium ${module_folder}/libraries/expat ${module_folder}/libraries/fmtlib
-                     ${module_folder}/libraries/utf8proc /usr/include/boost/version.hpp /usr/include/toml++
+                     ${module_folder}/libraries/utf8proc /usr/include/boost/version.hpp /usr/include/toml++ /usr/include/fast_float
                      /usr/lib/wasm32-wasi/libc.a
                      /usr/lib/wasm32-wasi/libc++.a)
 add_custom_command(

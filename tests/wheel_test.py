@@ -16,7 +16,7 @@ from project_copy import ROOT, copy_project
 PROGRAM = ROOT / "build/release/bezant"
 ENVIRONMENT = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"} | {"BEZANT": str(PROGRAM)}
 OF_EVERY_LINUX = re.compile(portable.GLIBC.pattern + r"|(libgcc_s|libexpat|libz)\.so\.1")
-OF_THE_WHEEL = re.compile("bz_|sodium|crypto|ssl|expat|sqlite|iconv|charset", re.IGNORECASE)
+OF_THE_WHEEL = re.compile("bz_|sodium|crypto|ssl|expat|sqlite|iconv|charset|curl|ssh2", re.IGNORECASE)
 PYTHONS = ("3.10", "3.11", "3.12", "3.13", "3.14")
 
 
@@ -130,7 +130,7 @@ class Sources(Installation):
         named = set(re.search(r"apt-get satisfy '(.*)'", last_line)[1].split(", "))
         libraries = {name for name in portable.ask_tools("packages_of run").split() if name.startswith("lib")}
         self.assertIn("libsodium-dev", named)
-        of_program = {"librocksdb-dev", "libspdlog-dev", "libmimalloc-dev", "libqrcodegencpp-dev"}
+        of_program = {"librocksdb-dev", "libspdlog-dev"}
         self.assertLessEqual(libraries - named, of_program)
 
 

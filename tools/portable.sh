@@ -53,6 +53,7 @@ libraries_of() { LD_LIBRARY_PATH='' ldd "$1" | sed -n 's/.* => \(.*\) (0x.*/\1/p
 collect_licences() {
     local loaded
     mapfile -t loaded < <(libraries_of "$2")
-    "$root/tools/licences.sh" "$1" "${loaded[@]}" "${@:3}" "$portable"/include/{boost/version.hpp,fmt/format.h,toml++/toml.h} \
+    "$root/tools/licences.sh" "$1" "${loaded[@]}" "${@:3}" \
+        "$portable"/include/{boost/version.hpp,fast_float/fast_float.h,fmt/format.h,toml++/toml.h} \
         "$portable/lib/libstdc++.so.6" "$sysroot/usr/include/stdio.h" "$system_react"/{react,react-dom,scheduler}
 }

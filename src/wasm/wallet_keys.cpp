@@ -4,6 +4,7 @@
 #include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/json_members.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::web::wallet {
 
@@ -34,10 +35,9 @@ Result<void> check_new_password(const Call& call) {
     const std::string password = call.text("password");
     if (password.empty())
         return unexpected{input_error(phrase("the password is empty"), phrase("choose one"))};
-    const auto begins_character = [](Byte each) { return (each & 0xc0U) != 0x80U; };
-    if (is_true_in(call.request, "isDesk") &&
-        std::ranges::count_if(as_bytes(password), begins_character) <
-            desk_password_characters_min) {
+    std::ptrdiff_t characters = 0;
+    for (std::string_view rest = password; !rest.empty(); ++characters) take_character(rest);
+    if (is_true_in(call.request, "isDesk") && characters < desk_password_characters_min) {
         return unexpected{input_error(phrase("the desk's password needs at least ten characters"),
                                       phrase("choose a few words that nobody would guess"))};
     }

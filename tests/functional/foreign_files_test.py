@@ -48,9 +48,9 @@ class ForeignFilesTest(ProgramTest):
 
     def test_another_encoding_is_named(self):
         self.write("x.toml", RING.encode("latin-1"))
-        self.assert_refused(INPUT, "x.toml:1: this text is neither UTF-8 nor UTF-16; save it as UTF-8", "simulate", "x.toml")
+        self.assert_refused(INPUT, "x.toml:1: this text is not in UTF-8; save it as UTF-8", "simulate", "x.toml")
         self.write("x.csv", "0,1\nKöln,1\n".encode("latin-1"))
-        self.assert_refused(INPUT, "x.csv:2: this text is neither", "simulate", "--topology", "x.csv")
+        self.assert_refused(INPUT, "x.csv:2: this text is not in UTF-8", "simulate", "--topology", "x.csv")
 
     def test_empty_files_are_called_empty(self):
         for text in ("", "# later\n"):

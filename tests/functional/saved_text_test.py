@@ -44,9 +44,19 @@ class SavedTextTest(ProgramTest):
         self.save_password("utf16", b"", "utf-16")
         self.good("create", "my.bzw", "--password-file", "utf16")
         for name, before, encoding in (("plain", b"", "utf-8"), ("marked", codecs.BOM_UTF8, "utf-8"),
-                                       ("big", codecs.BOM_UTF16_BE, "utf-16-be"), ("unmarked", b"", "utf-16-le")):
+                                       ("big", codecs.BOM_UTF16_BE, "utf-16-be")):
             self.save_password(name, before, encoding)
             self.assertTrue(self.signs("my.bzw", name), name)
+        self.save_password("unmarked", b"", "utf-16-le")
+        refused = self.wallet("create", "other.bzw", "--password-file", "unmarked")
+        self.assertEqual((refused.returncode, b"unmarked:1: this text is not in UTF-8" in refused.stderr), (INPUT, True))
+
+    def test_a_file_that_is_no_text_gives_the_password_that_a_release_made_of_it(self):
+        (self.folder / "plain").write_text("k\ufffd\U0001f511\u0a41")
+        self.good("create", "my.bzw", "--password-file", "plain")
+        for order in "le", "be":
+            (self.folder / "bytes").write_bytes("k\udc00\U0001f511\u0a41\nmore".encode(f"utf-16-{order}", "surrogatepass"))
+            self.assertTrue(self.signs("my.bzw", "bytes"), order)
 
     def test_a_password_may_contain_a_byte_order_mark(self):
         """Wallets of programs that do not convert encodings have the mark as a part of the password."""

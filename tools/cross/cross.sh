@@ -29,7 +29,7 @@ configure_cross() {
     write_tool "$1-clang++" c++ -target $2 -g0 -w -fno-sanitize=undefined -U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS
     write_tool ar ar && write_tool ranlib ranlib
     # The other headers of that environment are for Linux.
-    mkdir -p "$tools/include" && ln -sf "$portable"/include/{boost,CLI,fmt,pybind11,toml++} "$tools/include"
+    mkdir -p "$tools/include" && ln -sf "$portable"/include/{boost,CLI,fast_float,fmt,pybind11,toml++} "$tools/include"
     CXXFLAGS='' LDFLAGS='' cmake -S "$root" -B "$root/build/$1" -G Ninja -DCMAKE_BUILD_TYPE=Release \
         -DCMAKE_C_COMPILER="$tools/$1-clang" -DCMAKE_CXX_COMPILER="$tools/$1-clang++" \
         -DCMAKE_AR="$tools/ar" -DCMAKE_RANLIB="$tools/ranlib" \
@@ -52,7 +52,7 @@ build_windows() {
 # build_macos: compiles and links the program. Nothing here can run it, so it is not optimised.
 build_macos() {
     configure_cross macos aarch64-macos.13.3 -DCMAKE_SYSTEM_NAME=Darwin -DCMAKE_SYSTEM_PROCESSOR=arm64 \
-        -DBEZANT_CROSS="$environments/macos" -DBEZANT_MIMALLOC=OFF -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_NAME_TOOL=false &&
+        -DBEZANT_CROSS="$environments/macos" -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_NAME_TOOL=false &&
         cmake --build "$root/build/macos" --target bezant
 }
 
@@ -70,14 +70,14 @@ add_pages() { cp -r --no-preserve=mode "$root"/build/release/{site_files,manual}
 # add_windows_program FOLDER PATH...: adds the program, its libraries, and their licences with those of the paths. The licence of
 # vcruntime140.dll does not let us pass it on.
 add_windows_program() {
-    local dlls=("$windows"/bin/{libsodium,lib{crypto,ssl}-3-x64,libexpat,sqlite3,iconv,charset}.dll)
+    local dlls=("$windows"/bin/{libsodium,lib{crypto,ssl}-3-x64,libexpat,sqlite3,iconv,charset,libcurl,libssh2,zlib}.dll)
     local runtime=$windows_build/licences
     install -D -t "$1" "$windows_build/bezant.exe" "${dlls[@]}" && add_pages "$1" &&
         install -D "$environments/zig/lib/zig/libcxx/LICENSE.TXT" "$runtime/libc++/LICENSE" &&
         install -D "$environments/zig/lib/zig/libc/mingw/COPYING" "$runtime/mingw-w64/LICENSE" &&
         "$root/tools/licences.sh" "$1/licences.txt" "${dlls[@]}" "${@:2}" "$runtime"/* "$zig" \
-            "$windows_build"/libraries/{mimalloc,utf8proc} \
-            "$portable"/include/{boost/version.hpp,fmt/format.h,toml++/toml.h,CLI/CLI.hpp} \
+            "$windows_build"/libraries/{mimalloc,utf8proc,qr-code-generator} \
+            "$portable"/include/{boost/version.hpp,fast_float/fast_float.h,fmt/format.h,toml++/toml.h,CLI/CLI.hpp} \
             "$system_react"/{react,react-dom,scheduler}
 }
 

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads a node.py as editors save it.
-const bytesMax = 1_000_000;
+import { markedEncoding } from "../../src/files/own_file";
 
-/** UTF-16 shows by its byte order mark, or by the zero in its first character. What is no UTF-8 counts as Latin-1. */
+const bytesMax = 1_000_000;
+const declaration = /^((?:#.*\r?\n|\r?\n)?#.*?coding[:=] *)([-\w.]+)/;
+
+/** A text is in UTF-8, unless a byte order mark or Python's comment `coding:` (PEP 263) names another encoding. */
 function decoded(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder("utf-16le").decode(bytes);
-  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder("utf-16be").decode(bytes);
+  const named = declaration.exec(new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes))?.[2].replace(/^latin-1$/i, "latin1");
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    return new TextDecoder(named ?? markedEncoding(bytes), { fatal: true }).decode(bytes);
   } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
+    throw new Error(`It is not in ${named ?? "UTF-8"}. Save it as UTF-8.`);
   }
 }
 
@@ -18,7 +19,7 @@ function decoded(bytes: Uint8Array): string {
 export async function readSource(file: File): Promise<string> {
   if (file.size > bytesMax) throw new Error("It has more than 1 MB.");
   const text = decoded(new Uint8Array(await file.arrayBuffer())).replace(/\r\n?/g, "\n");
-  if (text.includes("\0")) throw new Error("It is not text.");
+  if (text.includes("\0")) throw new Error("It is not text in UTF-8.");
   if (text.trim() === "") throw new Error("It is empty.");
-  return text.replace(/^((?:#.*\n|\n)?#.*?coding[:=] *)[-\w.]+/, "$1utf-8");
+  return text.replace(declaration, "$1utf-8");
 }

@@ -17,10 +17,12 @@ const bytesMax = 8_000_000;
 
 export const withoutFolder = (path: string): string => path.replace(/^.*[/\\]/, "");
 
-/** Only for guesses. The simulator gets the bytes as they are. */
+/** The encoding that a byte order mark names, or else UTF-8. */
+export const markedEncoding = (bytes: Uint8Array): string => ({ "255,254": "utf-16le", "254,255": "utf-16be" })[bytes.subarray(0, 2).join()] ?? "utf-8";
+
+/** Only for the guess of a file's role. The simulator gets the bytes as they are. */
 function textOf(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff || bytes[1] === 0 ? "utf-16le" : bytes[0] === 0xfe || bytes[0] === 0 ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding).decode(bytes);
+  return new TextDecoder(markedEncoding(bytes)).decode(bytes);
 }
 
 function base64Of(bytes: Uint8Array): string {

@@ -126,7 +126,6 @@ visit("files open as editors save them, and replace no work unasked", async (pag
     (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`),
     (text) => Buffer.from(`\ufeff${text}`, "utf16le"),
     (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16(),
-    (text) => Buffer.from(text, "utf16le"),
     (text) => Buffer.from(text.replace("utf-8", "latin-1"), "latin1"),
   ];
   for (const [number, encode] of encoders.entries()) {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The names that students type.
 
+#include <utf8proc.h>
+
 #include "class/room/class_state.hpp"
 #include "core/base/text_encoding.hpp"
-#include "study/report/display_width.hpp"
 
 namespace bezant::web {
 
@@ -11,16 +12,11 @@ namespace {
 
 constexpr std::size_t name_columns_max = 20;
 constexpr std::size_t name_bytes_max = 80;
-constexpr std::size_t tags_of_flag = 6;
 
-bool is_space(char32_t point) {
-    return point == ' ' || point == '\t' || point == 0xa0 || point == 0x1680 ||
-           (point >= 0x2000 && point <= 0x200a) || point == 0x202f || point == 0x205f ||
-           point == 0x3000;
-}
+bool is_space(std::int32_t point) { return point == '\t' || utf8proc_category(point) == UTF8PROC_CATEGORY_ZS; }
 
 /// Control characters, those that turn the text around them, and letters that look like nothing.
-bool is_forbidden(char32_t point) {
+bool is_forbidden(std::int32_t point) {
     return point < ' ' || (point >= 0x7f && point < 0xa0) || point == 0xad || point == 0x34f ||
            point == 0x61c || point == 0x115f || point == 0x1160 || point == 0x180e ||
            point == 0x200b || (point >= 0x2028 && point <= 0x202e) ||
@@ -41,7 +37,7 @@ std::size_t flag_size_at(std::string_view text) {
 }
 
 /// Some scripts and emoji need these, but they tell no two names apart.
-bool is_unseen(char32_t point) {
+bool is_unseen(std::int32_t point) {
     return (point >= 0x200c && point <= 0x200f) || (point >= 0xfe00 && point <= 0xfe0f);
 }
 
@@ -49,11 +45,10 @@ bool is_unseen(char32_t point) {
 /// case.
 std::u32string outline_of(std::string_view name) {
     std::u32string outline;
-    for (std::size_t at = 0, size = 0; at < name.size(); at += size) {
-        size = std::max<std::size_t>(1, utf8_character_size(name, at));
-        const char32_t point = utf8_code_point(name.substr(at, size));
+    while (!name.empty()) {
+        const std::int32_t point = take_character(name).code;
         if (point == ' ' || is_unseen(point)) continue;
-        outline += point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point;
+        outline += static_cast<char32_t>(point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point);
     }
     return outline;
 }
@@ -63,28 +58,25 @@ std::u32string outline_of(std::string_view name) {
 Result<std::string> checked_name(std::string_view typed, const ClassState& state,
                                  std::optional<Seat> self) {
     std::string name;
-    std::size_t tags = 0;
-    for (std::size_t at = 0, size = 0; at < typed.size(); at += size) {
-        size = utf8_character_size(typed, at);
-        const char32_t point = size == 0 ? 0 : utf8_code_point(typed.substr(at, size));
-        if (const std::size_t flag = flag_size_at(typed.substr(at)); flag > 0) {
-            size = flag;
-            tags += tags_of_flag;
-            name += typed.substr(at, size);
-        } else if (is_space(point)) {
+    while (!typed.empty()) {
+        const std::size_t flag = flag_size_at(typed);
+        name += typed.substr(0, flag);
+        typed.remove_prefix(flag);
+        if (flag > 0) continue;
+        if (const auto [bytes, point] = take_character(typed); is_space(point)) {
             if (!name.empty() && !name.ends_with(' ')) name += ' ';
         } else if (is_forbidden(point)) {
             return unexpected(input_error(phrase("This name has a character that cannot be seen"),
                                           phrase("Type it again, and do not paste it")));
         } else {
-            name += typed.substr(at, size);
+            name += bytes;
         }
     }
     if (name.ends_with(' ')) name.pop_back();
     const std::u32string outline = outline_of(name);
-    if (outline.empty() || report::display_width(name) == 0)
+    if (outline.empty() || display_width(name) == 0)
         return unexpected(input_error(phrase("The name is missing"), phrase("Type one")));
-    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max + tags) {
+    if (name.size() > name_bytes_max || display_width(name) > name_columns_max) {
         return unexpected(
             input_error(phrase("This name is too long"),
                         plural_phrase("Use at most {count} letter", "Use at most {count} letters",

@@ -3,14 +3,10 @@
 
 #include <fmt/format.h>
 
-#ifdef BEZANT_QR_CODES
 #include <array>
 #include <qrcodegen.hpp>
-#endif
 
 namespace bezant::cli {
-
-#ifdef BEZANT_QR_CODES
 
 std::string qr_code_text(const std::string& link, const report::TextStyle& style) {
     constexpr int margin = 4;  // of light modules, which scanners need
@@ -33,8 +29,6 @@ std::string qr_code_text(const std::string& link, const report::TextStyle& style
     return text;
 }
 
-bool draws_qr_codes() { return true; }
-
 std::optional<std::string> qr_code_svg(const std::string& link) {
     constexpr std::size_t link_bytes_max = 2'331;  // the largest code at this level of correction
     if (link.size() > link_bytes_max) return std::nullopt;
@@ -48,17 +42,5 @@ std::optional<std::string> qr_code_svg(const std::string& link) {
         "d='{1}'/></svg>",
         code.getSize() + 8, squares);
 }
-
-#else
-
-bool draws_qr_codes() { return false; }
-
-std::optional<std::string> qr_code_svg(const std::string& /*link*/) { return std::nullopt; }
-
-std::string qr_code_text(const std::string& /*link*/, const report::TextStyle& /*style*/) {
-    return "This program was built without qrcodegen, so it draws no QR code.\n";
-}
-
-#endif
 
 }  // namespace bezant::cli

@@ -13,11 +13,7 @@ namespace bezant::cli {
 /// suits a dark one.
 [[nodiscard]] std::string qr_code_text(const std::string& link, const report::TextStyle& style);
 
-/// Whether this program was built with qrcodegen. Those for Windows and from conda-forge are not.
-[[nodiscard]] bool draws_qr_codes();
-
-/// Returns the code as an element of HTML. Returns nothing if this program draws no codes, or if
-/// the link is too long for one.
+/// Returns the code as an element of HTML. Returns nothing if the link is too long for one.
 [[nodiscard]] std::optional<std::string> qr_code_svg(const std::string& link);
 
 }  // namespace bezant::cli

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <utf8proc.h>
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
@@ -10,7 +11,7 @@
 #include <cstring>
 #include <optional>
 
-#include "cli/client/saved_text.hpp"
+#include "core/base/text_encoding.hpp"
 #include "system/os/file.hpp"
 #include "system/os/terminal.hpp"
 
@@ -29,12 +30,62 @@ std::optional<Byte> read_byte(int file) {
     return system::read_some(file, {&byte, 1}) == 1U ? std::optional{byte} : std::nullopt;
 }
 
-/// Whether this is a byte after the first of a character in UTF-8.
-bool is_continuation(Byte byte) { return (byte & 0xc0U) == 0x80U; }
-
 void erase_last_character(SecretBuffer& line) {
-    while (!line.empty() && is_continuation(line.back())) line.pop_back();
-    if (!line.empty()) line.pop_back();
+    if (!line.empty()) line.resize(leading_characters(as_text(line), line.size() - 1).size());
+}
+
+Result<SecretBuffer> decoded_secret(const SecretBuffer& text, std::string_view source) {
+    SecretBuffer decoded(3 * text.size());
+    const auto written =
+        decode_into({reinterpret_cast<char*>(decoded.data()), decoded.size()}, as_text(text));
+    if (!written)
+        return unexpected{input_error(
+            fmt::format("{}:{}: {}", source, written.error().line, written.error().what),
+            written.error().advice)};
+    decoded.resize(written->size());
+    return decoded;
+}
+
+/// Returns which of the two bytes of a unit is the low one, if releases up to 0.4.0 have taken this
+/// password file for UTF-16. They did so by its byte order mark, or by a zero in its first
+/// character.
+std::optional<std::size_t> low_byte_of_utf16(const SecretBuffer& file) {
+    if (file.size() < 2) return std::nullopt;
+    if (as_text(file).starts_with("\xff\xfe") || file[1] == 0) return 0;
+    if (as_text(file).starts_with("\xfe\xff") || file[0] == 0) return 1;
+    return std::nullopt;
+}
+
+bool ends_first_line(const SecretBuffer& begin) {
+    const auto low = low_byte_of_utf16(begin);
+    if (!low) return as_text(begin).ends_with('\n');
+    return begin.size() % 2 == 0 &&
+           as_text(begin).ends_with(std::string_view{*low == 0 ? "\n\0" : "\0\n", 2});
+}
+
+/// Returns the password that those releases made of a file that is no text, such as one of random
+/// bytes. Half a character of UTF-16 became U+FFFD.
+SecretBuffer released_reading(const SecretBuffer& file) {
+    const auto low = low_byte_of_utf16(file);
+    std::size_t at = mark_of(as_text(file)).bytes.size();
+    if (!low) return {file.begin() + static_cast<std::ptrdiff_t>(at), file.end()};
+    const auto unit = [&] {
+        return at + 1 < file.size() ? file[at + *low] | file[at + 1 - *low] << 8 : 0;
+    };
+    SecretBuffer text;
+    while (at + 1 < file.size()) {
+        std::int32_t code = unit();
+        at += 2;
+        if (code >> 10 == 0x36 && unit() >> 10 == 0x37) {
+            code = 0x10000 + ((code & 0x3ff) << 10) + (unit() & 0x3ff);
+            at += 2;
+        }
+        const auto end = std::ssize(text);
+        text.resize(text.size() + 4);
+        text.resize(static_cast<std::size_t>(
+            end + utf8proc_encode_char(code >> 11 == 0x1b ? 0xfffd : code, text.data() + end)));
+    }
+    return text;
 }
 
 /// Reads the bytes of the first line of a file, with its end.
@@ -88,7 +139,8 @@ Result<SecretBuffer> ask_secretly(std::string_view question) {
 Result<SecretBuffer> read_secret_file(const std::string& path) {
     const auto line = read_first_line(path);
     if (!line) return line;
-    return without_end(in_utf8(*line));
+    const auto decoded = decoded_secret(*line, path);
+    return decoded ? without_end(*decoded) : decoded;
 }
 
 Result<SecretBuffer> read_secret_input(bool (*is_whole)(std::string_view lines)) {
@@ -102,14 +154,16 @@ Result<SecretBuffer> read_secret_input(bool (*is_whole)(std::string_view lines))
         text.push_back(*byte);
         if (is_typed && *byte == '\n' && is_whole(as_text(text))) break;
     }
-    return in_utf8(text);
+    return decoded_secret(text, "the input");
 }
 
 Result<std::vector<SecretBuffer>> passwords_from(const std::string& file) {
     auto line = file.empty() ? ask_secretly("Password: ") : read_first_line(file);
     if (!line) return unexpected{line.error()};
     if (file.empty()) return std::vector<SecretBuffer>{*std::move(line)};
-    std::vector<SecretBuffer> passwords{without_end(in_utf8(*line)), without_end(*line)};
+    const auto decoded = decoded_secret(*line, file);
+    std::vector<SecretBuffer> passwords{without_end(decoded ? *decoded : released_reading(*line)),
+                                        without_end(*line)};
     if (passwords.front() == passwords.back()) passwords.pop_back();
     return passwords;
 }

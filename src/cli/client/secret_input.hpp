@@ -15,7 +15,7 @@ namespace bezant::cli {
 /// and after Ctrl-C.
 [[nodiscard]] Result<SecretBuffer> ask_secretly(std::string_view question);
 
-// Files and standard input may be in UTF-8 or UTF-16, as editors save them. The results are in
+// Files and standard input are in UTF-8, or have a byte order mark. The results are in
 // UTF-8.
 
 /// Reads the first line of a file, without its end.
@@ -28,7 +28,7 @@ namespace bezant::cli {
 /// The passwords to try on a wallet, in this order. They come from the first line of the file or,
 /// without a file name, from the terminal. There are two if the line is not plain UTF-8: the text
 /// converted to UTF-8, and the unchanged bytes, which are the password of wallets made by programs
-/// that did not convert.
+/// that did not convert. A file that is no text gives the password that release 0.4.0 made of it.
 [[nodiscard]] Result<std::vector<SecretBuffer>> passwords_from(const std::string& file);
 /// Reads a new password from the file or, without a file name, asks for it twice. It is not empty.
 [[nodiscard]] Result<SecretBuffer> new_password_from(const std::string& file);

@@ -5,190 +5,115 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
+#include <utility>
 
-#include "node/rpc/client/http_connection.hpp"
-#include "system/os/file.hpp"
-#include "system/os/machine.hpp"
+#include "core/rules/server_notice.hpp"
+#include "node/peers/peer_name.hpp"
+#include "node/rpc/client/http_transfer.hpp"
 
 namespace bezant::cli {
 
-namespace web_client {
-
-using Clock = std::chrono::steady_clock;
-
-struct Url {
-    bool has_tls = false;
-    std::string authority;  ///< the host and, if the URL has one, the port
-    std::string path;
-    std::optional<node::PeerName> host;
-};
-
-namespace {
-
-Url url_in(const std::string& text) {
-    const std::size_t begin = text.find("://") + 3;
-    const std::size_t end = text.find('/', begin);
-    Url url{.has_tls = text.starts_with("https"),
-            .authority = text.substr(begin, end - begin),
-            .path = text.substr(end),
-            .host = {}};
-    const bool has_port = url.authority.contains(':') && !url.authority.ends_with(']');
-    const char* const usual_port = url.has_tls ? ":443" : ":80";
-    url.host = node::PeerName::from_text(has_port ? url.authority : url.authority + usual_port);
-    return url;
-}
-
-}  // namespace
-
-/// The requests to one URL, one at a time.
-class Line {
-public:
-    Line(boost::asio::io_context& loop, boost::asio::ssl::context& tls, Url url,
-         std::size_t bytes_max)
-        : url_(std::move(url)),
-          connection_(loop, {.host = url_.host,
-                             .tls = url_.has_tls ? &tls : nullptr,
-                             .reply_bytes_max = bytes_max,
-                             .needs_status_200 = true}) {}
-
-    void begin(std::uint64_t number, ByteView body) {
-        open_ = number;
-        begun_ = Clock::now();
-        request_ = rpc::post_request(url_.authority, url_.path,
-                                     "Content-Type: application/octet-stream\r\n",
-                                     std::string{body.begin(), body.end()});
-    }
-
-    rpc::HttpConnection::Step<rpc::CallReply> exchange() {
-        if (connection_.is_kept()) {
-            auto reply = co_await connection_.ask(request_);
-            if (reply || connection_.heard() > begun_ || !open_) co_return reply;
-        }
-        const auto connected = co_await connection_.connect();
-        if (!connected) co_return unexpected{connected.error()};
-        co_return co_await connection_.ask(request_);
-    }
-
-    /// Returns the number of the open request, which it then forgets.
-    std::optional<std::uint64_t> take_open() { return std::exchange(open_, std::nullopt); }
-    [[nodiscard]] bool is_open() const { return open_.has_value(); }
-
-    /// Returns why its request has taken too long, or an empty text.
-    [[nodiscard]] std::string lateness(WebClient::Patience patience) const {
-        if (!open_) return {};
-        if (Clock::now() - std::max(begun_, connection_.heard()) > patience.silence)
-            return fmt::format("silent for {} s", patience.silence.count());
-        if (Clock::now() - begun_ > patience.total)
-            return fmt::format("no whole reply in {} s", patience.total.count());
-        return {};
-    }
-
-    /// Ends the request. Nothing else may be called afterwards.
-    void cancel() {
-        open_.reset();
-        connection_.cancel();
-    }
-
-private:
-    Url url_;
-    rpc::HttpConnection connection_;
-    std::optional<std::uint64_t> open_;
-    std::string request_;
-    Clock::time_point begun_;
-};
-
-}  // namespace web_client
-
 struct WebClient::State {
+    using Clock = std::chrono::steady_clock;
+    /// An open request. libcurl works on it for as long as it lives.
+    struct Request {
+        Request(CURLM* all, std::uint64_t its_number, const rpc::HttpTransfer::Options& options,
+                ByteView body)
+            : transfers(all), number(its_number), transfer(options) {
+            transfer.begin({reinterpret_cast<const char*>(body.data()), body.size()});
+            curl_multi_add_handle(transfers, transfer.handle());
+        }
+        Request(const Request&) = delete;
+        Request& operator=(const Request&) = delete;
+        ~Request() { curl_multi_remove_handle(transfers, transfer.handle()); }
+
+        CURLM* transfers;
+        std::uint64_t number;
+        rpc::HttpTransfer transfer;
+        Clock::time_point begun = Clock::now();
+    };
+
+    /// Lets libcurl do what needs no waiting, and removes the requests that have ended.
+    std::vector<Ended> advance() {
+        std::vector<Ended> ended;
+        int count = 0;
+        curl_multi_perform(transfers.get(), &count);
+        while (const CURLMsg* const message = curl_multi_info_read(transfers.get(), &count)) {
+            const auto found =
+                std::ranges::find(requests, message->easy_handle,
+                                  [](const auto& each) { return each.second.transfer.handle(); });
+            const auto reply = found->second.transfer.end(message->data.result);
+            Ended& end =
+                ended.emplace_back(found->second.number, Bytes{}, reply ? reply->status : 0);
+            if (end.status == 200)
+                end.reply->assign(reply->body.begin(), reply->body.end());
+            else
+                end.reply =
+                    unexpected{reply ? fmt::format("HTTP status {}", end.status) : reply.error()};
+            requests.erase(found);
+        }
+        return ended;
+    }
+
     std::size_t reply_bytes_max = 0;
-    boost::asio::ssl::context tls{boost::asio::ssl::context::tls_client};
-    bool has_authorities = false;
-    boost::asio::io_context loop;
-    std::map<std::string, std::shared_ptr<web_client::Line>> lines;
-    std::vector<Ended> ended;
+    bool keeps_connections = true;
+    std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> transfers{curl_multi_init(),
+                                                                    curl_multi_cleanup};
+    std::map<std::string, Request> requests;  ///< by their URLs
 };
 
-WebClient::WebClient(std::size_t reply_bytes_max) : state_(std::make_unique<State>()) {
+WebClient::WebClient(std::size_t reply_bytes_max, Connections connections)
+    : state_(std::make_unique<State>()) {
     state_->reply_bytes_max = reply_bytes_max;
-    state_->tls.set_verify_mode(boost::asio::ssl::verify_peer);
-    SSL_CTX_set_min_proto_version(state_->tls.native_handle(), TLS1_2_VERSION);
+    state_->keeps_connections = connections == Connections::kept;
 }
 
 WebClient::~WebClient() = default;
 
-namespace {
-
-/// The OpenSSL of a release does not know where this system keeps them. SSL_CERT_FILE overrides
-/// them.
-void trust_authorities(SSL_CTX* tls) {
-    SSL_CTX_set_default_verify_paths(tls);
-    if (std::getenv(X509_get_default_cert_file_env()) != nullptr ||
-        system::is_taken(X509_get_default_cert_file()))
-        return;
-    const system::Authorities trusted = system::trusted_authorities();
-    if (!trusted.file.empty()) SSL_CTX_load_verify_file(tls, trusted.file.c_str());
-    for (const Bytes& bytes : trusted.certificates) {
-        const Byte* next = bytes.data();
-        X509* const certificate = d2i_X509(nullptr, &next, static_cast<long>(bytes.size()));
-        if (certificate != nullptr) X509_STORE_add_cert(SSL_CTX_get_cert_store(tls), certificate);
-        X509_free(certificate);
-    }
-}
-
-}  // namespace
-
 void WebClient::post(std::uint64_t number, const std::string& url, ByteView body) {
-    // Reading the authorities takes longer than all else that a command does.
-    if (url.starts_with("https") && !std::exchange(state_->has_authorities, true))
-        trust_authorities(state_->tls.native_handle());
-    auto& line = state_->lines[url];
-    if (line && line->is_open()) std::exchange(line, nullptr)->cancel();
-    if (!line) {
-        line = std::make_shared<web_client::Line>(state_->loop, state_->tls,
-                                                  web_client::url_in(url), state_->reply_bytes_max);
-    }
-    line->begin(number, body);
-    boost::asio::co_spawn(
-        state_->loop, line->exchange(),
-        [state = state_.get(), line](const std::exception_ptr& bug,
-                                     const Result<rpc::CallReply, std::string>& reply) {
-            if (bug) std::rethrow_exception(bug);
-            const auto open = line->take_open();
-            if (open && !reply) state->ended.push_back({*open, unexpected{reply.error()}});
-            if (open && reply)
-                state->ended.push_back({*open, Bytes(reply->body.begin(), reply->body.end())});
-        });
+    // libcurl would also take hosts such as 2130706433, which our rules do not know as loopback. It
+    // refuses an empty URL.
+    const bool has_host =
+        node::PeerName::from_text(std::string{host_of_url(url)} + ":1").has_value();
+    const rpc::HttpTransfer::Options options{.url = has_host ? url : "",
+                                             .headers = {"Content-Type: application/octet-stream"},
+                                             .reply_bytes_max = state_->reply_bytes_max,
+                                             .may_repeat = true};
+    state_->requests.erase(url);
+    const auto added =
+        state_->requests.try_emplace(url, state_->transfers.get(), number, options, body);
+    CURL* const handle = added.first->second.transfer.handle();
+    if (state_->keeps_connections) return;
+    curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 1L);
+    curl_easy_setopt(handle, CURLOPT_DNS_CACHE_TIMEOUT, 0L);
+    curl_easy_setopt(handle, CURLOPT_SSL_SESSIONID_CACHE, 0L);
 }
 
 std::vector<WebClient::Ended> WebClient::wait(Patience patience,
                                               std::chrono::milliseconds longest) {
-    const auto end = std::chrono::steady_clock::now() + longest;
-    const auto work = boost::asio::make_work_guard(state_->loop);
-    state_->loop.restart();
-    while (state_->ended.empty() && state_->loop.run_one_until(end) > 0) {
+    using Clock = State::Clock;
+    const auto end = Clock::now() + longest;
+    std::vector<Ended> ended = state_->advance();
+    while (ended.empty() && Clock::now() < end) {
+        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - Clock::now());
+        curl_multi_poll(state_->transfers.get(), nullptr, 0,
+                        std::max(0, static_cast<int>(left.count())), nullptr);
+        ended = state_->advance();
     }
-    state_->loop.poll();  // a server is not silent if its bytes wait here
-    for (auto each = state_->lines.begin(); each != state_->lines.end();) {
-        std::string why = each->second->lateness(patience);
-        if (why.empty()) {
-            ++each;
-            continue;
-        }
-        state_->ended.push_back({*each->second->take_open(), unexpected{std::move(why)}});
-        each->second->cancel();
-        each = state_->lines.erase(each);
-    }
-    return std::exchange(state_->ended, {});
+    std::erase_if(state_->requests, [&](const auto& each) {
+        const State::Request& request = each.second;
+        const bool is_silent = Clock::now() - request.transfer.heard() > patience.silence;
+        if (!is_silent && Clock::now() - request.begun <= patience.total) return false;
+        ended.push_back(
+            {request.number,
+             unexpected{is_silent
+                            ? fmt::format("silent for {} s", patience.silence.count())
+                            : fmt::format("no whole reply in {} s", patience.total.count())}});
+        return true;
+    });
+    return ended;
 }
 
-void WebClient::close_idle() {
-    std::erase_if(state_->lines, [](const auto& each) { return !each.second->is_open(); });
-}
-
-bool WebClient::is_idle() const {
-    return std::ranges::none_of(state_->lines,
-                                [](const auto& each) { return each.second->is_open(); });
-}
+bool WebClient::is_idle() const { return state_->requests.empty(); }
 
 }  // namespace bezant::cli

@@ -12,9 +12,7 @@
 
 namespace bezant::cli {
 
-/// Sends POST requests to several servers at once, by HTTP or HTTPS, and keeps their connections.
-/// A certificate must be for the URL's host, and signed by an authority that the system trusts, or
-/// one of SSL_CERT_FILE or SSL_CERT_DIR. It follows no redirection, and uses no proxy.
+/// Sends POST requests to several servers at once, as rpc::HttpTransfer describes.
 ///
 /// A request is sent again if a kept connection turns out to be closed, so that must do no harm.
 class WebClient {
@@ -23,6 +21,7 @@ public:
     struct Ended {
         std::uint64_t number = 0;
         Result<Bytes, std::string> reply;
+        unsigned status = 0;  ///< of HTTP, if a whole reply has come
     };
     /// A request fails after so long without a byte from its server, and after so long in all.
     struct Patience {
@@ -30,7 +29,9 @@ public:
         std::chrono::seconds total;
     };
 
-    explicit WebClient(std::size_t reply_bytes_max);
+    enum class Connections : std::uint8_t { kept, fresh };
+
+    explicit WebClient(std::size_t reply_bytes_max, Connections connections = Connections::kept);
     WebClient(const WebClient&) = delete;
     WebClient& operator=(const WebClient&) = delete;
     ~WebClient();
@@ -40,8 +41,6 @@ public:
     /// Works until a request ends, but for at most so long.
     [[nodiscard]] std::vector<Ended> wait(
         Patience patience, std::chrono::milliseconds longest = std::chrono::milliseconds{100});
-    /// Closes the connections that it has kept.
-    void close_idle();
     [[nodiscard]] bool is_idle() const;
 
 private:

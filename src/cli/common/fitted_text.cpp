@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 #include <cstdio>
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/os/terminal.hpp"
 
@@ -30,7 +30,7 @@ void print_fitted(int descriptor, std::string_view lines) {
     while (!lines.empty()) {
         const std::string_view line = lines.substr(0, lines.find('\n'));
         const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
-        print_to(descriptor, report::display_width(line) <= fitted_columns()
+        print_to(descriptor, display_width(line) <= fitted_columns()
                                  ? std::string{line} + '\n'
                                  : fitted_text(descriptor, std::string{line.substr(indent)},
                                                line.substr(0, indent)));

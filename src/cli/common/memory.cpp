@@ -8,8 +8,6 @@
 #include <cstdint>
 #include <unordered_set>
 #include <vector>
-#elif defined(__GLIBC__)
-#include <malloc.h>
 #endif
 
 namespace bezant::cli {
@@ -81,15 +79,11 @@ void use_memory_freely() {
     mi_option_disable(mi_option_allow_decommit);
 }
 
-#else
+#else  // a sanitizer has its own allocator
 
 void keep_freed_memory_for(std::chrono::milliseconds /*time*/) {}
 
-void return_freed_memory() {
-#ifdef __GLIBC__
-    (void)malloc_trim(0);
-#endif
-}
+void return_freed_memory() {}
 
 void use_memory_freely() {}
 

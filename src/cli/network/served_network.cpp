@@ -24,8 +24,13 @@ bool is_this_machine(const std::string& server) {
     return host && is_on_loopback(*host);
 }
 
-Error failure_to_ask(const std::string& server, const std::string& why) {
-    return environment_error(fmt::format("{} does not answer ({})", server, why),
+Error failure_to_ask(const std::string& server, const WebClient::Ended& ended) {
+    if (ended.status == 403) {
+        return environment_error(server + " serves plain http only to its own network",
+                                 "take the club's https invitation, which its founder gets with "
+                                 "'bezant club FOLDER --public NAME'");
+    }
+    return environment_error(fmt::format("{} does not answer ({})", server, ended.reply.error()),
                              "check that its node runs and that this machine reaches it, or take "
                              "the invitation of another member's node");
 }
@@ -57,11 +62,10 @@ Result<NetworkFile> checked_file(const std::string& server, std::string_view tex
                     "ask for the invitation again, and copy all of it")};
 }
 
-Result<NetworkFile> file_in_reply(const std::string& server,
-                                  const Result<Bytes, std::string>& reply,
+Result<NetworkFile> file_in_reply(const std::string& server, const WebClient::Ended& ended,
                                   const NetworkRequest& request) {
-    if (!reply) return unexpected{failure_to_ask(server, reply.error())};
-    const std::string text{reply->begin(), reply->end()};
+    if (!ended.reply) return unexpected{failure_to_ask(server, ended)};
+    const std::string text{ended.reply->begin(), ended.reply->end()};
     const std::size_t line_end = text.find('\n');
     // Without a first line, npos + 1 makes the whole text the file.
     auto file = checked_file(server, std::string_view{text}.substr(line_end + 1), request.network);
@@ -99,7 +103,7 @@ Result<NetworkFile> fetch_network(const NetworkRequest& request) {
             ++next;
         }
         for (const WebClient::Ended& ended : client.wait(request.patience)) {
-            auto file = file_in_reply(request.servers[ended.number], ended.reply, request);
+            auto file = file_in_reply(request.servers[ended.number], ended, request);
             if (file) return file;
             if (!failure.what.empty())
                 file.error().what = failure.what + "\n  " + file.error().what;

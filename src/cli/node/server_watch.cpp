@@ -43,16 +43,15 @@ ServerWatch::ServerWatch(boost::asio::io_context& loop, node::RunningNode& node,
       page_(chain_, std::move(wish), node.about().data_folder, log),
       request_(
           encoded(light::Request{node.archive().parameters().genesis_hash, light::GetServers{}})),
-      client_(trial_reply_bytes_max) {
+      // A kept connection would hide a closed port and an expired certificate.
+      client_(trial_reply_bytes_max, WebClient::Connections::fresh) {
     tick();
 }
 
-// A kept connection would hide a closed port and an expired certificate.
 void ServerWatch::tick() {
     if (!client_.is_idle()) {
         for (const WebClient::Ended& ended : client_.wait(trial_patience, 0ms))
             end_trial(ended.number, failure_in(ended.reply));
-        client_.close_idle();
     }
     if (Clock::now() - looked_at_ >= notice_look_interval) {
         looked_at_ = Clock::now();

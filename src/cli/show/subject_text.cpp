@@ -14,7 +14,7 @@
 #include "core/ledger/currency.hpp"
 #include "study/report/amount_column.hpp"
 #include "study/report/blocks/report_choice.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::show {
@@ -136,7 +136,7 @@ private:
         const std::vector<Block>& blocks = ledger_.blocks();
         std::size_t width = std::string_view{"genesis"}.size();
         for (const Block& block : std::span{blocks}.subspan(1))
-            width = std::max(width, report::display_width(miner_name(block)));
+            width = std::max(width, display_width(miner_name(block)));
         out_ << fmt::format("\n  {:>6}  {}  genesis\n", 0,
                             short_hash(ledger_.parameters().genesis_hash.view()));
         for (std::size_t height = 1; height < blocks.size(); ++height) {
@@ -160,7 +160,7 @@ private:
         std::size_t width = 0;
         for (const Balance& balance : balances) {
             amounts.make_room(balance.amount);
-            width = std::max(width, report::display_width(table_name(balance.owner)));
+            width = std::max(width, display_width(table_name(balance.owner)));
         }
         out_ << '\n' << report::heading(style_, "Balances");
         for (const Balance& balance : balances) {

@@ -95,7 +95,7 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
     }
     print_result(flags.location.is_json,
                  flags.table.empty() ? requests.front() : json::value(requests), text);
-    if (flags.table.empty() && flags.sheet.empty() && !flags.location.is_json && draws_qr_codes() &&
+    if (flags.table.empty() && flags.sheet.empty() && !flags.location.is_json &&
         !links.front().server.empty() && system::is_terminal(system::standard_output))
         fmt::print("{}", qr_code_text(to_text(links.front()), output_style(Colour::automatic)));
     return flags.sheet.empty() ? Result<void>{}
@@ -146,7 +146,7 @@ Result<std::vector<Due>> read_dues(const ReceivingFlags& flags,
                                    const std::optional<Currency>& currency) {
     if (flags.table.empty()) return {};
     const auto rows =
-        read_members(flags.table, amount_from_text(flags.amount), currency, flags.location.doubts);
+        read_members(flags.table, amount_from_text(flags.amount), currency, flags.location);
     if (!rows) return unexpected{rows.error()};
     std::vector<Due> dues;
     for (const ListedRow& row : *rows) {
@@ -299,6 +299,7 @@ Command add_wallet_request(CLI::App& wallet) {
         ->option_text("FILE")
         ->needs("--note")
         ->excludes("--standing");
+    add_encoding_flag(*app, flags->location);
     add_run_flag(*app, flags->run,
                  "Name of this use of the list, such as June. A repeat keeps its requests, and a "
                  "new name makes new ones");

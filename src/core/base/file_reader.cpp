@@ -41,12 +41,10 @@ Result<std::string> read_text(const FileReader& files, const std::string& path,
                               std::size_t bytes_max) {
     const auto bytes = files(path, bytes_max);
     if (!bytes) return unexpected(bytes.error());
-    std::string text = text_in_utf8({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
-    if (const auto line = first_line_not_in_utf8(text)) {
-        return unexpected(input_error(path + ":" + std::to_string(*line) +
-                                      ": this text is neither UTF-8 nor UTF-16; save it as UTF-8"));
-    }
-    return text;
+    auto text = decoded_text({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
+    if (text) return text;
+    return unexpected(input_error(path + ":" + std::to_string(text.error().line) + ": " +
+                                  text.error().what + "; " + text.error().advice));
 }
 
 namespace {

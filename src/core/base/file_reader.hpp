@@ -31,8 +31,7 @@ private:
     std::shared_ptr<State> state_;
 };
 
-/// Reads a text in UTF-8 or UTF-16, and returns it in UTF-8 without a byte order mark. The error of
-/// a text in another encoding names its first such line.
+/// Reads a file, and returns its `decoded_text`. The error names the file and the line.
 [[nodiscard]] Result<std::string> read_text(const FileReader& files, const std::string& path,
                                             std::size_t bytes_max);
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 
 #include "core/base/hex.hpp"
 #include "core/books/club/entry.hpp"
@@ -13,18 +14,9 @@
 namespace bezant {
 
 std::string statement_time(std::int64_t time) {
-    std::int64_t day = time / 86'400;
-    for (int year = 1970;; ++year) {
-        const bool is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-        int month = 1;
-        for (const int length : {31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}) {
-            if (day < length)
-                return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", year, month, day + 1,
-                                   time / 3'600 % 24, time / 60 % 60, time % 60);
-            day -= length;
-            ++month;
-        }
-    }
+    const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{time / 86'400}}};
+    return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", int{date.year()}, unsigned{date.month()},
+                       unsigned{date.day()}, time / 3'600 % 24, time / 60 % 60, time % 60);
 }
 
 namespace {

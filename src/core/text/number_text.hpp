@@ -12,7 +12,7 @@ struct LeadingNumber {
 };
 
 /// Reads the decimal number that a text begins with, as the nearest double. Nothing if there is
-/// none, or if it is out of range. This is std::from_chars, which libc++ 19 lacks for doubles.
+/// none, or if it is out of range. "inf" and "nan" are numbers.
 [[nodiscard]] std::optional<LeadingNumber> leading_number(std::string_view text);
 
 }  // namespace bezant

@@ -14,17 +14,6 @@ namespace {
 
 constexpr std::string_view decimal_digits = "0123456789";
 
-/// Its bytes are those of Unicode, except these from 0x80 on.
-std::string from_windows_1252(std::string_view text) {
-    constexpr std::u16string_view special = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
-    std::string wide = "\xff\xfe";
-    for (const Byte each : as_bytes(text)) {
-        const unsigned code = each >= 0x80 && each < 0xa0 ? special[each - 0x80U] : each;
-        wide += {static_cast<char>(code & 0xffU), static_cast<char>(code >> 8U)};
-    }
-    return text_in_utf8(wide);
-}
-
 /// Turns each run of line breaks and spaces of any kind into one space, and drops those at the
 /// ends.
 std::string with_plain_spaces(std::string_view text) {
@@ -233,21 +222,31 @@ std::optional<Amount> amount_with_mark(const std::string& text, char mark) {
     return amount_from_text(end < text.size() ? plain + "." + text.substr(end + 1) : plain);
 }
 
+Result<std::string> text_of_table(std::string_view file, const std::string* encoding) {
+    if (file.starts_with("PK\3\4") || file.starts_with("\xd0\xcf\x11\xe0"))
+        return unexpected{error_in_line(1, "this is a spreadsheet's own format", "save it as CSV")};
+    if (encoding == nullptr || !mark_of(file).bytes.empty()) return decoded_text(file);
+    auto text = decoded_text(file, *encoding);
+    if (!text) text.error().advice += ", or name its encoding, as in --encoding windows-1252";
+    // A script may name an encoding while the file is now saved as UTF-8, which it would garble.
+    if (const auto plain = decoded_text(file); text && plain && *plain != *text)
+        return unexpected{error_in_line(1, "this text is in UTF-8 as well as in " + *encoding,
+                                        "save it as UTF-8, and leave out --encoding")};
+    return text;
+}
+
 }  // namespace
 
 Result<Table> read_table(std::string_view file, const std::vector<std::string>& columns,
-                         std::string_view unit) {
+                         std::string_view unit, const std::string* encoding) {
     constexpr std::size_t title_lines_max = 20;
-    if (file.starts_with("PK\3\4") || file.starts_with("\xd0\xcf\x11\xe0"))
-        return unexpected{error_in_line(1, "this is a spreadsheet's own format", "save it as CSV")};
-    std::string text = text_in_utf8(file);
-    const bool is_old = first_line_not_in_utf8(text).has_value();
-    if (is_old) text = from_windows_1252(text);
+    const auto text = text_of_table(file, encoding);
+    if (!text) return unexpected{text.error()};
     // A title may name a column, too, so the row that names most of them counts.
     std::optional<std::pair<TableRow, RowReader>> best;
     std::ptrdiff_t most = 0;
     for (const char separator : {';', ',', '\t', '|'}) {
-        for (RowReader reader{text, separator};
+        for (RowReader reader{*text, separator};
              !reader.rest.empty() && reader.line <= title_lines_max;) {
             TableRow row = reader.next();
             for (std::string& cell : row.cells) cell = column_name(cell, unit);
@@ -265,26 +264,22 @@ Result<Table> read_table(std::string_view file, const std::vector<std::string>& 
         return unexpected{error_in_line(
             1, "no row names the column " + columns.front(),
             fmt::format("begin the table with the row: {}", fmt::join(columns, ",")))};
-    auto table = rows_below(best->first, best->second, columns);
-    if (table && is_old)
-        table->remarks.emplace_back("it is not UTF-8, and is read as Windows-1252");
-    return table;
+    return rows_below(best->first, best->second, columns);
 }
 
 std::string likeness_of(std::string_view name) {
     const std::string plain = with_plain_spaces(name);
     std::string left;
-    for (std::size_t at = 0, size = 0; at < plain.size(); at += std::max<std::size_t>(size, 1)) {
-        size = utf8_character_size(plain, at);
-        const char32_t code = size == 0 ? U' ' : utf8_code_point(plain.substr(at, size));
+    for (std::string_view rest = plain; !rest.empty();) {
+        const auto [bytes, code] = take_character(rest);
         const bool is_accent = code >= 0x300 && code < 0x370;
         if (is_accent && !left.empty()) left.pop_back();
         if (is_accent || (code >= 0xc0 && code < 0x250) || (code >= 0x1e00 && code < 0x1f00)) {
             left += '?';
         } else if (code >= 'A' && code <= 'Z') {
             left += static_cast<char>(code - 'A' + 'a');
-        } else if (code != ' ') {
-            left += plain.substr(at, size);
+        } else if (code >= 0 && code != ' ') {
+            left += bytes;
         }
     }
     return left;

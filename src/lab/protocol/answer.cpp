@@ -8,6 +8,7 @@
 #include <array>
 
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::lab {
 
@@ -267,10 +268,7 @@ Result<Answer, Mistake> read_answer(std::string_view line, const NodeEvent& even
 std::string excerpt(std::string_view text) {
     constexpr std::size_t bytes_max = 140;
     if (text.size() <= bytes_max) return std::string{text};
-    std::size_t end = bytes_max;
-    // No character of UTF-8 is cut in two.
-    while (end > bytes_max - 3 && (static_cast<Byte>(text[end]) & 0xc0U) == 0x80U) --end;
-    return std::string{text.substr(0, end)} + "…";
+    return std::string{leading_characters(text, bytes_max)} + "…";
 }
 
 }  // namespace bezant::lab

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lab/running/log_tail.hpp"
+#include "core/base/text_encoding.hpp"
 
 #include <utility>
 
@@ -14,9 +15,7 @@ constexpr std::size_t shown_log_line_bytes = 100'000;
 /// Cuts a line that is longer than `bytes_max`, but not within a character of UTF-8.
 std::string cut_log_line(std::string_view line, std::size_t bytes_max) {
     if (line.size() <= bytes_max) return std::string{line};
-    std::size_t size = bytes_max;
-    while (size + 3 > bytes_max && (static_cast<unsigned char>(line[size]) & 0xc0U) == 0x80) --size;
-    return std::string{line.substr(0, size)} + "...";
+    return std::string{leading_characters(line, bytes_max)} + "...";
 }
 
 bool is_java_frame(std::string_view line) { return line.starts_with("\tat "); }

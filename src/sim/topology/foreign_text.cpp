@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utf8proc.h>
 
 #include "core/base/text_encoding.hpp"
 #include "core/text/number_text.hpp"
@@ -13,35 +14,16 @@ namespace {
 
 constexpr std::size_t quoted_bytes_max = 40;
 
-bool is_continuation(char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80U; }
-
-/// Returns the size in bytes of the control character at this position; 0 if there is none. U+0000
-/// to U+001F and U+007F take one byte in UTF-8, U+0080 to U+009F two.
-std::size_t control_size(std::string_view text, std::size_t at) {
-    const auto byte = static_cast<unsigned char>(text[at]);
-    if (byte < 0x20U || byte == 0x7fU) return 1;
-    if (byte != 0xc2U || at + 1 == text.size()) return 0;
-    const auto second = static_cast<unsigned char>(text[at + 1]);
-    return second >= 0x80U && second < 0xa0U ? 2 : 0;
-}
-
-std::string_view opening(std::string_view text) {
-    if (text.size() <= quoted_bytes_max) return text;
-    std::size_t size = quoted_bytes_max;
-    while (size > 0 && is_continuation(text[size])) --size;
-    return text.substr(0, size);
-}
+bool is_control(std::int32_t code) { return utf8proc_category(code) == UTF8PROC_CATEGORY_CC; }
 
 }  // namespace
 
 std::string in_quotes(std::string_view text) {
-    const std::string_view shown = opening(text);
+    const std::string_view shown = leading_characters(text, quoted_bytes_max);
     std::string result = "'";
-    for (std::size_t at = 0; at < shown.size();) {
-        const std::size_t control = control_size(shown, at);
-        const std::size_t size = control > 0 ? 0 : utf8_character_size(shown, at);
-        result += size > 0 ? shown.substr(at, size) : "?";
-        at += std::max({control, size, std::size_t{1}});
+    for (std::string_view rest = shown; !rest.empty();) {
+        const auto [bytes, code] = take_character(rest);
+        result += code < 0 || is_control(code) ? "?" : bytes;
     }
     return result + (shown.size() < text.size() ? "...'" : "'");
 }
@@ -64,9 +46,8 @@ bool is_plain_number(std::string_view text) {
 }
 
 bool has_control_character(std::string_view text) {
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (control_size(text, at) > 0) return true;
-    }
+    while (!text.empty())
+        if (is_control(take_character(text).code)) return true;
     return false;
 }
 

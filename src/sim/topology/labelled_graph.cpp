@@ -17,6 +17,7 @@
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/link_value.hpp"
 #include "sim/topology/node_hash_rates.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::sim {
 
@@ -57,18 +58,12 @@ bool has_mark(std::string_view text) {
     return !text.empty();
 }
 
-std::string_view take_character(std::string_view& text) {
-    std::size_t size = 1;
-    while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) ++size;
-    return std::exchange(text, text.substr(size)).substr(0, size);
-}
-
 /// Whether `whole` has one character beyond ASCII wherever `parts` has a letter with marks, and is
 /// otherwise the same. That holds for the forms NFC and NFD of a name, and needs no Unicode table.
 bool may_be_composed(std::string_view whole, std::string_view parts) {
     while (!whole.empty() && !parts.empty()) {
-        const std::string_view one = take_character(whole);
-        const std::string_view other = take_character(parts);
+        const std::string_view one = take_character(whole).bytes;
+        const std::string_view other = take_character(parts).bytes;
         if (mark_bytes(parts) == 0 ? one != other : one.size() == 1 || one == other) return false;
         while (mark_bytes(parts) > 0) take_character(parts);
     }

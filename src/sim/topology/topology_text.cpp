@@ -77,18 +77,18 @@ Result<Topology, TopologyError> topology_from_list(std::string_view text,
 
 Result<Topology, TopologyError> topology_from_text(std::string_view text,
                                                    const ReadingOptions& options) {
-    const std::string plain = text_in_utf8(text);
+    const auto decoded = decoded_text(text);
+    const std::string_view plain = decoded ? *decoded : text;
     if (auto error = refusal_of(from_first_character(plain))) return unexpected(*std::move(error));
-    // GraphML declares its encoding, so it is read as it came, unless it is in UTF-16.
+    // Without a byte order mark, GraphML may declare its encoding.
     const bool is_xml = from_first_character(plain).starts_with('<');
-    if (const auto line = first_line_not_in_utf8(plain); line && !is_xml) {
-        return unexpected(TopologyError{TopologyErrorKind::malformed, *line,
-                                        "this text is neither UTF-8 nor UTF-16; save it as UTF-8"});
+    if (!decoded && (!is_xml || text.contains('\0'))) {
+        const Error& error = decoded.error();
+        return refuse(TopologyErrorKind::malformed, error.line, error.what + "; " + error.advice);
     }
-    const bool is_converted = encoding_of(as_bytes(text)) != Encoding::utf8;
-    auto topology = !is_xml        ? topology_from_list(plain, options)
-                    : is_converted ? topology_from_graphml(plain, options, "UTF-8")
-                                   : topology_from_graphml(text, options);
+    auto topology = !is_xml                       ? topology_from_list(plain, options)
+                    : mark_of(text).bytes.empty() ? topology_from_graphml(text, options)
+                                                  : topology_from_graphml(plain, options, "UTF-8");
     if (!topology) return topology;
     if (auto checked = check_connected(topology->graph, topology->labels); !checked) {
         if (topology->graph.node_count() > 0)

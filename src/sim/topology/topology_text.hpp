@@ -10,7 +10,7 @@
 
 namespace bezant::sim {
 
-/// Reads a network in UTF-8 or UTF-16. A text whose first character after blanks
+/// Reads a network in UTF-8, or with a byte order mark. A text whose first character after blanks
 /// is '<' is GraphML; any other is an edge list or an adjacency list, as docs/networks.md says.
 /// Other formats of networks are refused by name, and so is a network that is not connected, unless
 /// the options keep its largest part. Errors and costs are those of topology_from_graphml,

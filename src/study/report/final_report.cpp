@@ -10,7 +10,7 @@
 #include "sim/results/wording.hpp"
 #include "study/report/amount_column.hpp"
 #include "study/report/blocks/fields.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/population.hpp"
 #include "study/report/wrapped_text.hpp"
 

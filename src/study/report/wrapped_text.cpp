@@ -5,7 +5,7 @@
 #include <array>
 #include <utility>
 
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::report {
 

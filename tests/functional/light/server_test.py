@@ -145,8 +145,6 @@ class ServerTest(WalletNodesTest):
     @needs_pages
     def test_a_terminal_shows_a_code_in_black_on_white(self):
         shown = self.shown_in_a_terminal()
-        if b"without qrcodegen" in shown:
-            self.skipTest("the program was built without qrcodegen")
         rows = re.findall("\x1b\\[38;5;231;48;5;16m(.*)\x1b", shown.decode())
         self.assertEqual(len(rows), (len(rows[0]) + 1) // 2)
         self.assertEqual(set(rows[0] + rows[1] + rows[-1]), {"█"})

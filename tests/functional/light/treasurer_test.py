@@ -73,8 +73,11 @@ class ByServer(ProgramTest):
         for separator, encoding in ((";", "cp1252"), ("\t", "utf-16"), (";", "utf-8-sig")):
             lines = ["Refunds,,", "", "Address,Amount (BZT),Note", *reversed(rows), ",,"]
             self.write(*(line.replace(",", separator).replace("2.50", "2,5") for line in lines), encoding=encoding)
-            self.assertIn("for 0 of 3 rows", self.run_good(*SEND))
+            if encoding == "cp1252":
+                self.assert_refused(INPUT, "t.csv:5: this text is not in UTF-8", *SEND)
+            self.assertIn("for 0 of 3 rows", self.run_good(*SEND, "--encoding", "windows-1252"))
         self.write("address,amount,note", *rows, rows[0])
+        self.assert_refused(INPUT, "leave out --encoding", *SEND, "--encoding", "windows-1252")
         self.assertIn("for 1 of 4 rows", self.run_good(*SEND))
         for edited in ("3,Grüße €", "1,June"):
             self.write("address,amount,note", f"{STRANGER},{edited}")
@@ -104,6 +107,7 @@ class ByServer(ProgramTest):
         self.write("name", "Mia")
         may, again, june = (self.run_good(*dues, "--run", run) for run in ("May", "May", "June"))
         self.assertEqual((may == again, may == june), (True, False))
+        self.assertNotIn("Mia", may + "".join(each["link"] for each in self.listed("requests")))
 
     def test_a_table_that_is_killed_again_and_again_pays_each_row_once(self):
         self.write("address,amount,note", *(f"{STRANGER},0.01,row {i % 700}" for i in range(2_100)))

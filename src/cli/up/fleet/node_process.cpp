@@ -17,9 +17,6 @@ namespace bezant::fleet {
 namespace {
 
 constexpr Duration answer_wait_max = seconds(60);
-/// A connection that was idle for longer is opened again, because a node closes it after thirty
-/// seconds.
-constexpr std::chrono::seconds idle_max{10};
 
 std::filesystem::path output_in(const std::filesystem::path& folder) {
     return folder / "node.output";
@@ -85,9 +82,7 @@ Result<bool> NodeProcess::answers() {
 }
 
 Result<rpc::CallReply> NodeProcess::post(const std::string& request) {
-    const auto now = std::chrono::steady_clock::now();
-    const bool may_be_closed = now - std::exchange(called_at_, now) > idle_max;
-    if (!client_ || may_be_closed) {
+    if (!client_) {
         auto client = rpc::HttpClient::connect(target_, answer_wait_max);
         if (!client) return unexpected{client.error()};
         client_ = *std::move(client);

@@ -69,7 +69,6 @@ private:
     std::filesystem::path folder_;
     rpc::CallTarget target_;
     std::optional<rpc::HttpClient> client_;
-    std::chrono::steady_clock::time_point called_at_;
 };
 
 }  // namespace bezant::fleet

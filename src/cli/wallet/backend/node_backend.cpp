@@ -72,7 +72,7 @@ public:
         : node_(std::move(node)), location_(std::move(location)) {}
 
     Result<BlockHash> genesis() override {
-        const auto answer = call(connection(), "getblockhash", Arguments{"0"});
+        const auto answer = call(node_, "getblockhash", Arguments{"0"});
         if (!answer) return unexpected{answer.error()};
         if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
         return not_understood("getblockhash");
@@ -147,7 +147,7 @@ public:
 
     std::string epoch_warning(const light::Fingerprint& epoch) override {
         if (epoch.empty()) return {};
-        const auto answer = call(connection(), "checklink", Arguments{"#epoch=" + epoch});
+        const auto answer = call(node_, "checklink", Arguments{"#epoch=" + epoch});
         return answer ? text_in(json_or_null(*answer), "warning")
                       : "the node has not checked the link's signers: " + answer.error().what;
     }
@@ -159,7 +159,7 @@ public:
     }
 
     Result<std::string> new_address(const std::string& label) override {
-        return call(connection(), "getnewaddress", Arguments{label});
+        return call(node_, "getnewaddress", Arguments{label});
     }
 
     Result<ListedRequest> request(const RequestTerms& terms) override {
@@ -198,7 +198,7 @@ public:
         if (!chain) return unexpected{chain.error()};
         height = std::min(height, Height{static_cast<std::uint32_t>(count_in(*chain, "blocks"))});
         const auto answer =
-            call(connection(), "getblockhash", Arguments{std::to_string(height.value)});
+            call(node_, "getblockhash", Arguments{std::to_string(height.value)});
         if (!answer) return unexpected{answer.error()};
         if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer))
             return light::BlockName{height, *hash};
@@ -369,18 +369,8 @@ public:
     }
 
 private:
-    /// A node closes a connection that is idle while the user reads or types. A node that has
-    /// restarted meanwhile may have another wallet, and refuses the new connection's calls.
-    rpc::HttpClient& connection() {
-        const auto now = std::chrono::steady_clock::now();
-        if (now - std::exchange(called_at_, now) > std::chrono::seconds{10}) {
-            if (auto again = node_.reconnected()) node_ = *std::move(again);
-        }
-        return node_;
-    }
-
     Result<json::value> ask(std::string_view method, const Arguments& arguments = {}) {
-        const auto answer = call_named(connection(), method, arguments);
+        const auto answer = call_named(node_, method, arguments);
         if (!answer) return unexpected{answer.error()};
         return json_or_null(*answer);
     }
@@ -415,7 +405,7 @@ private:
 
     Result<Block> block(const BlockHash& hash) {
         const auto answer =
-            call(connection(), "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
+            call(node_, "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
         if (!answer) return unexpected{answer.error()};
         if (auto read = block_from_bytes(from_hex(*answer).value_or(Bytes{})))
             return *std::move(read);
@@ -424,7 +414,7 @@ private:
 
     /// Calls a method with arguments in their order, and ignores its result.
     Result<void> order(std::string_view method, const std::vector<std::string>& words) {
-        const auto answer = call(connection(), method, words);
+        const auto answer = call(node_, method, words);
         if (!answer) return unexpected{answer.error()};
         return {};
     }
@@ -432,11 +422,11 @@ private:
     /// Calls a method with each password in turn, while the node refuses. The node unlocks the
     /// wallet for this payment only, even if other callers lock or unlock it at the same time.
     Result<std::string> pay(std::string_view method, Arguments arguments) {
-        if (passwords_.empty()) return call_named(connection(), method, arguments);
+        if (passwords_.empty()) return call_named(node_, method, arguments);
         Result<std::string> answer;
         for (const SecretBuffer& password : passwords_) {
             std::string& word = arguments.emplace_back("passphrase=").append(as_text(password));
-            answer = call_named(connection(), method, arguments);
+            answer = call_named(node_, method, arguments);
             wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
             arguments.pop_back();
             if (answer || answer.error().kind == ErrorKind::environment) break;
@@ -454,7 +444,6 @@ private:
 
     rpc::HttpClient node_;
     WalletLocation location_;
-    std::chrono::steady_clock::time_point called_at_ = std::chrono::steady_clock::now();
     std::optional<json::value> wallet_info_;  ///< as it was at the first question
     std::vector<SecretBuffer> passwords_;     ///< the readings of the password; none if unlocked
 };

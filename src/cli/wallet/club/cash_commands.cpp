@@ -164,7 +164,7 @@ Result<void> cash_out(const CashFlags& flags) {
     if (flags.only_prints || flags.location.is_json ||
         !system::is_terminal(system::standard_output))
         return {};
-    if (draws_qr_codes() && !link.server.empty())
+    if (!link.server.empty())
         fmt::print("{}", qr_code_text(to_text(link), output_style(Colour::automatic)));
     say("Let the member pay this. Waiting; Ctrl+C stops.\n");
     std::fflush(stdout);

@@ -96,12 +96,7 @@ Result<void> check_sheet(const std::string& path) {
         return unwritable_sheet(path, "it is a folder");
     if (std::filesystem::exists(path, ignored) && !system::may_write(path))
         return unwritable_sheet(path, std::strerror(errno));
-    if (auto tried = try_folder_of_sheet(path); !tried) return tried;
-    if (!draws_qr_codes())
-        print_warning(
-            "this program was built without qrcodegen, so the sheet shows links in place of QR "
-            "codes");
-    return {};
+    return try_folder_of_sheet(path);
 }
 
 Result<void> write_sheet(const std::string& path, std::span<const light::Link> links,

@@ -94,11 +94,11 @@ void drop_money_signs(Table& table, std::string_view unit) {
 }
 
 /// Members may stand in a column of names. An error there counts only if the table has that column.
-Result<Table> table_in(const std::string& text, const Cells& columns,
+Result<Table> table_in(const std::string& text, const std::string& encoding, const Cells& columns,
                        const std::optional<Currency>& currency) {
-    auto table = read_table(text, columns, unit_of(currency));
+    auto table = read_table(text, columns, unit_of(currency), &encoding);
     if (!table && currency && columns.front() == "address") {
-        auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency));
+        auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency), &encoding);
         if (by_name || by_name.error().line > table.error().line) table = std::move(by_name);
     }
     if (!table) return table;
@@ -118,17 +118,18 @@ Result<Table> table_in(const std::string& text, const Cells& columns,
 
 Result<std::vector<ListedRow>> read_rows(
     const std::string& path, const Cells& columns, const std::optional<Currency>& currency,
-    const Doubts& doubts, const std::function<Result<light::Link>(const Cells&)>& read) {
+    const WalletLocation& flags, const std::function<Result<light::Link>(const Cells&)>& read) {
     const auto file = system::read_file(path, table_bytes_max);
     if (!file) return unexpected{file.error()};
     const auto row_at = [&](std::size_t line) {
         return ListedRow{fmt::format("{}:{}", path, line), {}};
     };
-    auto table = table_in({file->begin(), file->end()}, columns, currency);
+    const std::string text{file->begin(), file->end()};
+    auto table = table_in(text, flags.encoding, columns, currency);
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
-    const auto is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency), doubts);
+    const auto is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency), flags.doubts);
     if (!is_last_a_member) return unexpected{is_last_a_member.error()};
     std::vector<ListedRow> rows;
     for (const TableRow& each : table->rows) {
@@ -179,21 +180,25 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
 
 }  // namespace
 
+void add_encoding_flag(CLI::App& app, WalletLocation& flags) {
+    app.add_option("--encoding", flags.encoding,
+                   "Encoding of the CSV file if it is not UTF-8, such as windows-1252 or gbk")
+        ->option_text("NAME");
+}
+
 Result<std::vector<ListedRow>> read_payees(const std::string& path,
-                                           const std::optional<Currency>& currency,
-                                           const Doubts& doubts) {
+                                           const std::optional<Currency>& currency, const WalletLocation& flags) {
     Cells columns{"address", "amount", "note"};
     if (currency) columns.emplace_back("name");
-    return read_rows(path, columns, currency, doubts,
+    return read_rows(path, columns, currency, flags,
                      [&](const Cells& cells) { return payee_in_cells(cells, currency); });
 }
 
 Result<std::vector<ListedRow>> read_members(const std::string& path, std::optional<Amount> amount,
-                                            const std::optional<Currency>& currency,
-                                            const Doubts& doubts) {
+                                            const std::optional<Currency>& currency, const WalletLocation& flags) {
     std::set<std::string> names;
     return read_rows(
-        path, {"name", "amount"}, currency, doubts, [&](const Cells& cells) -> Result<light::Link> {
+        path, {"name", "amount"}, currency, flags, [&](const Cells& cells) -> Result<light::Link> {
             const auto read = MemberName::of(cells[0]);
             if (!read) return unexpected{read.error()};
             const std::string& name = read->text();

@@ -178,7 +178,7 @@ CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help)
 Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
     const auto opened = open_backend(flags.location, WalletUse::pay);
     const auto currency = opened ? (*opened)->currency() : std::nullopt;
-    auto all = read_payees(path, currency, flags.location.doubts);
+    auto all = read_payees(path, currency, flags.location);
     if (!all) return unexpected{all.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;

@@ -188,7 +188,7 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     const auto file = node::read_wallet_file(flags.location.wallet);
     const auto rows = read_members(
         flags.list, {}, file ? network_of(flags.location.wallet, *file).currency : std::nullopt,
-        flags.location.doubts);
+        flags.location);
     if (!rows) return unexpected{rows.error()};
     if (auto writable = check_sheet(flags.sheet); !writable) return writable;
     auto issuer = open_issuer(flags.location);
@@ -384,6 +384,7 @@ Command add_wallet_vouchers(CLI::App& wallet) {
         "vouchers", "Turn a list of names and amounts into vouchers to print");
     const auto flags = std::make_shared<VoucherFlags>();
     app->add_option("list", flags->list, "CSV file with the columns name and amount")->required();
+    add_encoding_flag(*app, flags->location);
     add_sheet_flag(*app, flags->sheet)
         ->description("The page to write or replace (default: vouchers.html)");
     app->add_flag(

@@ -31,7 +31,7 @@ std::string mapped(std::string_view text, unsigned options) {
 
 /// Programs put these around a text. The joiners U+200C and U+200D are part of the spelling in
 /// Persian and Indic scripts, so they stay.
-bool is_stray_mark(char32_t code) {
+bool is_stray_mark(std::int32_t code) {
     return code == 0x200b || code == 0x200e || code == 0x200f || code == 0x61c || code == 0xfeff ||
            (code >= 0x202a && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
 }
@@ -40,15 +40,12 @@ bool is_stray_mark(char32_t code) {
 std::string tidied(std::string_view text) {
     std::string plain;
     bool needs_space = false;
-    for (std::size_t at = 0, size = 0; at < text.size(); at += size) {
-        size = utf8_character_size(text, at);
-        const char32_t code = size == 0 ? U'?' : utf8_code_point(text.substr(at, size));
-        size = std::max<std::size_t>(size, 1);
-        if (utf8proc_category(static_cast<utf8proc_int32_t>(code)) == UTF8PROC_CATEGORY_ZS) {
+    while (!text.empty()) {
+        const auto [bytes, code] = take_character(text);
+        if (utf8proc_category(code) == UTF8PROC_CATEGORY_ZS) {
             needs_space = !plain.empty();
         } else if (!is_stray_mark(code)) {
-            plain.append(std::exchange(needs_space, false) ? " " : "")
-                .append(text.substr(at, size));
+            plain.append(std::exchange(needs_space, false) ? " " : "").append(bytes);
         }
     }
     return plain;
@@ -104,10 +101,9 @@ bool looks_like_name(std::string_view text) {
 
 std::string quoted_name(std::string_view text) {
     std::string shown = "'";
-    for (std::size_t at = 0, size = 0; at < std::min(text.size(), 2 * MemberName::bytes_max);
-         at += size) {
-        size = std::max<std::size_t>(utf8_character_size(text, at), 1);
-        shown += is_one_line(text.substr(at, size)) ? text.substr(at, size) : "?";
+    for (text = leading_characters(text, 2 * MemberName::bytes_max); !text.empty();) {
+        const std::string_view character = take_character(text).bytes;
+        shown += is_one_line(character) ? character : "?";
     }
     return shown + '\'';
 }

@@ -7,6 +7,7 @@
 #include <cstring>
 #include <string>
 #include <string_view>
+#include <optional>
 
 #include "core/base/bytes.hpp"
 #include "core/base/random.hpp"
@@ -92,9 +93,10 @@ enum class NetworkAddressError : std::uint8_t {
 [[nodiscard]] std::string to_text(const NetworkAddress& address);
 /// Returns a text such as "1.2.3.4" or "2001:db8::1".
 [[nodiscard]] std::string to_text(const Host& host);
+/// Reads such a text.
+[[nodiscard]] std::optional<Host> host_from_text(std::string_view text);
 
-/// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2, except one
-/// with an IPv4 address inside. Does not accept host names.
+/// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2. Does not accept host names.
 [[nodiscard]] Result<NetworkAddress, NetworkAddressError> network_address_from_text(
     std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
@@ -27,29 +28,25 @@ struct CallReply {
     std::string warning{};  ///< why the answer is not all that was asked for; usually empty
 };
 
-/// A connection to a node, for any number of calls. It has its own event loop: each call blocks
-/// until the answer is there. A call may move money, so none is ever sent again.
+class HttpTransfer;
+
+/// Calls a node, on one thread. Each call blocks until the answer is there. The connection is kept, and opened again after a pause. A call may move money, so none is ever sent again. A node that has restarted meanwhile may have another wallet, and refuses the cookie.
 class HttpClient {
 public:
     /// Connects. No operation waits for longer than `wait_max`. An error is a sentence that names
     /// the node.
     [[nodiscard]] static Result<HttpClient> connect(const CallTarget& target, Duration wait_max);
-    HttpClient(HttpClient&&) noexcept;
-    HttpClient& operator=(HttpClient&&) noexcept;
-    ~HttpClient();
-
-    /// Opens another connection with the same cookie, which only the same run of the node accepts.
-    [[nodiscard]] Result<HttpClient> reconnected() const;
 
     /// Sends a request with this body and returns the answer. An error is a sentence that names the
     /// node.
     [[nodiscard]] Result<CallReply> post(std::string_view body);
 
 private:
-    struct State;
-    explicit HttpClient(std::unique_ptr<State> state);
+    HttpClient(std::string name, std::shared_ptr<HttpTransfer> transfer)
+        : name_(std::move(name)), transfer_(std::move(transfer)) {}
 
-    std::unique_ptr<State> state_;
+    std::string name_;
+    std::shared_ptr<HttpTransfer> transfer_;
 };
 
 }  // namespace bezant::rpc

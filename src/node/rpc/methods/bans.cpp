@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/methods/groups.hpp"
 
 namespace bezant::rpc {
@@ -41,7 +40,11 @@ Answer lift_ban(const Call& call, const Host& host) {
 }
 
 Answer set_ban(const Call& call) {
-    const auto host = host_from_text(call.arguments.text(0));
+    std::string text = call.arguments.text(0);
+    // bitcoind writes a single host with the length of its prefix.
+    const std::string_view whole = text.contains(':') ? "/128" : "/32";
+    if (text.ends_with(whole)) text.resize(text.size() - whole.size());
+    const auto host = host_from_text(text);
     if (!host) {
         return fail(ErrorCode::invalid_host,
                     "parameter 'subnet': expected the address of one host, such as 192.0.2.1");

@@ -6,7 +6,6 @@
 #include <charconv>
 
 #include "core/participant/message.hpp"
-#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/methods/groups.hpp"
 
 namespace bezant::rpc {

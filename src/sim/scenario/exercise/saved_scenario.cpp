@@ -58,14 +58,15 @@ Result<void> embed(std::string& name, const LoadedScenario& loaded, Scenario& sa
     if (loaded.scenario.files.contains(name)) {
         text = loaded.scenario.files.at(name);
     } else if (loaded.outside_files.contains(name)) {
-        text = loaded.outside_files.at(name).transform(text_in_utf8);
+        text = loaded.outside_files.at(name);
     } else {
         return {};
     }
     if (!text) return unexpected(oversized_file(name, toml_bytes_max));
-    if (first_line_not_in_utf8(*text)) return unexpected(input_error(name + " is not in UTF-8"));
+    auto decoded = decoded_text(*text);
+    if (!decoded) return unexpected(input_error(name + " is not in UTF-8"));
     name.erase(0, folder_part(name).size());
-    saved.files[name] = *std::move(text);
+    saved.files[name] = *std::move(decoded);
     return {};
 }
 

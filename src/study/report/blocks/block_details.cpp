@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "sim/results/wording.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::report {
 

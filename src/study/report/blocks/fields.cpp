@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "core/base/text_encoding.hpp"
-#include "study/report/display_width.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {
@@ -66,11 +65,8 @@ std::string clipped(const TextStyle& style, std::string_view text, std::size_t c
     if (display_width(text) <= columns) return std::string{text};
     const std::size_t room = columns - std::min(columns, display_width(dots(style)));
     std::size_t end = 0;
-    while (true) {
-        const std::size_t after = end + std::max<std::size_t>(utf8_character_size(text, end), 1);
-        if (display_width(text.substr(0, after)) > room) break;
-        end = after;
-    }
+    for (std::string_view rest = text;; end = text.size() - rest.size())
+        if (display_width(text.substr(0, end + take_character(rest).bytes.size())) > room) break;
     return fmt::format("{}{}", text.substr(0, end), dots(style));
 }
 

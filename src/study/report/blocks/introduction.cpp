@@ -7,7 +7,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {

@@ -9,7 +9,7 @@
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "study/report/amount_column.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::report {
 

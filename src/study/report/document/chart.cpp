@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/text/csv.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/document/chart_pen.hpp"
 #include "study/report/document/chart_scale.hpp"
 #include "study/report/document/markup.hpp"

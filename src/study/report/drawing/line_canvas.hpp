@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::report {
 

@@ -12,7 +12,7 @@
 #include "sim/results/rule_words.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/blocks/report_choice.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {

@@ -8,7 +8,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
-#include "study/report/display_width.hpp"
+#include "core/base/text_encoding.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/wrapped_text.hpp"
 
@@ -26,7 +26,7 @@ public:
     void add(std::vector<std::string> row) {
         widths_.resize(std::max(widths_.size(), row.size()));
         for (std::size_t i = 0; i < row.size(); ++i)
-            widths_[i] = std::max(widths_[i], report::display_width(row[i]));
+            widths_[i] = std::max(widths_[i], display_width(row[i]));
         rows_.push_back(std::move(row));
     }
 
@@ -36,7 +36,7 @@ public:
         for (const auto& row : rows_) {
             std::string line;
             for (std::size_t i = 0; i < row.size(); ++i) {
-                const std::size_t padding = widths_[i] - report::display_width(row[i]);
+                const std::size_t padding = widths_[i] - display_width(row[i]);
                 const std::string spaces(padding, ' ');
                 line += "  " + (i >= first_right ? spaces + row[i] : row[i] + spaces);
             }

@@ -193,11 +193,11 @@ bool is_in_own_subnet(const std::array<std::uint8_t, 16>& host) {
     return is_in;
 }
 
-Authorities trusted_authorities() {
+std::string file_of_authorities() {
     for (const char* file :
          {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt",
           "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}) {
-        if (is_taken(file)) return {.file = file};
+        if (is_taken(file)) return file;
     }
     return {};
 }

@@ -7,7 +7,6 @@
 #include <bcrypt.h>
 #include <iphlpapi.h>
 #include <psapi.h>
-#include <wincrypt.h>
 #include <algorithm>
 #include <array>
 #include <csignal>
@@ -97,33 +96,6 @@ std::vector<OwnAddress> own_addresses() {
     return found;
 }
 
-namespace {
-
-/// The store limits the purposes of some authorities, which their certificates do not say.
-bool may_vouch_for_servers(PCCERT_CONTEXT authority) {
-    DWORD bytes = 0;
-    if (CertGetEnhancedKeyUsage(authority, 0, nullptr, &bytes) == FALSE) return false;
-    std::vector<CERT_ENHKEY_USAGE> usage(bytes / sizeof(CERT_ENHKEY_USAGE) + 1);
-    if (CertGetEnhancedKeyUsage(authority, 0, usage.data(), &bytes) == FALSE) return false;
-    const std::span purposes{usage.front().rgpszUsageIdentifier, usage.front().cUsageIdentifier};
-    if (purposes.empty()) return GetLastError() == static_cast<DWORD>(CRYPT_E_NOT_FOUND);
-    return std::ranges::count(purposes, std::string_view{szOID_PKIX_KP_SERVER_AUTH}) > 0;
-}
-
-}  // namespace
-
-Authorities trusted_authorities() {
-    Authorities found;
-    HCERTSTORE store = CertOpenSystemStoreW(0, L"ROOT");
-    if (store == nullptr) return found;
-    for (PCCERT_CONTEXT each = nullptr;
-         (each = CertEnumCertificatesInStore(store, each)) != nullptr;) {
-        if (!may_vouch_for_servers(each)) continue;
-        found.certificates.emplace_back(each->pbCertEncoded,
-                                        each->pbCertEncoded + each->cbCertEncoded);
-    }
-    CertCloseStore(store, 0);
-    return found;
-}
+std::string file_of_authorities() { return {}; }
 
 }  // namespace bezant::system

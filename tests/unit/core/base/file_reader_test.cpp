@@ -34,7 +34,7 @@ TEST(ReadText, NamesTheFirstLineInAnotherEncoding) {
     EXPECT_EQ(read_text(own_name, "one\ntwo", 100).value(), "one\ntwo");
     EXPECT_TRUE(error_of(read_text(own_name, "one\ncaf\xe9", 100))
                     .value()
-                    .what.contains(":2: this text is neither UTF-8 nor UTF-16"));
+                    .what.contains(":2: this text is not in UTF-8"));
 }
 
 }  // namespace

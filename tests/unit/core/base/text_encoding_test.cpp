@@ -20,30 +20,42 @@ std::string in_utf16(std::u16string_view units, bool is_big) {
 TEST(TextEncoding, Utf16BecomesTheSameCharactersInUtf8) {
     const std::string expected = "a\x7f\u0080\u07ff\u0800\ud7ff\ue000\uffff\U00010000\U0010ffff";
     const std::u16string units = u"a\x7f\u0080\u07ff\u0800\ud7ff\ue000\uffff\U00010000\U0010ffff";
-    for (const bool is_big : {false, true}) {
-        EXPECT_EQ(text_in_utf8(in_utf16(units, is_big)), expected);
-        EXPECT_EQ(text_in_utf8(in_utf16(u"\ufeff" + units, is_big)), expected);
-    }
-    EXPECT_EQ(text_in_utf8("\ufeff" + expected), expected);
+    for (const bool is_big : {false, true})
+        EXPECT_EQ(decoded_text(in_utf16(u"\ufeff" + units, is_big), "gbk").value(), expected);
+    EXPECT_EQ(decoded_text("\ufeff" + expected).value(), expected);
 }
 
-TEST(TextEncoding, HalvesOfCharactersAreMarkedAsUnreadable) {
-    EXPECT_EQ(text_in_utf8(in_utf16(u"a\xd800\xe000", false)), "a\ufffd\ue000");
-    EXPECT_EQ(text_in_utf8(in_utf16(u"a\xdc00\xdc00", false)), "a\ufffd\ufffd");
-    EXPECT_EQ(text_in_utf8(in_utf16(u"a\xd800", true) + "\xdc"), "a\ufffd");
+TEST(TextEncoding, NothingIsGuessedAndTheRefusalNamesTheLine) {
+    EXPECT_EQ(decoded_text("name\n\xc8\xe2\xe0\xed\n").error().line, 2U);
+    EXPECT_EQ(decoded_text("name\r\r\xc8\xe2\xe0\xed").error().line, 3U);
+    EXPECT_EQ(decoded_text(in_utf16(u"name", false)).error().line, 1U);
+    EXPECT_EQ(decoded_text(in_utf16(u"\ufeffa\n\xd800\xe000", false)).error().line, 2U);
+    EXPECT_EQ(decoded_text("a\n\n\xc0", "gbk").error().line, 3U);
+    EXPECT_FALSE(decoded_text("a", "no such encoding"));
+}
+
+TEST(TextEncoding, ANamedEncodingIsRead) {
+    EXPECT_EQ(decoded_text("\xc8\xe2\xe0\xed", "windows-1251").value(), "Иван");
+    EXPECT_EQ(decoded_text("\xc0\xee\xc3\xf7", "gbk").value(), "李明");
+    EXPECT_EQ(decoded_text("\x80\x80", "windows-1252").value(), "€€");
+    EXPECT_EQ(decoded_text("Lan", "windows-1258").value(), "Lan") << "an accent might follow";
 }
 
 TEST(TextEncoding, TheShortestTextsAreRead) {
-    EXPECT_EQ(text_in_utf8(""), "");
-    EXPECT_EQ(text_in_utf8("a"), "a");
-    EXPECT_EQ(text_in_utf8("a\0"s), "a");
-    EXPECT_EQ(text_in_utf8("\xff\xfe"), "");
+    EXPECT_EQ(decoded_text("").value(), "");
+    EXPECT_EQ(decoded_text("a").value(), "a");
+    EXPECT_EQ(decoded_text("\xff\xfe").value(), "");
+}
+
+TEST(TextEncoding, MarksOfThaiAndHindiTakeNoColumn) {
+    EXPECT_EQ(display_width("กิ"), 1U);
+    EXPECT_EQ(display_width("कु李a"), 4U);
 }
 
 TEST(TextEncoding, OnlyTheShortestFormOfACharacterOfUnicodeIsUtf8) {
-    for (const std::string_view whole : {"\x7f", "\u0080", "\u07ff", "\u0800", "\ud7ff", "\ue000",
-                                         "\uffff", "\U00010000", "\U0010ffff"})
-        EXPECT_EQ(utf8_character_size(whole, 0), whole.size()) << whole;
+    for (std::string_view whole : {"\x7f", "\u0080", "\u07ff", "\u0800", "\ud7ff", "\ue000",
+                                   "\uffff", "\U00010000", "\U0010ffff"})
+        EXPECT_TRUE(take_character(whole).code > 0 && whole.empty()) << whole;
     for (const std::string_view wrong :
          {"\x80", "\xc1\xbf", "\xc2", "\xc2z", "\xe0\x9f\xbf", "\xed\xa0\x80", "\xf0\x8f\xbf\xbf",
           "\xf4\x90\x80\x80", "\xf5\x80\x80\x80"})

@@ -35,6 +35,11 @@ protected:
         return {.told = [this](std::string_view event) { events.emplace_back(event); },
                 .ended = [this](const std::string& why) { endings.push_back(why); }};
     }
+    /// A client first tries whether the node listens.
+    tcp::socket accept_calls() {
+        acceptor.accept().close();
+        return acceptor.accept();
+    }
     /// Runs the loop until the client waits for nothing. Returns false if it keeps waiting.
     bool comes_to_rest() {
         while (goes_on(loop)) continue;
@@ -96,7 +101,7 @@ TEST_F(ClientOfANode, PostsJsonAndReceivesAnAnswerOfManyMegabytes) {
     constexpr std::size_t size = 9'000'000;
     std::string request;
     std::jthread answering{[&] {
-        tcp::socket socket = acceptor.accept();
+        tcp::socket socket = accept_calls();
         boost::system::error_code ignored;
         asio::read_until(socket, asio::dynamic_buffer(request), "{}", ignored);
         const std::string answer = "HTTP/1.1 200 OK\r\nContent-Length: " + std::to_string(size) +
@@ -111,6 +116,30 @@ TEST_F(ClientOfANode, PostsJsonAndReceivesAnAnswerOfManyMegabytes) {
          std::vector<std::string>{"Host: " + node_name, "Authorization: Basic YTpi",
                                   "Content-Type: application/json", "Content-Length: 2"})
         EXPECT_THAT(request, testing::HasSubstr("\r\n" + header + "\r\n"));
+}
+
+TEST_F(ClientOfANode, NeverRepeatsACallWhoseKeptConnectionBreaks) {
+    std::string repeated;
+    std::jthread answering{[&] {
+        tcp::socket socket = accept_calls();
+        std::string requests;
+        asio::read_until(socket, asio::dynamic_buffer(requests), "first");
+        asio::write(socket,
+                    asio::buffer(std::string{"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"}));
+        asio::read_until(socket, asio::dynamic_buffer(requests), "pay");
+        socket.close();
+        boost::system::error_code ignored;
+        socket = acceptor.accept();
+        asio::read_until(socket, asio::dynamic_buffer(repeated), "pay", ignored);
+    }};
+    {
+        auto client = rpc::HttpClient::connect(target, seconds(60)).value();
+        EXPECT_TRUE(client.post("first"));
+        EXPECT_FALSE(client.post("pay"));
+    }
+    tcp::socket{loop}.connect(acceptor.local_endpoint());  // in case the client has not come back
+    answering.join();
+    EXPECT_EQ(repeated, "");
 }
 
 TEST_F(ClientOfANode, GivesUpOnANodeThatStaysSilent) {

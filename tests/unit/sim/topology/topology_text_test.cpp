@@ -54,7 +54,8 @@ TEST(TopologyText, ReadsUtf16) {
             ASSERT_TRUE(topology) << text << ": " << topology.error().message;
             EXPECT_EQ(*topology, pair);
         }
-        EXPECT_TRUE(topology_from_text(in_utf16(text, false, false))) << text;
+        EXPECT_FALSE(topology_from_text(in_utf16(text, false, false)))
+            << "it has no mark: " << text;
     }
 }
 
@@ -70,7 +71,7 @@ TEST(TopologyText, NamesFormatsAndEncodingsThatItDoesNotRead) {
              {"PK\x03\x04xl/", "spreadsheet"},
              {"<?xml version='1.0' encoding='utf-8'?>\n<graphml>K\xf6ln</graphml>",
               "not in the encoding that it declares"},
-             {"Köln Bonn\nK\xf6ln Aachen\n", "neither UTF-8 nor UTF-16"},
+             {"Köln Bonn\nK\xf6ln Aachen\n", "not in UTF-8"},
          })
         EXPECT_THAT(topology_from_text(text).error().message, HasSubstr(name)) << text;
     EXPECT_TRUE(topology_from_text("graph1 graph2\n")) << "names of participants";
