@@ -22,7 +22,7 @@ function(bezant_module name layer memory)
 endfunction()
 
 # A run has as much memory as it has natively.
-bezant_module(bezant web 1999962112 simulator.cpp digest_reply.cpp)
+bezant_module(bezant web 1999962112 simulator.cpp)
 bezant_module(phone class 268435456 phone.cpp)
 bezant_module(wallet light 268435456 wallet.cpp wallet_club.cpp wallet_desk.cpp wallet_desk_view.cpp wallet_keys.cpp
               wallet_paying.cpp wallet_view.cpp)

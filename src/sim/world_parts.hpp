@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/chain/fork_choice.hpp"
 #include "core/rules/signature_verifier.hpp"
 #include "sim/attack.hpp"
 #include "sim/checkers/checkers.hpp"
@@ -20,7 +21,6 @@
 #include "sim/faults/faults.hpp"
 #include "sim/faults/separation.hpp"
 #include "sim/mining/miner_rates.hpp"
-#include "sim/own_fork_choice.hpp"
 #include "sim/results/measurement.hpp"
 #include "sim/workload/keys.hpp"
 #include "sim/workload/user_actions.hpp"
@@ -28,6 +28,24 @@
 #include "sim/world.hpp"
 
 namespace bezant::sim {
+
+/// The rule of one participant that asks OwnBehaviour::fork_choice. It takes a block that extends
+/// the tip, and refuses one with less work, without a question.
+class OwnForkChoice final : public ForkChoice {
+public:
+    OwnForkChoice(const World& world, ParticipantId who) : world_(world), who_(who) {}
+
+    [[nodiscard]] bool prefers(const BlockTree& blocks, BlockIndex candidate,
+                               BlockIndex tip) const override {
+        if (blocks[candidate].work < blocks[tip].work) return false;
+        return blocks.is_ancestor(tip, candidate) ||
+               world_.scenario().own.fork_choice(world_, who_, candidate, tip);
+    }
+
+private:
+    const World& world_;
+    ParticipantId who_;
+};
 
 /// The parts of a world, and the calls between them.
 struct World::Parts final : EngineListener, WorkloadHost, AttackControl {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the wallet on a phone is made, restored, stored and unlocked.
+#include "core/base/text_encoding.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/json_members.hpp"
-#include "core/base/text_encoding.hpp"
 
 namespace bezant::web::wallet {
 

@@ -13,6 +13,7 @@
 #include "core/version/version.hpp"
 #include "sim/scenario_file.hpp"
 #include "study/report/run_source.hpp"
+#include "study/report/text_style.hpp"
 
 namespace bezant::web {
 
@@ -52,6 +53,25 @@ void replace_attackers(RunSetup& setup) {
 }
 
 }  // namespace
+
+RunLimits RunLimits::admitting(const sim::Graph& graph) {
+    const RunLimits usual;
+    return {.participants_max = std::max<std::size_t>(usual.participants_max, graph.node_count()),
+            .links_max = std::max(usual.links_max, graph.edges().size())};
+}
+
+Result<void> RunLimits::check(std::size_t participants, std::size_t links) const {
+    const auto too_many = [](std::size_t count, std::size_t most, std::string_view what) {
+        return unexpected(
+            input_error(fmt::format("this run has {} {}, and the page allows {}",
+                                    report::grouped(count), what, report::grouped(most)),
+                        "choose fewer, or choose this network on the command line"));
+    };
+    if (participants > participants_max)
+        return too_many(participants, participants_max, "participants");
+    if (links > links_max) return too_many(links, links_max, "links");
+    return {};
+}
 
 FileReader reader_with(const VisitorFiles& files, FileReader others) {
     return [&files, others = std::move(others)](const std::string& path,

@@ -1,15 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
 #include <functional>
 
 #include "core/base/file_reader.hpp"
+#include "core/base/result.hpp"
 #include "sim/scenario/scenario_source.hpp"
+#include "sim/topology/graph.hpp"
 #include "web/choice.hpp"
-#include "web/run_limits.hpp"
 #include "web/simulated_run.hpp"
 
 namespace bezant::web {
+
+/// The largest network that a request may choose.
+struct RunLimits {
+    std::size_t participants_max = 10'000;
+    std::size_t links_max = 200'000;
+
+    /// The usual limits, raised as far as this network needs.
+    [[nodiscard]] static RunLimits admitting(const sim::Graph& graph);
+
+    /// Refuses a network that is too large.
+    [[nodiscard]] Result<void> check(std::size_t participants, std::size_t links) const;
+};
 
 /// Loads the scenario and the network of a choice.
 using Loader = std::function<Result<RunSetup>(const Choice&)>;

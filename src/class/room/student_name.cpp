@@ -13,7 +13,9 @@ namespace {
 constexpr std::size_t name_columns_max = 20;
 constexpr std::size_t name_bytes_max = 80;
 
-bool is_space(std::int32_t point) { return point == '\t' || utf8proc_category(point) == UTF8PROC_CATEGORY_ZS; }
+bool is_space(std::int32_t point) {
+    return point == '\t' || utf8proc_category(point) == UTF8PROC_CATEGORY_ZS;
+}
 
 /// Control characters, those that turn the text around them, and letters that look like nothing.
 bool is_forbidden(std::int32_t point) {

@@ -22,8 +22,7 @@ double measured_rate(Kernel kernel, double seconds) {
 }
 
 json::object as_json(Kernel kernel, double rate) {
-    return {{"kernel", to_text(kernel)},
-            {"hashes_per_second", rate}};
+    return {{"kernel", to_text(kernel)}, {"hashes_per_second", rate}};
 }
 
 Figures bench_mine(double seconds, bool prints_table) {

@@ -3,21 +3,73 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <cstdio>
 #include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
 #include <vector>
 
-#include "cli/bench/bench_case.hpp"
 #include "cli/bench/bench_commands.hpp"
 #include "cli/bench/measured_run.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
+#include "sim/scenario/scenario_source.hpp"
 #include "sim/topology/graph.hpp"
 #include "study/report/text_style.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+/// What a run takes, or may take.
+struct RunCost {
+    double seconds = 0;                                     ///< of processor time
+    std::optional<std::uint64_t> megabytes = std::nullopt;  ///< of 1,000,000 bytes
+};
+
+/// A run whose speed is measured.
+struct BenchCase {
+    std::string_view name;
+    std::string_view scenario;   ///< name of a built-in scenario
+    std::uint32_t participants;  ///< 0: as in the scenario
+    std::uint32_t blocks;        ///< 0: as in the scenario
+    std::string_view duration;   ///< empty: as in the scenario
+    bool takes_minutes;          ///< run it only with --only or --all
+    /// Without one, a participant and block may take twice as long as in the first case.
+    std::optional<RunCost> target;
+};
+
+// The targets are for a machine with two cores.
+constexpr std::array<BenchCase, 7> cases{{
+    {"relay-600", "internet", 600, 1'000, "", false, RunCost{0.4}},
+    {"relay-10000", "internet", 10'000, 100, "", false, RunCost{0.9, 400}},
+    {"relay-100000", "internet", 100'000, 30, "", false, std::nullopt},
+    {"iblock-30-6h", "iblock-30", 0, 0, "6h", false, RunCost{5}},
+    {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, RunCost{150, 1'000}},
+    {"iblock-80-10d", "iblock-80", 0, 0, "10d", true, RunCost{300, 1'500}},
+    {"ten-thousand", "ten-thousand", 0, 0, "", true, RunCost{2'400}},
+}};
+
+std::span<const BenchCase> bench_cases() { return cases; }
+
+/// The scenario of a case. `participants` and `blocks` override the numbers of the case.
+sim::ScenarioChoice choice_of(const BenchCase& bench_case,
+                              std::optional<std::uint32_t> participants,
+                              std::optional<std::uint32_t> blocks) {
+    sim::ScenarioChoice choice;
+    choice.scenario = bench_case.scenario;
+    const std::uint32_t size = participants.value_or(bench_case.participants);
+    if (size > 0) choice.participants = std::to_string(size);
+    const std::uint32_t length = blocks.value_or(bench_case.blocks);
+    if (length > 0) choice.settings.push_back(fmt::format("workload.blocks={}", length));
+    if (!bench_case.duration.empty())
+        choice.settings.push_back(fmt::format("workload.duration={}", bench_case.duration));
+    return choice;
+}
 
 struct BenchOptions {
     std::vector<std::string> only;

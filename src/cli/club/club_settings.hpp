@@ -32,8 +32,8 @@ struct SortedNodeFlags {
 /// The file `bezant.toml` of a club's folder. A change keeps all other lines, and so the comments.
 class ClubSettings {
 public:
-    /// A folder of release 0.3.0 has no such file, but may have `invitation.txt`, which this moves into
-    /// the key `join`.
+    /// A folder of release 0.3.0 has no such file, but may have `invitation.txt`, which this moves
+    /// into the key `join`.
     [[nodiscard]] static Result<ClubSettings> read(const std::filesystem::path& folder);
 
     /// Returns a key's values as a command line has them.

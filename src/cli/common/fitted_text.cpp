@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common/fitted_text.hpp"
 
-#include <algorithm>
-
 #include <fmt/format.h>
+
+#include <algorithm>
 #include <cstdio>
+
 #include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/os/terminal.hpp"

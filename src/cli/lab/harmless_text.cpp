@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-
 #include "core/base/text_encoding.hpp"
 #include "core/text/shell_word.hpp"
 

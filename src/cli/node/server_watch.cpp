@@ -19,10 +19,10 @@ constexpr std::size_t trial_reply_bytes_max = 64'000;
 
 /// Returns why this is not the reply of the club's server, or an empty text. A server that is busy
 /// or catches up has been reached.
-std::string failure_in(const Result<Bytes, std::string>& reply) {
-    if (!reply)
-        return reply.error() == "HTTP status 421" ? "another node answers there" : reply.error();
-    const auto read = light::reply_from_bytes(*reply);
+std::string failure_in(const WebClient::Ended& ended) {
+    if (!ended.reply)
+        return ended.status == 421 ? "another node answers there" : ended.reply.error();
+    const auto read = light::reply_from_bytes(*ended.reply);
     if (!read) return "another program answers there";
     const auto* const refusal = std::get_if<light::Refusal>(&*read);
     return refusal != nullptr && refusal->why == light::Refusal::Why::other_network
@@ -51,7 +51,7 @@ ServerWatch::ServerWatch(boost::asio::io_context& loop, node::RunningNode& node,
 void ServerWatch::tick() {
     if (!client_.is_idle()) {
         for (const WebClient::Ended& ended : client_.wait(trial_patience, 0ms))
-            end_trial(ended.number, failure_in(ended.reply));
+            end_trial(ended.number, failure_in(ended));
     }
     if (Clock::now() - looked_at_ >= notice_look_interval) {
         looked_at_ = Clock::now();

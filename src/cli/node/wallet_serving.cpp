@@ -7,20 +7,35 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "cli/class/own_addresses.hpp"
 #include "cli/client/qr_code.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/node/public_name.hpp"
-#include "cli/node/wallet_page.hpp"
+#include "cli/site/static_site.hpp"
 #include "cli/view/flag_address.hpp"
+#include "core/base/result.hpp"
 #include "core/light/link.hpp"
 #include "node/nonblocking_output.hpp"
+#include "node/serving/wallet_files.hpp"
 #include "system/http/listen.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+/// Reads the files of the phone's wallet, which cmake/BezantSite.cmake has built.
+Result<serving::WalletFiles> read_wallet_page() {
+    serving::WalletFiles files;
+    for (const char* name : {serving::wallet_page_name, "wallet.js", "wallet.css", "worker.js",
+                             "wallet.wasm", "offline.js", "wallet.webmanifest", "icon.svg"}) {
+        auto content = site_file("wallet/" + std::string{name} + ".gz");
+        if (!content) return unexpected(content.error());
+        files[name] = *std::move(content);
+    }
+    return files;
+}
 
 /// Returns how many files the node may have open at once without its wallets.
 std::size_t files_of_node(const NodeFlags& flags) {

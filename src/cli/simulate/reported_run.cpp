@@ -2,19 +2,32 @@
 #include "cli/simulate/reported_run.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <iostream>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "cli/common/participants_file.hpp"
 #include "cli/common/run_opening.hpp"
 #include "cli/common/signature_workers.hpp"
-#include "cli/simulate/run_output.hpp"
 #include "cli/simulate/run_progress.hpp"
-#include "cli/simulate/scenario_saving.hpp"
+#include "core/base/error.hpp"
+#include "core/base/hex.hpp"
+#include "core/base/result.hpp"
+#include "core/crypto/hash.hpp"
 #include "core/text/shell_word.hpp"
+#include "core/text/toml_reader.hpp"
 #include "core/version/version.hpp"
 #include "sim/scenario/exercise/participant_lookup.hpp"
+#include "sim/scenario/exercise/saved_scenario.hpp"
+#include "sim/scenario/scenario_source.hpp"
 #include "sim/workload/keys.hpp"
 #include "study/report/blocks/introduction.hpp"
 #include "study/report/document/run_charts.hpp"
@@ -25,11 +38,119 @@
 #include "study/report/run_ledger.hpp"
 #include "study/report/run_source.hpp"
 #include "study/report/story/story.hpp"
+#include "study/report/tables/table_rows.hpp"
+#include "study/report/text_style.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "system/files.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+std::string with_first_line(std::string_view text) {
+    const Hash256 hash = sha256(as_bytes(text));
+    return fmt::format(
+        "# Saved by Bezant ({}), which never replaces it once you have edited it.\n{}",
+        to_hex(hash.view().first(4)), text);
+}
+
+bool may_replace(const std::filesystem::path& path) {
+    std::error_code ignored;
+    if (!is_regular_file(path, ignored)) return true;
+    const auto bytes = system::read_named_file(path.string(), 2 * toml_bytes_max);
+    if (!bytes) return false;
+    const std::string old{bytes->begin(), bytes->end()};
+    return old.empty() || old == with_first_line(old.substr(old.find('\n') + 1));
+}
+
+/// Writes the scenario of a run as one file (sim::saved_scenario). Its first line has a hash of the
+/// rest. A file at this path is replaced only if that hash still fits it, so no edit is ever lost.
+Result<void> save_scenario(const sim::LoadedScenario& loaded, const std::filesystem::path& path) {
+    const auto text = sim::saved_scenario(loaded);
+    if (!text) return unexpected(text.error());
+    if (!may_replace(path))
+        return unexpected(
+            usage_error(fmt::format("{} is your own file, so it is not replaced", path.string()),
+                        "choose another name, or remove it"));
+    return system::write_file(path, as_bytes(with_first_line(*text)));
+}
+
+/// The folder into which a run writes its results.
+class RunOutput {
+public:
+    /// Creates the folder if it does not exist.
+    [[nodiscard]] static Result<RunOutput> open(const std::filesystem::path& folder);
+
+    /// Opens a file that grows while the run goes on. `finish` reports later errors.
+    [[nodiscard]] Result<report::LineSink> open_file(const std::string& name);
+    /// Adds a file that the caller has written to the listing.
+    void add_name(std::string name) { names_.push_back(std::move(name)); }
+
+    /// Closes these files, and writes the others.
+    [[nodiscard]] Result<void> finish(const std::vector<report::Table>& files);
+    /// Says which files were written, and besides them this one, unless it is empty.
+    [[nodiscard]] std::string listing(const report::TextStyle& style,
+                                      std::string_view also = {}) const;
+
+private:
+    explicit RunOutput(std::filesystem::path folder) : folder_(std::move(folder)) {}
+
+    std::filesystem::path folder_;
+    std::map<std::string, std::ofstream> growing_;
+    std::vector<std::string> names_;
+};
+
+Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
+    std::error_code error;
+    std::filesystem::create_directories(folder, error);
+    if (error) {
+        return unexpected(environment_error(
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
+            "choose another folder for --out"));
+    }
+    // Not every run writes these, and an earlier run's must not pass for this one's.
+    if (exists(folder / "summary.json", error)) {
+        for (const char* name : {"arrivals.csv", "events.jsonl", "ledger.bzt", "messages.csv",
+                                 "participants.json", "payments.csv", "votes.csv"})
+            std::filesystem::remove(folder / name, error);
+    }
+    return RunOutput{folder};
+}
+
+Result<report::LineSink> RunOutput::open_file(const std::string& name) {
+    std::ofstream& file = growing_[name];
+    file.open(folder_ / name, std::ios::binary | std::ios::trunc);
+    if (!file) {
+        return unexpected(
+            environment_error(fmt::format("cannot write to the folder {}", folder_.string()),
+                              "choose a folder that you can write, on a disk that has room"));
+    }
+    return report::LineSink{[&file](std::string_view line) { file << line; }};
+}
+
+Result<void> RunOutput::finish(const std::vector<report::Table>& files) {
+    for (auto& [name, file] : growing_) {
+        file.close();
+        if (!file)
+            return unexpected(
+                environment_error(fmt::format("cannot write {}", (folder_ / name).string()),
+                                  "choose a folder that you can write, on a disk that has room"));
+        names_.push_back(name);
+    }
+    for (const auto& [name, text] : files) {
+        if (auto done = system::write_file(folder_ / name, as_bytes(text)); !done) return done;
+        names_.push_back(name);
+    }
+    return {};
+}
+
+std::string RunOutput::listing(const report::TextStyle& style, std::string_view also) const {
+    std::vector<std::string> names = names_;
+    if (!also.empty()) names.emplace_back(also);
+    std::ranges::sort(names);
+    return fmt::format("  written to {}:\n", folder_.string()) +
+           report::wrapped(style, "    ", fmt::format("{}", fmt::join(names, ", ")));
+}
 
 /// In a story and under an attack, the mined blocks are only the background, and so are brief.
 report::ReportChoice choice_for(const sim::Scenario& scenario, std::span<const std::string> labels,

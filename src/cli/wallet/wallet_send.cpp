@@ -7,12 +7,12 @@
 
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/club_payee.hpp"
+#include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 #include "system/os/terminal.hpp"
-#include "cli/wallet/club/table_file.hpp"
 
 namespace bezant::cli {
 
@@ -205,7 +205,7 @@ Command add_wallet_send(CLI::App& wallet) {
                     "name of a member), amount and note")
         ->option_text("FILE")
         ->excludes("address", "--idempotency-key", "--note", "--fee-included");
-    add_encoding_flag(*app, options->location);
+    add_encoding_flag(*app, options->payment.location);
     add_run_flag(*app, options->run,
                  "Name of this use of the table, such as June. A repeat pays what is missing, and "
                  "a new name pays all");

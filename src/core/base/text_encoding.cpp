@@ -22,18 +22,15 @@ std::size_t size_in_utf8(std::string_view text) {
 }
 
 std::size_t line_after(std::string_view text) {
-    return 1 + static_cast<std::size_t>(std::ranges::count(text, text.contains('\n') ? '\n' : '\r'));
+    return 1 +
+           static_cast<std::size_t>(std::ranges::count(text, text.contains('\n') ? '\n' : '\r'));
 }
 
 }  // namespace
 
 ByteOrderMark mark_of(std::string_view text) {
-    using namespace std::string_view_literals;
-    constexpr std::array<ByteOrderMark, 5> marks{{{"\xef\xbb\xbf", "UTF-8"},
-                                                  {"\xff\xfe\0\0"sv, "UTF-32LE"},
-                                                  {"\0\0\xfe\xff"sv, "UTF-32BE"},
-                                                  {"\xff\xfe", "UTF-16LE"},
-                                                  {"\xfe\xff", "UTF-16BE"}}};
+    constexpr std::array<ByteOrderMark, 3> marks{
+        {{"\xef\xbb\xbf", "UTF-8"}, {"\xff\xfe", "UTF-16LE"}, {"\xfe\xff", "UTF-16BE"}}};
     for (const ByteOrderMark& mark : marks)
         if (text.starts_with(mark.bytes)) return mark;
     return {};

@@ -2,17 +2,111 @@
 #include "core/chain/archive.hpp"
 
 #include <algorithm>
+#include <boost/unordered/unordered_flat_map.hpp>
+#include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include "core/base/check.hpp"
-#include "core/chain/archived_block.hpp"
 #include "core/chain/parent_violations.hpp"
+#include "core/chain/tables/fact_tables.hpp"
 #include "core/chain/tip_coins.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/ledger/reference.hpp"
+#include "core/rules/block_view.hpp"
 
 namespace bezant {
+
+namespace {
+
+/// Shows the rules a block of an archive, on the coins after its parent. It finds coins by index,
+/// and hashes no transaction.
+class ArchivedBlock final : public BlockView {
+public:
+    /// The block's parent must have been found valid, and its body must be in memory. The tables
+    /// must outlive the view, and must not change meanwhile.
+    ArchivedBlock(const FactTables& facts, BlockIndex block)
+        : facts_(facts),
+          block_(block),
+          body_(facts.bodies[block]),
+          parent_(facts.coins_at(facts.blocks[block].parent)) {}
+
+    [[nodiscard]] const BlockHeader& header() const override {
+        return facts_.blocks[block_].header;
+    }
+    [[nodiscard]] std::size_t bytes() const override;
+    [[nodiscard]] std::size_t transaction_count() const override { return body_.size(); }
+    [[nodiscard]] const Transaction& transaction(std::size_t position) const override {
+        return fact(position).transaction;
+    }
+    /// An archive keeps no body with another root than its header's.
+    [[nodiscard]] MerkleRoot root() const override { return header().merkle_root; }
+    [[nodiscard]] MerkleRoot payments_root() const override;
+    [[nodiscard]] std::vector<std::optional<Amount>> sound_fees() const override;
+    void find_coins(std::size_t position, std::vector<CoinLookup>& coins) const override;
+    [[nodiscard]] bool exists(std::size_t position, std::uint32_t output) const override {
+        return find(fact(position).creates[output]).state != CoinState::unknown;
+    }
+    void connect(std::size_t position, std::span<const CoinLookup> coins) override;
+
+private:
+    /// What the connected transactions have done to a coin last.
+    enum class Change : std::uint8_t { created_by_coinbase, created, spent };
+
+    [[nodiscard]] const TransactionFact& fact(std::size_t position) const {
+        return facts_.transactions[body_[position]];
+    }
+    [[nodiscard]] CoinLookup find(CoinIndex coin) const;
+
+    const FactTables& facts_;
+    BlockIndex block_;
+    std::span<const TransactionIndex> body_;
+    CoinsAtTip parent_;
+    boost::unordered_flat_map<CoinIndex, Change, IndexHasher> changes_;
+};
+
+std::size_t ArchivedBlock::bytes() const {
+    return header_bytes + encoded_size_of_size(body_.size()) + facts_.bodies.bytes_of(block_);
+}
+
+MerkleRoot ArchivedBlock::payments_root() const {
+    std::vector<FullTransactionId> ids;
+    ids.reserve(body_.size());
+    for (std::size_t i = 1; i < body_.size(); ++i) ids.push_back(fact(i).full_id);
+    return merkle_root(ids);
+}
+
+std::vector<std::optional<Amount>> ArchivedBlock::sound_fees() const {
+    std::vector<std::optional<Amount>> fees;
+    fees.reserve(body_.size());
+    for (const TransactionIndex index : body_) fees.push_back(facts_.transactions[index].fee);
+    return fees;
+}
+
+void ArchivedBlock::find_coins(std::size_t position, std::vector<CoinLookup>& coins) const {
+    for (const CoinIndex coin : fact(position).spends) coins.push_back(find(coin));
+}
+
+CoinLookup ArchivedBlock::find(CoinIndex coin) const {
+    const auto changed = changes_.find(coin);
+    if (changed == changes_.end()) return parent_.at(coin);
+    const Change change = changed->second;
+    const Output* output = facts_.coins.output(coin);
+    CHECK(output != nullptr, "a coin that was created or spent is described");
+    return {.state = change == Change::spent ? CoinState::spent : CoinState::unspent,
+            .coin = {.output = *output,
+                     .height = facts_.blocks[block_].height,
+                     .coinbase = change == Change::created_by_coinbase}};
+}
+
+void ArchivedBlock::connect(std::size_t position, std::span<const CoinLookup> /*coins*/) {
+    const Change creation = position == 0 ? Change::created_by_coinbase : Change::created;
+    for (const CoinIndex coin : fact(position).spends) changes_[coin] = Change::spent;
+    for (const CoinIndex coin : fact(position).creates) changes_[coin] = creation;
+}
+
+}  // namespace
 
 Archive::Archive(Parameters parameters, SignatureVerifier& signatures, Backing backing)
     : parameters_(std::move(parameters)),

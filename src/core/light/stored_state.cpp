@@ -230,12 +230,12 @@ Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     write_requests(out, records);
     write_flag(out, stored.is_cache);
     if (stored.finality) write_finality(out, *stored.finality);
-        write_club(out, stored);
-        write_flag(out, stored.ignores_crumbs);
-        out.size(excerpts.size());
-        for (const PaymentFacts* excerpt : excerpts) write_excerpt(out, *excerpt);
-        write_flag(out, only != nullptr);
-        if (only != nullptr) out.raw(only->base.view());
+    write_club(out, stored);
+    write_flag(out, stored.ignores_crumbs);
+    out.size(excerpts.size());
+    for (const PaymentFacts* excerpt : excerpts) write_excerpt(out, *excerpt);
+    write_flag(out, only != nullptr);
+    if (only != nullptr) out.raw(only->base.view());
     end_file(out, bytes);
     return bytes;
 }

@@ -26,10 +26,12 @@ struct Table {
 
 /// Reads a CSV file with commas, semicolons, tabs or bars, as `decoded_text` decodes it. Its
 /// header is the first row that names the first of these columns; the others may be missing. A
-/// column may have a usual name in another language. `encoding` is the value of --encoding, or null for a command without that flag. Errors have a `line`.
+/// column may have a usual name in another language. `encoding` is the value of --encoding, or null
+/// for a command without that flag. Errors have a `line`.
 [[nodiscard]] Result<Table> read_table(std::string_view file,
                                        const std::vector<std::string>& columns,
-                                       std::string_view unit = "BZT", const std::string* encoding = nullptr);
+                                       std::string_view unit = "BZT",
+                                       const std::string* encoding = nullptr);
 
 /// Returns the amounts above 0 that a text may mean: one for "2,50" or "1,000.5", and two for
 /// "1,000".

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lab/running/log_tail.hpp"
-#include "core/base/text_encoding.hpp"
 
 #include <utility>
+
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::lab {
 

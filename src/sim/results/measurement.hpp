@@ -3,17 +3,18 @@
 
 #include <array>
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
-#include <span>
 #include "core/chain/archive.hpp"
 #include "core/participant/effects.hpp"
-#include "sim/results/compact_counts.hpp"
+#include "core/participant/message.hpp"
 #include "sim/results/quantiles.hpp"
 #include "sim/results/waiting_times.hpp"
 #include "sim/scenario.hpp"
@@ -21,6 +22,36 @@
 #include "sim/world.hpp"
 
 namespace bezant::sim {
+
+/// What a copy of a block means to the participant that receives it.
+enum class BlockCopy : std::uint8_t {
+    first,      ///< the first copy
+    further,    ///< another copy has come, but the participant does not have the whole block yet
+    of_no_use,  ///< the participant has the block already
+};
+
+/// Counts compact blocks and how many of them could be reconstructed, from the messages that
+/// arrive.
+class CompactCounts {
+public:
+    /// The archive must outlive the counts.
+    explicit CompactCounts(const Archive& archive) : archive_(archive) {}
+
+    void arriving(const CompactBlock& message, BlockCopy copy, std::size_t bytes);
+    void arriving(const GetMissingTransactions& message);
+    void arriving(const MissingTransactions& message, std::size_t bytes);
+
+    /// Counts a block that arrives in full.
+    void whole_arriving(BlockCopy copy);
+
+    [[nodiscard]] const CompactBlocks& so_far() const { return counts_; }
+
+private:
+    [[nodiscard]] std::size_t whole_bytes(BlockIndex block) const;
+
+    const Archive& archive_;
+    CompactBlocks counts_;
+};
 
 /// Counts what happens, and measures how fast blocks spread. The time at which each participant got
 /// a block is kept until the block is `buried_depth` below the best tip, and all honest

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/topology/foreign_text.hpp"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 #include <cstddef>
-#include <utf8proc.h>
 
 #include "core/base/text_encoding.hpp"
 #include "core/text/number_text.hpp"

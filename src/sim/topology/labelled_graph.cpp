@@ -12,12 +12,12 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/text_encoding.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/link_value.hpp"
 #include "sim/topology/node_hash_rates.hpp"
-#include "core/base/text_encoding.hpp"
 
 namespace bezant::sim {
 

@@ -30,8 +30,8 @@ enum class TopologyErrorKind : std::uint8_t {
 /// What is wrong with a topology, where, and what to do about it.
 struct TopologyError {
     TopologyErrorKind fault{};
-    std::size_t line = 0;       ///< from 1; 0 if no single line is wrong
-    std::string message;        ///< says what is wrong and what to do, without a full stop
+    std::size_t line = 0;  ///< from 1; 0 if no single line is wrong
+    std::string message;   ///< says what is wrong and what to do, without a full stop
 };
 
 [[nodiscard]] inline unexpected<TopologyError> refuse(TopologyErrorKind kind, std::size_t line,

@@ -6,11 +6,11 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/amount_column.hpp"
 #include "study/report/blocks/fields.hpp"
-#include "core/base/text_encoding.hpp"
 #include "study/report/population.hpp"
 #include "study/report/wrapped_text.hpp"
 

@@ -67,8 +67,8 @@ struct OwnAddress {
 /// IPv6, or of ::ffff:a.b.c.d. It exists only where full nodes run.
 [[nodiscard]] bool is_in_own_subnet(const std::array<std::uint8_t, 16>& host);
 
-/// Returns the file of the authorities that the system trusts for TLS. It is empty on Windows, whose
-/// own TLS knows them.
+/// Returns the file of the authorities that the system trusts for TLS. It is empty on Windows,
+/// whose own TLS knows them.
 [[nodiscard]] std::string file_of_authorities();
 
 }  // namespace bezant::system

@@ -76,7 +76,7 @@ void print_safety(const json::value& info) {
     if (all.size() > 3 && proposers_in(info) == Proposers::first) {
         print_fact("note",
                    "the proposer can stop the club. Run 'bezant signers renew' at a quorum of "
- "the signers' nodes: then they take turns");
+                   "the signers' nodes: then they take turns");
     }
 }
 

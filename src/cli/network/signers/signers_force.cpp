@@ -181,7 +181,9 @@ Result<void> force_signers(const SignersFlags& flags) {
         !agreed)
         return agreed;
     // While the operator reads, the node may learn of a rival of a block that it would have kept.
-    info = ask_node(flags, "forcehandover", {json_text(rpc::keys_in_json(named->list)), text_in(*info, "last_kept_by_force")});
+    info =
+        ask_node(flags, "forcehandover",
+                 {json_text(rpc::keys_in_json(named->list)), text_in(*info, "last_kept_by_force")});
     if (!info) return unexpected{info.error()};
     say(fmt::format(
         "\nTell each member who has a node to run:\n  bezant signers accept {}\nLight wallets and "

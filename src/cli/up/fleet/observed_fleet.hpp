@@ -2,20 +2,44 @@
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/up/fleet/preparation.hpp"
-#include "cli/up/fleet/reported_event.hpp"
+#include "core/base/time.hpp"
+#include "core/ledger/identifiers.hpp"
 #include "core/rules/signature_verifier.hpp"
 #include "sim/engine/agreement.hpp"
 #include "sim/observed_world.hpp"
 #include "sim/results/measurement.hpp"
 
 namespace bezant::fleet {
+
+/// An event about a block or payment that a node reports (docs/api.md, "Events").
+struct ReportedEvent {
+    enum class Kind : std::uint8_t {
+        block_mined,
+        block_connected,
+        block_disconnected,
+        block_left_stale,
+        block_refused,
+        payment_accepted,
+    };
+    Kind kind{};
+    Time at;
+    BlockHash block;      ///< for events about blocks
+    std::string payment;  ///< for events about payments: the id as text
+    std::string reason;   ///< why a block was refused
+};
+
+/// Parses an event. Returns nothing if it is of another kind or not valid.
+[[nodiscard]] std::optional<ReportedEvent> reported_event_from(std::string_view line);
 
 /// The state of a fleet, reconstructed from the events that its nodes report: which node is on
 /// which block, how blocks spread, and who owns which coins. It trusts no node: it fetches each

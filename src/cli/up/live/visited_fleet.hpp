@@ -5,16 +5,25 @@
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/up/fleet/fleet.hpp"
 #include "cli/up/live/fleet_recorder.hpp"
-#include "cli/up/live/mutex_exclusion.hpp"
 #include "system/http/http_service.hpp"
+#include "web/exclusion.hpp"
 
 namespace bezant::live {
+
+/// Returns an exclusion between threads. Its copies share one mutex.
+[[nodiscard]] inline web::Exclusion mutex_exclusion() {
+    return [mutex = std::make_shared<std::mutex>()](const std::function<void()>& work) {
+        const std::lock_guard lock{*mutex};
+        work();
+    };
+}
 
 /// A fleet that visitors of the page watch, and whose wallets they use. It belongs to the fleet's
 /// thread.
@@ -44,7 +53,7 @@ private:
     void record_regularly();
 
     fleet::Fleet& fleet_;
-    web::Recording recording_{cli::mutex_exclusion()};
+    web::Recording recording_{mutex_exclusion()};
     FleetRecorder recorder_;
     boost::asio::steady_timer timer_;
     Duration looked_at_;

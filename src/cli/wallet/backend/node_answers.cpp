@@ -50,16 +50,15 @@ std::optional<HistoryItem> state_in(const json::value& answer) {
     const auto number = [&](std::string_view name) {
         return static_cast<std::uint32_t>(std::max<std::int64_t>(count_in(answer, name), 0));
     };
-    HistoryItem item{
-        .payment = {},
-        .status = *status,
-        .time = count_in(answer, "time"),
-        .confirmations = number("confirmations"),
-        .weighed_confirmations = number("weighed_confirmations"),
-        .rivals = ids_in(answer, "walletconflicts"),
-        .is_final = member_of(answer, "final") == json::value(true),
-        .is_stuck = member_of(answer, "stuck") == json::value(true),
-        .is_undone = member_of(answer, "undone") == json::value(true)};
+    HistoryItem item{.payment = {},
+                     .status = *status,
+                     .time = count_in(answer, "time"),
+                     .confirmations = number("confirmations"),
+                     .weighed_confirmations = number("weighed_confirmations"),
+                     .rivals = ids_in(answer, "walletconflicts"),
+                     .is_final = member_of(answer, "final") == json::value(true),
+                     .is_stuck = member_of(answer, "stuck") == json::value(true),
+                     .is_undone = member_of(answer, "undone") == json::value(true)};
     item.payment.id = *id;
     if (!member_of(answer, "blockheight").is_null())
         item.block = Sighting{Height{number("blockheight")}, 0, {}, 0};

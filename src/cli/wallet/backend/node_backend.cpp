@@ -197,8 +197,7 @@ public:
         const auto chain = ask("getblockchaininfo");
         if (!chain) return unexpected{chain.error()};
         height = std::min(height, Height{static_cast<std::uint32_t>(count_in(*chain, "blocks"))});
-        const auto answer =
-            call(node_, "getblockhash", Arguments{std::to_string(height.value)});
+        const auto answer = call(node_, "getblockhash", Arguments{std::to_string(height.value)});
         if (!answer) return unexpected{answer.error()};
         if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer))
             return light::BlockName{height, *hash};
@@ -404,8 +403,7 @@ private:
     }
 
     Result<Block> block(const BlockHash& hash) {
-        const auto answer =
-            call(node_, "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
+        const auto answer = call(node_, "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
         if (!answer) return unexpected{answer.error()};
         if (auto read = block_from_bytes(from_hex(*answer).value_or(Bytes{})))
             return *std::move(read);

@@ -28,7 +28,7 @@ struct WalletLocation {
     std::string password_file;
     bool is_json = false;
     Doubts doubts{};
-    std::string link{};  ///< no flag: what the command pays or redeems, if that is a link
+    std::string link{};      ///< no flag: what the command pays or redeems, if that is a link
     std::string encoding{};  ///< of a table; empty for UTF-8
 
     [[nodiscard]] WalletLocation with_link(std::string text) const {

@@ -272,8 +272,7 @@ Command add_wallet_cash_box(CLI::App& wallet) {
     app->add_option("--dues-of", flags->member,
                     "The member whose dues the cash pays, or who gets hers back")
         ->option_text("NAME");
-    app->add_option("--note", flags->note,
-                    "What the cash is for; only treasurers can read it")
+    app->add_option("--note", flags->note, "What the cash is for; only treasurers can read it")
         ->option_text("TEXT");
     add_idempotency_flag(*app, flags->key);
     flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::cash_box});

@@ -5,8 +5,10 @@
 #include <set>
 #include "cli/client/secret_input.hpp"
 #include "cli/common/fitted_text.hpp"
+#include "cli/common/flag_values.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "core/base/text_encoding.hpp"
 #include "core/books/club/member_name.hpp"
 #include "core/books/payment_plan.hpp"
 #include "core/ledger/currency.hpp"
@@ -129,7 +131,8 @@ Result<std::vector<ListedRow>> read_rows(
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
-    const auto is_last_a_member = settle_sum_row(table->rows, path, unit_of(currency), flags.doubts);
+    const auto is_last_a_member =
+        settle_sum_row(table->rows, path, unit_of(currency), flags.doubts);
     if (!is_last_a_member) return unexpected{is_last_a_member.error()};
     std::vector<ListedRow> rows;
     for (const TableRow& each : table->rows) {
@@ -183,11 +186,14 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
 void add_encoding_flag(CLI::App& app, WalletLocation& flags) {
     app.add_option("--encoding", flags.encoding,
                    "Encoding of the CSV file if it is not UTF-8, such as windows-1252 or gbk")
-        ->option_text("NAME");
+        ->option_text("NAME")
+        ->check(allow("the name of an encoding, such as windows-1252",
+                      [](const std::string& name) { return decoded_text({}, name).has_value(); }));
 }
 
 Result<std::vector<ListedRow>> read_payees(const std::string& path,
-                                           const std::optional<Currency>& currency, const WalletLocation& flags) {
+                                           const std::optional<Currency>& currency,
+                                           const WalletLocation& flags) {
     Cells columns{"address", "amount", "note"};
     if (currency) columns.emplace_back("name");
     return read_rows(path, columns, currency, flags,
@@ -195,7 +201,8 @@ Result<std::vector<ListedRow>> read_payees(const std::string& path,
 }
 
 Result<std::vector<ListedRow>> read_members(const std::string& path, std::optional<Amount> amount,
-                                            const std::optional<Currency>& currency, const WalletLocation& flags) {
+                                            const std::optional<Currency>& currency,
+                                            const WalletLocation& flags) {
     std::set<std::string> names;
     return read_rows(
         path, {"name", "amount"}, currency, flags, [&](const Cells& cells) -> Result<light::Link> {

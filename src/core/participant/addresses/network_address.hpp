@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <optional>
 
 #include "core/base/bytes.hpp"
 #include "core/base/random.hpp"
@@ -96,7 +96,8 @@ enum class NetworkAddressError : std::uint8_t {
 /// Reads such a text.
 [[nodiscard]] std::optional<Host> host_from_text(std::string_view text);
 
-/// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2. Does not accept host names.
+/// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2. Does not
+/// accept host names.
 [[nodiscard]] Result<NetworkAddress, NetworkAddressError> network_address_from_text(
     std::string_view text);
 

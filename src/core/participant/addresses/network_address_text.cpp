@@ -60,8 +60,8 @@ std::string_view to_text(NetworkAddressError error) {
 
 std::string to_text(const Host& host) {
     std::array<char, INET6_ADDRSTRLEN> text{};
-    return inet_ntop(is_ipv4(host) ? AF_INET : AF_INET6, &host.bytes[is_ipv4(host) ? ipv4_offset : 0],
-                     text.data(), text.size());
+    return inet_ntop(is_ipv4(host) ? AF_INET : AF_INET6,
+                     &host.bytes[is_ipv4(host) ? ipv4_offset : 0], text.data(), text.size());
 }
 
 std::optional<Host> host_from_text(std::string_view text) {

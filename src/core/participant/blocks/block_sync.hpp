@@ -21,7 +21,7 @@ struct ParticipantState;
 /// Whether there is room for a body of this size that must wait for its ancestors.
 [[nodiscard]] bool has_room_for(const ParticipantState& self, std::size_t bytes);
 
-/// Requests all missing bodies of all wanted branches (core/participant/blocks/wanted_branches.hpp)
+/// Requests all missing bodies of all wanted branches
 /// that are not yet requested, each from a peer that announced it and has room. Called whenever a
 /// header or a body arrived, or a peer did not send what was requested.
 void ask_for_bodies(Turn& turn);

@@ -61,8 +61,7 @@ void on_message(Turn& turn, Peer& peer, const SigningMessage& /*message*/) {
 }
 
 void on_message(Turn& turn, Peer& peer, const Malformed& message) {
-    if (message.is_of_unknown_kind)
-        return charge_useless_message(turn, peer);
+    if (message.is_of_unknown_kind && peer.greeted) return charge_useless_message(turn, peer);
     if (!message.rejection) return penalise(turn, peer, Misconduct::malformed_message);
     penalise_for(turn, peer, Misconduct::malformed_message, "a message", **message.rejection);
 }

@@ -42,8 +42,7 @@ Retry retry_after(const Refusal& refusal) {
 }
 
 void defer(const Turn& turn, Peer& peer, std::vector<TransactionIndex> payments, Retry retry) {
-    if (payments.empty() || retry == Retry::never)
-        return;
+    if (payments.empty() || retry == Retry::never) return;
     peer.retry = std::max(peer.retry, retry);
     if (retry == Retry::when_idle) turn.self.retries_when_idle = true;
     turn.send(peer, InventoryWindow{.limit = peer.our_window, .deferred = std::move(payments)});
@@ -79,7 +78,7 @@ void ask_again(const Turn& turn, Retry occasion) {
 
 void ask_for_all(const Turn& turn, const Peer& peer) {
     turn.send(peer,
-                  InventoryWindow{.limit = peer.our_window, .again = InventoryWindow::Again::all});
+              InventoryWindow{.limit = peer.our_window, .again = InventoryWindow::Again::all});
 }
 
 }  // namespace bezant

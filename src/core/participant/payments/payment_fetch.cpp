@@ -53,7 +53,7 @@ void assign_to_next(Turn& turn, PeerId failed, TransactionIndex payment) {
 bool enqueue(ParticipantState& self, Peer& peer, TransactionIndex payment) {
     if (room_for_announcements(peer) == 0) return false;
     if (!self.payment_requests.announced(payment, peer.id))
-        return                self.payment_requests.wanted(payment);
+        return self.payment_requests.wanted(payment);
     peer.payments_waiting.push_back(payment);
     return true;
 }

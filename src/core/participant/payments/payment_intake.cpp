@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/payments/payment_intake.hpp"
-#include "core/participant/blocks/chain_follow.hpp"
 
 #include <algorithm>
 
 #include "core/ledger/reference.hpp"
+#include "core/mempool/mempool.hpp"
+#include "core/mempool/pool_walk.hpp"
+#include "core/participant/blocks/chain_follow.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
 #include "core/participant/payments/payment_blame.hpp"
 #include "core/participant/payments/payment_deferral.hpp"
 #include "core/participant/payments/payment_fetch.hpp"
-#include "core/participant/payments/relay_order.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/turn.hpp"
 #include "core/rules/refusal.hpp"
@@ -19,6 +20,58 @@
 namespace bezant {
 
 namespace {
+
+void reorder_relay(ParticipantState& self) {
+    const std::vector<TransactionIndex> parents_first = self.pool.payments();
+    const auto has_parents_in_relay = [&](TransactionIndex payment) {
+        return std::ranges::all_of(self.pool.entry(payment)->parents(), [&](TransactionIndex each) {
+            return self.relay.contains(each);
+        });
+    };
+    for (const TransactionIndex payment : parents_first)
+        if (!has_parents_in_relay(payment)) self.relay.remove(payment);
+    for (const TransactionIndex payment : parents_first) {
+        if (!self.relay.contains(payment) && has_parents_in_relay(payment) &&
+            !self.pool.has_too_many_ancestors(payment))
+            self.relay.add(payment);
+    }
+}
+
+/// Adds the descendants of newly confirmed payments that now have few enough ancestors.
+void release_descendants(ParticipantState& self, std::span<const TransactionIndex> confirmed) {
+    const Mempool& pool = self.pool;
+    DistinctPayments found;
+    for (const TransactionIndex payment : confirmed)
+        for (const CoinIndex coin : self.archive.transactions()[payment].creates)
+            if (const auto child = pool.spender(coin)) found.add(*child);
+    std::vector<TransactionIndex> released;
+    for (std::size_t next = 0; next < found.size(); ++next) {
+        if (!self.relay.contains(found[next])) {
+            if (pool.has_too_many_ancestors(found[next])) continue;
+            released.push_back(found[next]);
+        }
+        for (const TransactionIndex child : pool.entry(found[next])->children()) found.add(child);
+    }
+    std::ranges::sort(released, {},
+                      [&](TransactionIndex each) { return pool.entry(each)->sequence; });
+    for (const TransactionIndex payment : released) self.relay.add(payment);
+}
+
+/// Adds payments to the relay after the pool has followed the chain, and the relay has lost those
+/// that left the pool. Afterwards two things hold, without which a peer would fetch payments only
+/// to drop them:
+/// - Each payment stands after its unconfirmed parents.
+/// - The relay has exactly the payments whose number of ancestors a pool accepts. Undone blocks may
+///   return longer chains; the rest of those follows as their beginnings are confirmed.
+///
+/// Linear in the pool if payments have returned, and otherwise in what the new blocks have freed.
+void extend_relay(ParticipantState& self, const PoolChange& change) {
+    if (!change.returned.empty()) {
+        reorder_relay(self);
+    } else if (self.relay.size() < self.pool.size()) {
+        release_descendants(self, change.confirmed);
+    }
+}
 
 /// Prepares a payment that has entered the pool for its announcement to all peers that lack it.
 void record_accepted(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& from,

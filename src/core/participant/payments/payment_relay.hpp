@@ -14,8 +14,8 @@
 
 namespace bezant {
 
-/// The payments in the pool, in the order in which they are announced (relay_order.hpp), and which
-/// peers know which. Each peer has a position in that order, before which everything has been
+/// The payments in the pool, in the order in which they are announced (payment_intake.cpp), and
+/// which peers know which. Each peer has a position in that order, before which everything has been
 /// announced. So a new payment costs nothing for each peer until it is announced.
 class PaymentRelay {
 public:

@@ -31,8 +31,9 @@ void process_clock(Turn& turn, Peer& peer, const ClockMessage& message);
 /// Reports whether the clocks of most peers differ from ours, if that is news.
 void report_clock_difference(Turn& turn);
 
-/// Asks a peer for its time if the newest block that it told us of suggests another clock. The caller has
-/// checked the block's proof of work. `is_announced`: the peer sent it without a request.
+/// Asks a peer for its time if the newest block that it told us of suggests another clock. The
+/// caller has checked the block's proof of work. `is_announced`: the peer sent it without a
+/// request.
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced);
 
 }  // namespace bezant

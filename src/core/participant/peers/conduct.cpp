@@ -76,7 +76,7 @@ void disconnect(Turn& turn, Peer& peer, Misconduct why) {
 void disconnect_for_misconduct(Turn& turn, Peer& peer, Misconduct why) {
     if (peer.dropped) return;
     disconnect(turn, peer, why);
-    const bool may_be_innocent = why == Misconduct::silent || why == Misconduct::withheld_data || why == Misconduct::old_protocol;
+    const bool may_be_innocent = why == Misconduct::silent || why == Misconduct::withheld_data;
     if (peer.outbound && peer.address && !may_be_innocent)
         turn.self.outbound.shunned.add(*peer.address);
     turn.effects.notice(PeerDropped{.peer = peer.id, .misconduct = why});

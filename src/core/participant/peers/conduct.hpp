@@ -33,7 +33,7 @@ void report_routine_refusal(Turn& turn, const Peer& peer, const std::string& wha
 void charge_useless_message(Turn& turn, Peer& peer, std::uint64_t times = 1);
 
 /// Disconnects a peer for misconduct, and reports it. If we dialled the peer, its address is not
-/// dialled again, unless the network between us may be to blame, or an upgrade would help. The peer remains in the list until
+/// dialled again, unless the network between us may be to blame. The peer remains in the list until
 /// the end of the turn, but nothing more is sent to it.
 void disconnect_for_misconduct(Turn& turn, Peer& peer, Misconduct why);
 

@@ -17,7 +17,9 @@ constexpr std::int64_t rest_seconds = 60;
 constexpr std::uint32_t rest_doublings_max = 8;
 
 /// Whether the network is small and signed, so that payments wait while its nodes are apart.
-bool is_in_club(const ParticipantState& self) { return self.is_signed && self.is_on_small_network(); }
+bool is_in_club(const ParticipantState& self) {
+    return self.is_signed && self.is_on_small_network();
+}
 
 bool fills_slot(const Peer& peer) {
     return peer.purpose == ConnectionPurpose::slot && !peer.dropped;

@@ -62,8 +62,8 @@ struct ChainWatch {
 
 /// The difference between a peer's clock and ours (core/participant/peers/clock_comparison.hpp).
 struct PeerClock {
-    Duration ahead;        ///< of our clock; negative if behind
-    Time since;            ///< when it was measured
+    Duration ahead;  ///< of our clock; negative if behind
+    Time since;      ///< when it was measured
 };
 
 /// All that a participant stores about one peer. It is plain data; the functions that use a member
@@ -90,10 +90,12 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint64_t announced_up_to = 0;
     /// Payments with a lower fee for each kilobyte are not announced to it.
     Amount their_floor;
-    std::uint64_t payments_announced = 0;     ///< to it, which limits its requests
-    std::uint64_t their_window = waiting_payments_of_stranger_max;  ///< how far `payments_announced` may grow
+    std::uint64_t payments_announced = 0;  ///< to it, which limits its requests
+    std::uint64_t their_window =
+        waiting_payments_of_stranger_max;  ///< how far `payments_announced` may grow
     std::uint64_t announcements_heard = 0;
-    std::uint64_t our_window = waiting_payments_of_stranger_max;  ///< how far `announcements_heard` may grow
+    std::uint64_t our_window =
+        waiting_payments_of_stranger_max;  ///< how far `announcements_heard` may grow
     std::uint64_t payments_served = 0;
     /// Announced payments, to be requested when there is room.
     boost::container::small_vector<TransactionIndex, 2> payments_waiting;

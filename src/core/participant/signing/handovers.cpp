@@ -76,8 +76,8 @@ bool Handovers::is_approved(const SignedBlock& proposed) const {
     return keeps_rounds(change) && change.awaited().empty();
 }
 
-/// Whether a change leaves rounds only for a lone signer. Otherwise a change file that release 0.2.0 has written
-/// could bring the fixed proposer back, and nobody would notice.
+/// Whether a change leaves rounds only for a lone signer. Otherwise a change file that release
+/// 0.2.0 has written could bring the fixed proposer back, and nobody would notice.
 bool Handovers::keeps_rounds(const SignerChange& change) const {
     return change.has_rounds || !chain_.has_rounds() || change.next.size() == 1;
 }
@@ -135,15 +135,13 @@ Result<void> Handovers::check_safe(const SignerChange& change) const {
     };
     Signers absent = absent_of(change.next);
     if (!change.has_rounds) {
-        if (!position_in(absent, change.next.front()) && runs_quorum(change.next))
-            return {};
+        if (!position_in(absent, change.next.front()) && runs_quorum(change.next)) return {};
     } else if (runs_quorum(change.next)) {
         if (runs_quorum(change.current)) return {};
         absent = absent_of(change.current);
     }
     return unexpected{input_error(
-        "payments would wait after this handover, because no node runs with " +
-            short_keys(absent),
+        "payments would wait after this handover, because no node runs with " + short_keys(absent),
         "start each, with --sign and its key, and with --connect to this node")};
 }
 

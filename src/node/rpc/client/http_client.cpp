@@ -18,13 +18,17 @@ constexpr std::size_t received_bytes_max = std::size_t{1} << 30U;
 std::shared_ptr<HttpTransfer> transfer_to(const CallTarget& target, Duration wait_max) {
     const bool needs_brackets = target.host.contains(':') && !target.host.starts_with('[');
     const std::string host = needs_brackets ? '[' + target.host + ']' : target.host;
+    // These signs would give the cookie to another host or port. libcurl refuses an empty URL.
+    const bool is_host = host.find_first_of("/@?#\\") == std::string::npos;
     auto transfer = std::make_shared<HttpTransfer>(HttpTransfer::Options{
-        .url = fmt::format("http://{}:{}/", host, target.port),
+        .url = is_host ? fmt::format("http://{}:{}/", host, target.port) : "",
         .headers = {"Authorization: " + system::basic_authorization(target.cookie),
+                    fmt::format("Host: {}:{}", host, target.port),
                     "Content-Type: application/json"},
         .reply_bytes_max = received_bytes_max});
-    curl_easy_setopt(transfer->handle(), CURLOPT_TIMEOUT_MS,
-                     static_cast<long>(std::min<std::int64_t>(wait_max.microseconds / 1'000, INT32_MAX)));
+    curl_easy_setopt(
+        transfer->handle(), CURLOPT_TIMEOUT_MS,
+        static_cast<long>(std::min<std::int64_t>(wait_max.microseconds / 1'000, INT32_MAX)));
     return transfer;
 }
 

@@ -30,7 +30,9 @@ struct CallReply {
 
 class HttpTransfer;
 
-/// Calls a node, on one thread. Each call blocks until the answer is there. The connection is kept, and opened again after a pause. A call may move money, so none is ever sent again. A node that has restarted meanwhile may have another wallet, and refuses the cookie.
+/// Calls a node, on one thread. Each call blocks until the answer is there. The connection is kept,
+/// and opened again after a pause. A call may move money, so none is ever sent again. A node that
+/// has restarted meanwhile may have another wallet, and refuses the cookie.
 class HttpClient {
 public:
     /// Connects. No operation waits for longer than `wait_max`. An error is a sentence that names

@@ -14,9 +14,10 @@
 
 namespace bezant::rpc {
 
-/// A handle of libcurl that posts to one URL, one request at a time. It speaks only HTTP/1.1, with or
-/// without TLS, follows no redirection, and uses no proxy. A certificate must be for the URL's
-/// host, and signed by an authority that the system trusts, or one of SSL_CERT_FILE or SSL_CERT_DIR.
+/// A handle of libcurl that posts to one URL, one request at a time. It speaks only HTTP/1.1, with
+/// or without TLS, follows no redirection, and uses no proxy. A certificate must be for the URL's
+/// host, and signed by an authority that the system trusts, or one of SSL_CERT_FILE or
+/// SSL_CERT_DIR.
 class HttpTransfer {
 public:
     struct Options {
@@ -45,8 +46,10 @@ public:
 private:
     [[nodiscard]] std::string failure_of(CURLcode code) const;
 
-    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers_{nullptr, curl_slist_free_all};
-    std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle_{curl_easy_init(), curl_easy_cleanup};
+    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers_{nullptr,
+                                                                         curl_slist_free_all};
+    std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle_{curl_easy_init(),
+                                                                curl_easy_cleanup};
     std::size_t reply_bytes_max_;
     bool may_repeat_;
     std::string request_;

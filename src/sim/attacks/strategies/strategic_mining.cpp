@@ -2,16 +2,118 @@
 #include "sim/attacks/strategies/strategic_mining.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <utility>
 
-#include "sim/attacks/strategies/strategic_miner.hpp"
+#include "sim/attacks/secret_miner.hpp"
+#include "sim/attacks/strategies/strategists.hpp"
+#include "sim/attacks/strategies/won_blocks.hpp"
 #include "sim/deviations/census.hpp"
+#include "sim/observed_world.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
 
 namespace {
+
+/// A miner that publishes its blocks when a strategy says so. The strategy decides each time that
+/// somebody has found a block. The state of the race is read from the two chains, which consist of
+/// real blocks with real work.
+class StrategicMiner final : public SecretMiner {
+public:
+    /// Called with each decision. `shown` is the last block of the miner that others may have now.
+    using Witness = std::function<void(const RaceState&, Strategist::Decision, BlockIndex shown)>;
+
+    /// The strategist and the world must outlive the actor.
+    StrategicMiner(const Seat& seat, const Strategist& strategist, const ObservedWorld& world,
+                   Witness witness)
+        : SecretMiner(seat), strategist_(strategist), world_(world), witness_(std::move(witness)) {}
+
+    void handle(const Event& event, Time now, Effects& effects) override;
+
+private:
+    [[nodiscard]] RaceState race() const;
+    [[nodiscard]] std::uint32_t won_up_to(BlockIndex last);
+    void decide(Time now, Effects& effects);
+    void act(const RaceState& state, Time now, Effects& effects);
+    void end_race(Time now, Effects& effects);
+
+    const Strategist& strategist_;
+    const ObservedWorld& world_;
+    Witness witness_;
+    WonBlocks won_;
+    RaceFork fork_ = RaceFork::irrelevant;
+    BlockIndex ours_ = no_block;    ///< the secret tip at the last decision
+    BlockIndex theirs_ = no_block;  ///< the best public block then
+    bool adopting_ = false;         ///< until the bodies of the public chain have arrived
+};
+
+void StrategicMiner::handle(const Event& event, Time now, Effects& effects) {
+    const auto* switched = std::get_if<MiningSwitched>(&event);
+    if (switched != nullptr && !switched->on && is_secret()) end_race(now, effects);
+    SecretMiner::handle(event, now, effects);
+    if (switched != nullptr && switched->on && !is_secret()) {
+        start_secret_branch({}, now, effects);
+        ours_ = secret_tip();
+        theirs_ = best_known();
+    }
+    if (is_secret()) decide(now, effects);
+}
+
+/// Mining ends, so the secret blocks are published now if they can win.
+void StrategicMiner::end_race(Time now, Effects& effects) {
+    const RaceState state = race();
+    if (state.ours > state.theirs) publish(secret_tip(), now, effects);
+}
+
+RaceState StrategicMiner::race() const {
+    const std::uint32_t fork =
+        blocks()[blocks().fork_point(secret_tip(), best_known())].height.value;
+    return {.ours = blocks()[secret_tip()].height.value - fork,
+            .theirs = blocks()[best_known()].height.value - fork,
+            .fork = fork_};
+}
+
+std::uint32_t StrategicMiner::won_up_to(BlockIndex last) {
+    return won_.up_to(
+        last.value, [&](std::uint32_t block) { return blocks()[BlockIndex{block}].parent.value; },
+        [&](std::uint32_t block) {
+            const BlockHistory* history = world_.history(BlockIndex{block});
+            return history != nullptr && history->miner == strategist_.who;
+        });
+}
+
+void StrategicMiner::decide(Time now, Effects& effects) {
+    if (adopting_) follow(now, effects);
+    const bool is_ours = secret_tip() != ours_ && !blocks().is_ancestor(secret_tip(), best_known());
+    const bool is_theirs = best_known() != theirs_;
+    ours_ = secret_tip();
+    theirs_ = best_known();
+    if (!is_ours && !is_theirs) return;
+    fork_ = fork_after_block(fork_, is_theirs);
+    const RaceState state = race();
+    const bool is_race = state.ours > 0 || state.theirs > 0;
+    if (is_race) act(state, now, effects);
+    ours_ = secret_tip();
+    theirs_ = best_known();
+}
+
+void StrategicMiner::act(const RaceState& state, Time now, Effects& effects) {
+    const BlockIndex fork = blocks().fork_point(secret_tip(), best_known());
+    const std::uint32_t settled = blocks()[fork].height.value;
+    const auto [action, published] = strategist_.decide(
+        {.state = state, .settled = settled, .won = won_up_to(fork)}, world_.elapsed());
+    BlockIndex shown = no_block;
+    adopting_ = action == RaceAction::adopt;
+    if (adopting_) follow(now, effects);
+    if (published > 0) {
+        shown = blocks().ancestor(secret_tip(), Height{settled + published});
+        publish(shown, now, effects);
+    }
+    fork_ = fork_after_action(fork_, action);
+    witness_(state, {action, published}, shown);
+}
 
 /// Number of blocks that are mined, where the scenario has rounds.
 constexpr std::uint32_t strategic_mining_blocks_default = 1'000;

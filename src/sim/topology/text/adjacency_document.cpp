@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -15,12 +16,48 @@
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/text/adjacency_toml.hpp"
 #include "sim/topology/text/neighbour_splitter.hpp"
-#include "sim/topology/text/python_dict.hpp"
 #include "sim/topology/text/text_lines.hpp"
 
 namespace bezant::sim {
 
 namespace {
+
+/// Returns the size of the string, comment, number or sign with which a text begins.
+std::size_t python_token_size(std::string_view text) {
+    const char first = text.front();
+    if (first == '#') return text.find('\n');
+    if (first != '"' && first != '\'')
+        return std::max<std::size_t>(text.find_first_not_of("0123456789"), 1);
+    std::size_t at = 1;
+    while (at < text.size() && text[at] != first) at += text[at] == '\\' ? 2U : 1U;
+    return at + 1;
+}
+
+bool comes_next(std::string_view rest, std::string_view signs) {
+    const std::size_t at = rest.find_first_not_of(" \t\r\n");
+    return at != rest.npos && signs.contains(rest[at]);
+}
+
+std::string python_token_in_json(std::string_view token, std::string_view rest) {
+    if (token.starts_with('#')) return {};
+    if (token.starts_with('\'')) return json_text(json::string{token.substr(1, token.size() - 2)});
+    if (is_whole_number(token) && comes_next(rest, ":")) return json_text(json::string{token});
+    return std::string{token};
+}
+
+/// Rewrites a dict of Python as JSON. Names in single quotes and keys that are numbers get double
+/// quotes; comments and commas before a closing bracket are removed. JSON stays as it is.
+std::string json_from_python_dict(std::string_view text) {
+    std::string converted;
+    while (!text.empty()) {
+        const std::string_view token = text.substr(0, python_token_size(text));
+        text.remove_prefix(token.size());
+        if (trimmed(token).empty() && converted.ends_with(',')) continue;
+        if ((token == "]" || token == "}") && converted.ends_with(',')) converted.pop_back();
+        converted += python_token_in_json(token, text);
+    }
+    return converted;
+}
 
 /// Returns the value of a line "KEY = VALUE", or an empty text. XML, and keys in base64, have '='
 /// too.

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "sim/results/wording.hpp"
 #include "core/base/text_encoding.hpp"
+#include "sim/results/wording.hpp"
 
 namespace bezant::report {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
-#include "core/ledger/address.hpp"
 #include "core/base/text_encoding.hpp"
+#include "core/ledger/address.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {

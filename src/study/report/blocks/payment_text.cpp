@@ -6,10 +6,10 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "study/report/amount_column.hpp"
-#include "core/base/text_encoding.hpp"
 
 namespace bezant::report {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/text/csv.hpp"
 #include "core/base/text_encoding.hpp"
+#include "core/text/csv.hpp"
 #include "study/report/document/chart_pen.hpp"
 #include "study/report/document/chart_scale.hpp"
 #include "study/report/document/markup.hpp"

@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/rule_words.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/blocks/report_choice.hpp"
-#include "core/base/text_encoding.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {

@@ -7,8 +7,8 @@
 #include <numeric>
 
 #include "core/base/hex.hpp"
-#include "core/text/json.hpp"
 #include "core/base/text_encoding.hpp"
+#include "core/text/json.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/wrapped_text.hpp"
 

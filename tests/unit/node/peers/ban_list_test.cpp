@@ -82,7 +82,8 @@ TEST(DeservesBan, OnlyDeliberateMisconduct) {
     for (const Misconduct why :
          {Misconduct::unexpected_message, Misconduct::unconnected_headers,
           Misconduct::withheld_data, Misconduct::silent, Misconduct::wrong_network,
-          Misconduct::self, Misconduct::no_longer_needed, Misconduct::no_room, Misconduct::old_protocol})
+          Misconduct::self, Misconduct::no_longer_needed, Misconduct::no_room,
+          Misconduct::old_protocol})
         EXPECT_FALSE(deserves_ban(first, why)) << to_text(why);
 }
 

@@ -49,7 +49,8 @@ public:
 
     [[nodiscard]] std::map<PeerId, PeerView>& all() { return views_; }
     [[nodiscard]] const std::map<PeerId, PeerView>& all() const { return views_; }
-    /// Returns the view of a peer that has sent its first status. Otherwise disconnects the peer, and returns null.
+    /// Returns the view of a peer that has sent its first status. Otherwise disconnects the peer,
+    /// and returns null.
     [[nodiscard]] PeerView* of_sender(Turn& turn, Peer& peer);
     /// Returns whether a peer was gone. Afterwards each view is of a connected peer.
     bool forget_gone();

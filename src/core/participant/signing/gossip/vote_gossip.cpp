@@ -27,6 +27,36 @@ SignedBlock assembled(const ProposedBlock& held, const Archive& archive) {
 
 }  // namespace
 
+VoteRoutes::VoteRoutes(const PeerViews& peers, const Signers& signers,
+                       std::optional<std::size_t> own) {
+    struct Hop {
+        std::uint8_t distance = UINT8_MAX;
+        PeerId peer;
+    };
+    std::vector<Hop> nearest(signers.size());
+    for (const auto& [id, view] : peers.all()) {
+        SignerSet direct;
+        bool takes_part = false;
+        for (std::size_t i = 0; i < signers.size(); ++i) {
+            const auto found = view.keys.distances.find(signers[i]);
+            if (found == view.keys.distances.end()) continue;
+            const std::uint8_t distance = found->second;
+            direct[i] = distance <= 1;
+            takes_part = takes_part || distance == 0;
+            if (distance < nearest[i].distance && !view.is_quiet()) nearest[i] = {distance, id};
+        }
+        if (takes_part) recipients.emplace(id, direct);
+    }
+    // A follower gets all votes from this node, because its other peers may choose other routes.
+    for (std::size_t i = 0; i < signers.size(); ++i) {
+        if (i == own) continue;
+        if (nearest[i].distance == UINT8_MAX)
+            reaches_all = false;
+        else
+            recipients.try_emplace(nearest[i].peer);
+    }
+}
+
 VoteGossip::VoteGossip(const ParticipantState& self, Agenda& agenda, const CertifiedChain& chain,
                        const Voter& voter, Consensus& consensus, PeerViews& peers)
     : self_(self),
@@ -122,8 +152,7 @@ void VoteGossip::relay(Turn& turn) {
     std::erase_if(relays_, [&](const auto& each) { return !peers_.all().contains(each.first); });
     const BlockName tip = chain_.tip();
     const auto own = voter_.position();
-    const VoteRoutes& routes =
-        routes_ ? *routes_ : routes_.emplace(peers_, chain_.signers(), own);
+    const VoteRoutes& routes = routes_ ? *routes_ : routes_.emplace(peers_, chain_.signers(), own);
     if (consensus_.has_timed_out() && rounds->highest_quorum(VotePhase::prepare) == nullptr)
         distrusted_heights_ = 1 + heights_of_distrust;
     const bool is_for_all = is_amiss(*rounds, routes);
@@ -132,8 +161,7 @@ void VoteGossip::relay(Turn& turn) {
     for (const auto& [id, view] : peers_.all()) {
         const Peer& peer = *self_.peers.find(id);
         const std::optional<Certificate>& shown = view.status.tip;
-        if (shown ? shown->decision.block != tip : tip.height != Height{0})
-            continue;
+        if (shown ? shown->decision.block != tip : tip.height != Height{0}) continue;
         if (const auto route = routes.recipients.find(id); route != routes.recipients.end()) {
             relay_to(turn, peer, route->second);
         } else if (is_for_all) {

@@ -185,9 +185,7 @@ void Recovery::force(Turn& turn, const Signers& signers) {
     const BlockTree& blocks = self_.archive.blocks();
     for (const BlockIndex block : blocks.locator(self_.chain.tip()))
         decision.kept.push_back({blocks[block].height, blocks[block].hash});
-    bind_block(
-        forced.block, decision,
-        signers.size() > 1);
+    bind_block(forced.block, decision, signers.size() > 1);
     if (voter_.is_suspended() && !std::exchange(notes_.is_record_in_doubt, true)) keep_notes(turn);
     const Voter::Verdict verdict = voter_.force(forced.certificate);
     CHECK(verdict, "the order was checked");

@@ -264,8 +264,7 @@ TEST_F(PoolOfTwoThatTellsNoFloor, SetsNoTimerWhenItsFloorRises) {
 
 class AnnouncingAgain : public PaymentArrival {
 protected:
-    AnnouncingAgain()
-        : PaymentArrival({.coins_each = 50}) {}
+    AnnouncingAgain() : PaymentArrival({.coins_each = 50}) {}
 
     void run_until_repeated() { network.run_for(network.options().ping_interval * 2 + seconds(1)); }
 };

@@ -73,7 +73,8 @@ protected:
     /// The peer answers that its clock is so many seconds ahead of ours.
     void shows_clock(PeerId peer, std::int64_t ahead) {
         using enum ClockMessage::Role;
-        for (const auto role : {statement, answer}) says(peer, ClockMessage{now + seconds(ahead), role});
+        for (const auto role : {statement, answer})
+            says(peer, ClockMessage{now + seconds(ahead), role});
     }
 
     const NetworkAddress first = address_in(1, 1);
