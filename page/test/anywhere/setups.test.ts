@@ -74,7 +74,11 @@ void test("four homes that forward their ports announce addresses that nobody re
   const routers = [1, 2, 3, 4].map((number) => new Router(world, `198.18.${number}.1/16`));
   const [ada, ...others] = await bootAll(...routers.map((router, at) => new Machine(world, `home${at}`, `192.168.1.${20 + (at % 3)}/24`, router)));
   [ada, ...others].forEach((machine, at) => routers[at].forward(machine, 7433, 7434));
-  await makeSigners(ada, others, (await ada.runClub(founding)).replace(ada.address, routers[0].address));
+  const invitation = (await ada.runClub(founding)).replace(ada.address, routers[0].address);
+  assert.match((await others[0].type(`bezant club chess --join '${invitation}'`)).text, /serves plain http only to its own network/);
+  await ada.pressCtrlC();
+  await ada.runClub("--set plain-http=all");
+  await makeSigners(ada, others, invitation);
   await ada.says(1, /members cannot pay while 192\.168\.1\.20 is off: .*--public/, /4 of 4 answer; if one more fails/);
   assert.doesNotMatch(await ada.invitation(), /servers=/);
 });

@@ -73,6 +73,8 @@ class Quarter {
       await this.phone(name).seesBalance("20.00");
       this.book(name, 20);
     }
+    await eventually(async () => assert.doesNotMatch(await this.type("wallet members"), /has not used/));
+    await this.ada.run(["wallet", "register", "--yes", "--password-file", "password"]);
   }
 
   /** Pays an honest link, which must not get the warning against fraud. */

@@ -2,14 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """A guest who follows the old signers pays a link of the new ones, and must not read "final" without a warning."""
 import json
+import os
+import shlex
 import sys
 import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.light_wallets import PASSWORD, SERVING, invitation_of, url_of  # noqa: E402
 from support.nodes import Node, wait_until  # noqa: E402
 from support.program import USAGE, ProgramTest, bezant  # noqa: E402
+from terminal import Terminal  # noqa: E402
 
 WARNING = "the link is from signers that this wallet does not follow"
 MIA, ADA, BAR = ("--wallet", "mia.bzw"), ("--data", "ada/data"), ("--data", "bar/data")
@@ -52,6 +56,11 @@ class UnknownEpochTest(ProgramTest):
             wait_until(lambda: not self.ask(ADA, "getrawmempool"), "a block", poll=0.05)
             before = self.ask(ADA, "getblockcount")
             self.assert_refused(USAGE, "other-signers", "wallet", *words, *PASSWORD)
+            line = shlex.join(map(str, [os.environ["BEZANT"], "wallet", *words, *PASSWORD]))
+            terminal = Terminal(line, self.folder, dict(os.environ))
+            self.addCleanup(terminal.close)
+            os.write(terminal.screen, b"n\n")
+            terminal.wait_for(r"\[y/N\][\s\S]*nothing was done")
             self.assertEqual((self.ask(ADA, "getblockcount"), self.ask(ADA, "getrawmempool")), (before, []))
             words += ("--despite", "other-signers")
         result = bezant("wallet", *words, "--json", *PASSWORD, folder=self.folder)
