@@ -10,8 +10,10 @@ cd_root
 # The step writes its output to $log, and CTest's results to $junit.
 step=$1 log=$2 junit=$3 cache=$4 groups=$5 preset=${6%% *} targets=${6#* } tests=$7 left_out=$8
 jobs=$(nproc)
-# The last release has passed `./check all`. So the gate gives clang-tidy and GCC only the files that differ from this commit.
 readonly last_release=61000c81
+# This commit has passed clang-tidy and GCC, so the gate gives them only the files that differ from it.
+readonly linted_file=tools/checking/linted_commit
+linted=$(<"$linted_file")
 readonly with_python=(-DBEZANT_PYTHON=ON -DPython_EXECUTABLE=/usr/bin/python3)  # Debian's packages are for this one
 
 logged() { "$@" >>"$log" 2>&1; }
@@ -101,8 +103,12 @@ tidy() {
     has_command clang-tidy-22 || fail "clang-tidy-22 is missing. Debian 12 has it in bookworm-security: add that to apt's sources."
     check_cpp tidy tidy.py "$@"
 }
-step_gcc() { check_cpp gcc gcc_warnings.py --since "$last_release" && preset=gcc run_tests; }
-step_tidy() { tidy --since "$last_release" && preset=tidy run_tests; }
+step_gcc() { check_cpp gcc gcc_warnings.py --since "$linted" && preset=gcc run_tests; }
+step_tidy() { tidy --since "$linted" && preset=tidy run_tests; }
+step_linted() {
+    [[ ! $(git status --porcelain -- '*.[ch]pp') ]] || fail "Commit your changes of C++ files first."
+    check_cpp gcc gcc_warnings.py --since "$linted" && tidy --since "$linted" && git rev-parse HEAD >"$linted_file"
+}
 step_tidyall() { tidy; }
 
 # run_sanitized_tests: fails for any report, also from a child process, or from a program that its test expects to fail.
@@ -120,7 +126,12 @@ step_address() {
 step_sanitized() { build && run_sanitized_tests; }
 
 # Some tests serve the pages. `main` and `views` test what these show, so a page is no input of this step.
-step_functional() { install_clients && build check site && build_and_test; }
+# They would spend most of their time in Argon2id, so each key is derived only once. The other steps derive it each time.
+step_functional() {
+    local keys=$root/build/check/keys
+    install_clients && build check site && build && rm -rf "$keys" && mkdir "$keys" &&
+        BEZANT_KEY_CACHE=$keys LD_PRELOAD=$root/build/check/tests/libbezant_key_cache.so run_tests
+}
 step_release() { install_clients && build_and_test; }
 step_torture() { build && logged "build/$preset/tests/torture/torture" --seconds 60 && tail -n 3 "$log" && run_tests; }
 step_optimised() { install_clients && step_torture && same_digest release check; }
@@ -204,15 +215,11 @@ build_release() {
     local program=$cache/released/$1/build/bezant folder=$root/build/released/$1
     if [[ -x $program ]]; then return; fi
     mkdir -p "$folder" "${program%/*}" && git archive "$1" | tar -x -C "$folder" &&
-        logged cmake -S "$folder" -B "$folder/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_TESTING=OFF \
-            -DBEZANT_UNITY=ON -DCMAKE_CXX_FLAGS_RELEASE=-O1 -DBEZANT_WARNINGS_ARE_ERRORS=OFF &&
-        logged ninja -C "$folder/build" -j "$jobs" bezant &&
-        cp "$folder/build/bezant" "$program.new" && mv "$program.new" "$program" && rm -r "$folder"
+        logged cmake -S "$folder" --preset check -DBUILD_TESTING=OFF && logged ninja -C "$folder/build/check" bezant &&
+        cp "$folder/build/check/bezant" "$program.new" && mv "$program.new" "$program" && rm -r "$folder"
 }
 step_releases() {
-    local commit
-    for commit in 402c79f becb13a 28a4b0d 50e74a1 5295e556; do build_release "$commit" || return; done
-    BEZANT_RELEASES=$cache/released build_and_test
+    build_release "$last_release" && BEZANT_RELEASED=$cache/released/$last_release/build/bezant build_and_test
 }
 step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
 

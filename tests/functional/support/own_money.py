@@ -8,6 +8,7 @@ from decimal import Decimal
 from .light_wallets import PASSWORD, SERVING, invitation_of
 from .nodes import Node, wait_until
 from .program import GOOD, ProgramTest, bezant
+from .wallet_nodes import polled
 
 ADA = "ada/ada"
 
@@ -41,7 +42,7 @@ class OwnMoneyTest(ProgramTest):
             return printed
 
     def settle(self):
-        wait_until(lambda: not self.rpc("getrawmempool"), "a block", poll=0.02)
+        wait_until(lambda: not polled(self.node, "getrawmempool"), "a block", poll=0.02)
 
     def join(self, name):
         """Makes a light wallet, and returns its lasting address."""

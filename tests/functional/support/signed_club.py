@@ -6,6 +6,7 @@ import re
 from .light_wallets import PASSWORD, SERVING, amounts_in, invitation_of
 from .nodes import Node, wait_until
 from .program import ProgramTest, bezant
+from .wallet_nodes import polled
 
 
 class ClubTest(ProgramTest):
@@ -38,7 +39,7 @@ class ClubTest(ProgramTest):
         return json.loads(self.at(node, "rpc", "--wait", 60, *words))
 
     def wait_for(self, node, **wanted):
-        wait_until(lambda: wanted.items() <= self.ask(node, "getsigninginfo").items(), f"{node.folder.name}: {wanted}", poll=0.05)
+        wait_until(lambda: wanted.items() <= polled(node, "getsigninginfo").items(), f"{node.folder.name}: {wanted}", poll=0.05)
 
     def id_of(self, node):
         return self.ask(node, "getsigninginfo")["machines"][0]["id"]

@@ -31,6 +31,11 @@ def post(node, request, credentials=None):
         connection.close()
 
 
+def polled(node, method):
+    """Returns the result of a call without arguments. Starting the program for each poll would take most of a test's time."""
+    return json.loads(post(node, {"jsonrpc": "2.0", "id": 1, "method": method})[1])["result"]
+
+
 def rpc_result(printed):
     """Reads what `bezant rpc` prints: JSON, or a string without quotes. A hash may begin like a number."""
     text = printed.strip()
