@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <charconv>
+
 #include "core/base/hex.hpp"
 #include "web/api/json_reader.hpp"
 
@@ -11,7 +13,12 @@ namespace bezant::web {
 [[nodiscard]] inline std::optional<std::uint64_t> number_in(const json::value& item,
                                                             std::string_view name,
                                                             std::uint64_t max = exact_number_max) {
-    return whole_number_in(member_of(item, name), max);
+    // A script writes only digits. fast_float would take the phone's wallet beyond its 700 kB.
+    const std::string text = json_text(member_of(item, name));
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool is_whole = error == std::errc{} && end == text.data() + text.size();
+    return is_whole && number <= max ? std::optional{number} : std::nullopt;
 }
 
 [[nodiscard]] inline bool is_true_in(const json::value& item, std::string_view name) {
