@@ -77,7 +77,8 @@ void test("four homes that forward their ports announce addresses that nobody re
   const invitation = (await ada.runClub(founding)).replace(ada.address, routers[0].address);
   assert.match((await others[0].type(`bezant club chess --join '${invitation}'`)).text, /serves plain http only to its own network/);
   await ada.pressCtrlC();
-  await ada.runClub("--set plain-http=all");
+  await ada.good("bezant club chess --set plain-http=all");
+  await ada.runClub();
   await makeSigners(ada, others, invitation);
   await ada.says(1, /members cannot pay while 192\.168\.1\.20 is off: .*--public/, /4 of 4 answer; if one more fails/);
   assert.doesNotMatch(await ada.invitation(), /servers=/);

@@ -144,7 +144,9 @@ class Quarter {
     await this.type("wallet request --table", month);
     await eventually(async () => assert.doesNotMatch(await this.type("wallet members"), /owes/));
     writeFileSync(join(this.ada.folder, "expenses.csv"), "name;amount;note\nMia;2,50;Cake\nJon;4;Boards\n");
-    for (let time = 0; time < 2; time += 1) await this.type("wallet send --table", month);
+    // These months pass in minutes, so the same table looks like a repeat under another name.
+    await this.type("wallet send --table", month, ...(month === "May" ? [] : ["--despite", "repeat"]));
+    await this.type("wallet send --table", month);
     this.book("Mia", 2.5);
     this.book("Jon", 4);
     for (const name of names.filter((each) => each !== "Bar")) await this.phone(name).seesBalance((this.balances.get(name) ?? 0).toFixed(2));
