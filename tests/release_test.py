@@ -236,7 +236,7 @@ class ReleaseTest(FolderTest):
     @needs_archive
     def test_the_archive_has_the_licence_of_every_library(self):
         build = SOURCE / "build/portable"
-        self.assertEqual(source_packages_of(system_files_of(build, "bezant")), {"qr-code-generator"}, "no more from the system")
+        self.assertEqual(source_packages_of(system_files_of(build, "bezant")), set(), "nothing from the system")
         bundled = {portable.PREFIX / "lib" / name for name in os.listdir(self.archive / "lib/bezant")}
         used = conda_packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
         self.assertLessEqual({"cli11", "rocksdb", "snappy"}, used)

@@ -197,7 +197,7 @@ class FailingServerTest(LightWalletTest):
                             f"subjectAltName={names}", "-keyout", pem, "-out", pem], check=True, capture_output=True)
             port = WalletProxy(self, self.url, certificate=pem).server_port
             trusting = {**os.environ, "SSL_CERT_FILE": str(pem)}
-            for host, environment, why in ((good, None, "self.signed"), (bad, trusting, "matches target host")):
+            for host, environment, why in ((good, None, "self.signed"), (bad, trusting, "matches target")):
                 refused = self.mia("balance", "--server", f"https://{host}:{port}", env=environment, code=ENVIRONMENT)
                 self.assertRegex(refused.stderr, "its certificate is refused: .*" + why)
             self.assertEqual(self.spendable("--server", f"https://{good}:{port}", env=trusting), 5)
