@@ -49,10 +49,14 @@ build_windows() {
         cmake --build "$windows_build" --target "$@"
 }
 
-# build_macos: compiles and links the program. Nothing here can run it, so it is not optimised.
+# build_macos: compiles and links the program. Nothing here can run it, so it is not optimised. zig lacks two kinds of headers
+# that mimalloc includes: those of CommonCrypto, which it leaves out for an old macOS, and sys/syscall.h, of which it uses nothing.
 build_macos() {
+    local absent=$root/build/macos-headers
+    install -D -m 644 /dev/null "$absent/sys/syscall.h"
     configure_cross macos aarch64-macos.13.3 -DCMAKE_SYSTEM_NAME=Darwin -DCMAKE_SYSTEM_PROCESSOR=arm64 \
-        -DBEZANT_CROSS="$environments/macos" -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_NAME_TOOL=false &&
+        -DBEZANT_CROSS="$environments/macos" -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_NAME_TOOL=true \
+        -DCMAKE_CXX_FLAGS="-idirafter $absent -DMAC_OS_X_VERSION_MIN_REQUIRED=1090 -DMAC_OS_X_VERSION_MAX_ALLOWED=1090" &&
         cmake --build "$root/build/macos" --target bezant
 }
 
