@@ -42,7 +42,18 @@ void check_start(ByteView content) {
     Encoder out{again};
     node::encode(out, *start);
     // This includes the address book: equal books have equal bytes.
-    CHECK(std::ranges::equal(again, content), "a start has one encoding");
+    // A start ends with the writer's protocol version and the dust limit. The first release wrote
+    // neither.
+    constexpr std::size_t dust_bytes = 8;
+    const std::size_t common = again.size() - sizeof(std::uint32_t) - dust_bytes;
+    const ByteView read{content};
+    const ByteView written{again};
+    CHECK(read.size() == common ||
+              (read.size() == written.size() &&
+               std::ranges::equal(read.last(dust_bytes), written.last(dust_bytes))),
+          "a start keeps its dust limit");
+    CHECK(std::ranges::equal(read.first(common), written.first(common)),
+          "a start has one encoding");
 }
 
 void check_end(ByteView content) {
