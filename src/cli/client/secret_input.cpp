@@ -63,8 +63,8 @@ bool ends_first_line(const SecretBuffer& begin) {
            as_text(begin).ends_with(std::string_view{*low == 0 ? "\n\0" : "\0\n", 2});
 }
 
-/// Returns the password that those releases made of a file that is no text, such as one of random
-/// bytes. Half a character of UTF-16 became U+FFFD.
+/// Returns the password that opens a stored wallet. For a text, that is what `decoded_secret`
+/// returns. Those releases also took other bytes, with U+FFFD for half a character of UTF-16.
 SecretBuffer released_reading(const SecretBuffer& file) {
     const auto low = low_byte_of_utf16(file);
     std::size_t at = mark_of(as_text(file)).bytes.size();
@@ -161,9 +161,7 @@ Result<std::vector<SecretBuffer>> passwords_from(const std::string& file) {
     auto line = file.empty() ? ask_secretly("Password: ") : read_first_line(file);
     if (!line) return unexpected{line.error()};
     if (file.empty()) return std::vector<SecretBuffer>{*std::move(line)};
-    const auto decoded = decoded_secret(*line, file);
-    std::vector<SecretBuffer> passwords{without_end(decoded ? *decoded : released_reading(*line)),
-                                        without_end(*line)};
+    std::vector<SecretBuffer> passwords{without_end(released_reading(*line)), without_end(*line)};
     if (passwords.front() == passwords.back()) passwords.pop_back();
     return passwords;
 }
