@@ -27,7 +27,6 @@ constexpr std::array<std::pair<std::string_view, Kind>, 6> kinds{{
 }};
 
 using sim::ParticipantId;
-using Kind = ReportedEvent::Kind;
 
 std::string shown(const BlockHash& hash) { return to_hex_reversed(hash.view()); }
 

@@ -116,8 +116,6 @@ std::string network_summary(const Graph& graph, const TextStyle& style) {
            histogram(degrees, style);
 }
 
-using sim::Graph;
-using sim::NodeIndex;
 using Labels = std::span<const std::string>;
 
 /// Returns the names of participants in a drawing: "(3)".
