@@ -165,6 +165,14 @@ class Gate(Project):
             if must_run:
                 (passed.discard if status else passed.add)(text)
 
+    def test_builds_ahead_only_for_a_step_that_is_due_and_ends_that_build(self):
+        self.write("tools/checking/steps.toml", STEPS.replace('tests = ["a"]', 'ahead = true, build = "slow all"'))
+        # The first step waits for the build to begin, which would never end. The check must not wait for it.
+        commands = {"DO_build": 'echo "$6 $(nice)" >build/built; sleep 1000', "DO_first": "until [[ -s build/built ]]; do :; done"}
+        self.assertCountEqual(self.check("gate", **commands).split(), ["packages", "build", "first", "lint", "page"])
+        self.assertEqual((self.root / "build/built").read_text(), "slow all 19\n")
+        self.assertEqual(self.check("gate"), "first lint")
+
     def test_a_pass_without_a_package_is_not_remembered(self):
         self.check("gate", DO_page="touch ${log%.log}.missing")
         self.assertEqual([self.check("gate"), self.check("gate")], ["first lint page", "first lint"])

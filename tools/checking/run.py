@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs steps, remembers which have passed, and prints what they took."""
 import os
+import signal
 import subprocess
 import textwrap
 import time
 from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -51,6 +54,37 @@ class Check:
     def has_passed(self, step: Step) -> bool:
         return self.mark_of(step).exists()
 
+    def command_of(self, step: Step, log: Path) -> list[str | Path]:
+        return ["bash", Path(__file__).with_name("steps.sh"), step.name, log, log.with_suffix(".xml"), self.cache,
+                step.packages, step.build, "|".join(step.tests), "|".join(step.without)]
+
+    @contextmanager
+    def building_ahead(self, steps: list[Step]) -> Iterator[None]:
+        """Makes the build of the step that is `ahead`, if it is due, in the time that the other steps leave idle.
+
+        A new package makes every build start again, so those of all due steps are installed first. A failure of either is
+        left to the step that it concerns.
+        """
+        due = [step for step in steps if step.always or not self.has_passed(step)]
+        build = next((step.build for step in due if step.ahead), None)
+        if build is None:
+            yield
+            return
+        log = LOGS / "ahead.log"
+        LOGS.mkdir(parents=True, exist_ok=True)
+        log.write_text("")
+        began = time.monotonic()
+        groups = sorted({group for step in due for group in step.packages.split()})
+        subprocess.run(self.command_of(Step("packages", "", packages=" ".join(groups)), log), check=False)
+        self.timings.append(Timing("packages", "good", time.monotonic() - began, 0))
+        with subprocess.Popen(["nice", "-n", "19", *self.command_of(Step("build", "", build=build), log)], process_group=0,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as builder:
+            try:
+                yield
+            finally:
+                with suppress(ProcessLookupError):
+                    os.killpg(builder.pid, signal.SIGTERM)
+
     def run(self, step: Step) -> bool:
         """Runs a step, and returns whether it has passed."""
         print(f"== {step.name}: {step.about}")
@@ -62,9 +96,7 @@ class Check:
         log.touch()
         began = time.monotonic()
         self.timings.append(Timing(step.name, "stopped", 0, step.budget))
-        status = subprocess.run(["bash", Path(__file__).with_name("steps.sh"), step.name, log, junit, self.cache,
-                                 step.packages, step.build, "|".join(step.tests), "|".join(step.without)],
-                                check=False).returncode
+        status = subprocess.run(self.command_of(step, log), check=False).returncode
         counts = results.report_on(junit) if junit.exists() else Counter()
         has_unlisted_skips = step.is_in("gate") and counts["unlisted"] > 0
         if has_unlisted_skips and not self.allows_skips:

@@ -229,4 +229,4 @@ if [[ $groups ]]; then
     if has_apt && [[ $(missing_packages $groups) ]]; then note_missing "some packages"; fi
 fi
 # On one line, so that a change of this file during a step does not confuse Bash.
-if has_command "step_$step"; then "step_$step"; else build_and_test; fi; exit
+if has_command "step_$step"; then "step_$step"; elif [[ $preset ]]; then build_and_test; fi; exit
