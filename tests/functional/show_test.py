@@ -26,7 +26,9 @@ class ShowTest(ProgramTest):
         self.chain = read_ledger(self.path.read_bytes())
 
     def show(self, *words, ledger="run/ledger.bzt"):
-        return json.loads(self.run_good("show", ledger, "--json", *words), parse_float=Decimal)
+        subject = json.loads(self.run_good("show", ledger, "--json", *words), parse_float=Decimal)
+        self.assertEqual((subject.pop("proof_of_work"), subject.pop("commits_to_rules")), ("real", True))
+        return subject
 
     def test_chain_and_balances_are_those_of_the_summary(self):
         for words in ([], ["--attack", "majority"], ["--participants", 50]):
@@ -192,10 +194,6 @@ class ShowTest(ProgramTest):
             self.assertEqual((result.returncode, result.stderr, result.stdout), (verdict.returncode, verdict.stderr, ""))
         self.assert_refused(ENVIRONMENT, "nothing.bzt", "show", "nothing.bzt")
         self.assert_refused(INPUT, "magic at byte 0", "show", "/dev/zero")
-
-    def test_a_ledger_without_work_is_refused_with_the_reason(self):
-        self.simulate("--pow", "sampled")
-        self.assert_refused(CHECK_FAILED, "simulate with --pow real", "show", "run")
 
     def test_a_ledger_comes_through_a_pipe(self):
         self.simulate("--rounds", 1)

@@ -9,6 +9,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/ledger_file.hpp"
+#include "core/ledger/stated_rules.hpp"
 #include "system/files.hpp"
 #include "system/os/machine.hpp"
 
@@ -35,6 +36,15 @@ Result<Parameters> network_of_ledger(const std::string& name) {
         if (const auto block = ledger->next_block(); !block) return damaged(block.error());
     }
     if (const auto whole = ledger->check_trailer(); !whole) return damaged(whole.error());
+    if (has_sampled_genesis(ledger->parameters())) {
+        return unexpected{usage_error(
+            fmt::format(
+                "--network {}: its proof of work is sampled, and nodes and wallets need a real one",
+                name),
+            "simulate with --pow real, or make a network with 'bezant network create'")};
+    }
+    if (contradicts_genesis(ledger->parameters()))
+        return refused("it states other rules or signers than those of its genesis block");
     return ledger->parameters();
 }
 

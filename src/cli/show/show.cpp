@@ -12,6 +12,7 @@
 #include "cli/common/terminal.hpp"
 #include "cli/show/subject_json.hpp"
 #include "cli/show/subject_text.hpp"
+#include "cli/verify/reservation.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
@@ -83,12 +84,12 @@ ExitCode write_balances(const show::IndexedLedger& ledger, bool has_hundredths) 
     for (const auto& [owner, sum] : sums) {
         const std::uint64_t units = paid_for(sum);
         fmt::print(
-            "{}",
-            csv_line_of(address_of(owner, ledger.parameters().address_prefix),
-                        has_hundredths ? to_text(Amount{units})
-                                       : fmt::format("{}.{:08}", units / units_per_bezant,
-                                                     units % units_per_bezant),
-                        (sum < units_min ? "used in " : "balance in ") + ledger.parameters().name));
+            "{}", csv_line_of(address_of(owner, ledger.parameters().address_prefix),
+                              has_hundredths ? to_text(Amount{units})
+                                             : fmt::format("{}.{:08}", units / units_per_bezant,
+                                                           units % units_per_bezant),
+                              fmt::format("{} in {}{}", sum < units_min ? "used" : "balance",
+                                          ledger.parameters().name, mark_of(ledger.parameters()))));
     }
     return ExitCode::good;
 }
@@ -103,6 +104,8 @@ ExitCode show_ledger(const ShowFlags& flags) {
     if (checked->was_torn)
         print_warning("the last write is incomplete, as after a power cut, and was ignored");
     const show::IndexedLedger ledger{*std::move(checked)};
+    const std::string_view reservation = reservation_of(ledger.parameters());
+    if (!reservation.empty() && (flags.balances || flags.bytes)) print_warning(reservation);
     if (flags.balances)
         return write_balances(ledger, flags.rounds_up || ledger.parameters().currency);
     const report::TextStyle style = output_style(flags.colour);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "cli/show/balance.hpp"
+#include "cli/verify/reservation.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
 #include "node/rpc/json/ledger_json.hpp"
@@ -127,6 +128,7 @@ private:
         const Block& block = ledger_.blocks()[height.value];
         json::object object =
             rpc::block_in_json(block, standing_at(height), rpc::Transactions::by_id, parameters_);
+        if (is_sampled(parameters_)) object.erase("chainwork");
         add_name(object, "miner_name",
                  public_key_hash(block.transactions.front().inputs.front().public_key));
         return object;
@@ -166,7 +168,11 @@ private:
 
 json::object subject_in_json(const Subject& subject, const IndexedLedger& ledger,
                              const Names& names) {
-    return std::visit(SubjectInJson{ledger, names}, subject);
+    json::object object{{"proof_of_work", cli::work_word_of(ledger.parameters())},
+                        {"commits_to_rules", commits_to_rules(ledger.parameters())}};
+    for (auto& member : std::visit(SubjectInJson{ledger, names}, subject))
+        object[member.key()] = std::move(member.value());
+    return object;
 }
 
 }  // namespace bezant::show

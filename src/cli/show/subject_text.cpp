@@ -9,6 +9,7 @@
 #include <ranges>
 
 #include "cli/show/balance.hpp"
+#include "cli/verify/reservation.hpp"
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
 #include "core/ledger/address.hpp"
@@ -113,9 +114,12 @@ public:
         out_ << report::wrapped(
             style_, "  ",
             fmt::format(
-                "Network {}: {} after genesis, {} in {}. All checks passed.",
-                title_of(account.parameters), counted(account.height.value, "block", "blocks"),
-                money_text(account.supply, currency()), counted(account.coins, "coin", "coins")));
+                "Network {}{}: {} after genesis, {} in {}. {}", title_of(account.parameters),
+                cli::mark_of(account.parameters), counted(account.height.value, "block", "blocks"),
+                money_text(account.supply, currency()), counted(account.coins, "coin", "coins"),
+                cli::reservation_of(account.parameters).empty()
+                    ? "All checks passed."
+                    : cli::verdict_with_reservation(account.parameters)));
         print_block_table();
         print_balances();
     }
@@ -317,6 +321,8 @@ private:
 
 void print_subject(std::ostream& out, const report::TextStyle& style, const Subject& subject,
                    const IndexedLedger& ledger, const Names& names, report::Detail detail) {
+    if (const auto reservation = cli::reservation_of(ledger.parameters()); !reservation.empty())
+        out << report::wrapped(style, "", reservation) << '\n';
     std::visit(SubjectPrinter{out, style, ledger, names, detail}, subject);
 }
 

@@ -10,12 +10,14 @@
 #include "cli/common/terminal.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/verify/checked_ledger.hpp"
+#include "cli/verify/reservation.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/rules/signer_files.hpp"
 #include "node/driver/signing_files.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "study/report/text_style.hpp"
+#include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
@@ -24,7 +26,10 @@ namespace {
 
 void print_account(const LedgerAccount& account, const std::string& checked) {
     const report::TextStyle style = output_style(Colour::automatic);
-    print_fact("network", account.parameters.name);
+    const std::string_view reservation = reservation_of(account.parameters);
+    if (!reservation.empty()) fmt::print("{}", report::wrapped(style, "  ", reservation));
+    print_fact("network",
+               fmt::format("{}{}", account.parameters.name, mark_of(account.parameters)));
     print_fact("genesis", to_hex_reversed(account.parameters.genesis_hash.view()));
     print_fact("height", report::grouped(account.height.value));
     print_fact("tip", to_hex_reversed(account.tip.view()));
@@ -38,7 +43,7 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
                                            : ""));
         }
     }
-    if (!account.epochs)
+    if (!account.epochs && !is_sampled(account.parameters))
         print_fact("work",
                    fmt::format("2^{:.2f} hashes expected", std::log2(account.work.to_double())));
     print_fact("transactions", report::grouped(account.transactions));
@@ -48,8 +53,11 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
     if (!account.parameters.currency)
         print_fact("fees paid", fmt::format("{} BZT", to_text(account.fees)));
     print_fact("checked", checked);
-    fmt::print("{}\n", report::toned(style, report::Tone::good,
-                                     "  intact, from the first byte to the last"));
+    if (reservation.empty())
+        fmt::print("{}\n", report::toned(style, report::Tone::good,
+                                         "  intact, from the first byte to the last"));
+    else
+        fmt::print("  {}\n", verdict_with_reservation(account.parameters));
 }
 
 json::value account_in_json(const CheckedLedger& ledger) {
@@ -59,7 +67,9 @@ json::value account_in_json(const CheckedLedger& ledger) {
         for (const auto& [decision, votes] : account.epochs->handovers())
             if (decision.is_forced()) forced.emplace_back(epoch_name(epoch_after(decision)));
     }
-    return {{"network", account.parameters.name},
+    return {{"proof_of_work", work_word_of(account.parameters)},
+            {"commits_to_rules", commits_to_rules(account.parameters)},
+            {"network", account.parameters.name},
             {"genesis", to_hex_reversed(account.parameters.genesis_hash.view())},
             {"height", account.height.value},
             {"tip", to_hex_reversed(account.tip.view())},

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/hex.hpp"
-#include "core/ledger/parameters_codec.hpp"
+#include "core/ledger/stated_rules.hpp"
 #include "core/rules/block_rules.hpp"
 
 namespace bezant {
@@ -25,8 +25,6 @@ std::string_view ChainVerification::fault_of(const Block& block,
                                              const std::optional<Certificate>& certificate) const {
     if (!account_.epochs) return {};
     if (!certificate) return "it is missing";
-    if (account_.height == Height{0} && !commits_to_rules(account_.parameters))
-        return "the signers are not those of the genesis block";
     const Decision& decision = certificate->decision;
     if (!is_bound(block, decision) || decision.block.height != next(account_.height) ||
         !account_.epochs->may_decide(decision))
@@ -67,6 +65,14 @@ Result<BlockEffect, LedgerViolation> ChainVerification::add(
 }
 
 Result<LedgerAccount, LedgerViolation> ChainVerification::close() {
+    if (contradicts_genesis(account_.parameters)) {
+        return unexpected(LedgerViolation{
+            Height{0},
+            account_.parameters.genesis_hash,
+            {},
+            "genesis",
+            "the ledger states other rules or signers than those of its genesis block"});
+    }
     account_.coins = coins_.unspent_count();
     account_.supply = coins_.unspent_sum();
     const Amount scheduled = scheduled_supply(account_.height, account_.parameters);

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/ledger/parameters_codec.hpp"
+#include "core/ledger/stated_rules.hpp"
 
 namespace bezant {
 
@@ -34,8 +35,10 @@ std::uint64_t least_head_bytes(ByteView head, const DecodeError& error) {
 
 /// So an older program asks for an update, and does not suspect damage.
 constexpr std::uint32_t signed_ledger_version = 2;
+constexpr std::uint32_t sampled_ledger_version = 3;
 
 std::uint32_t version_for(const Parameters& parameters) {
+    if (is_sampled(parameters)) return sampled_ledger_version;
     return parameters.is_signed() ? signed_ledger_version : ledger_file_version;
 }
 
@@ -54,6 +57,8 @@ ByteSource memory_source(ByteView bytes) {
 LedgerWriter::LedgerWriter(const Parameters& parameters, std::uint32_t block_count, ByteSink sink)
     : sink_(std::move(sink)), blocks_left_(block_count) {
     CHECK(!invalid_field(parameters), "a ledger file contains valid parameters");
+    CHECK(!is_sampled(parameters) || commits_to_rules(parameters),
+          "the genesis block of a ledger file commits to sampled work");
     Bytes bytes;
     Encoder out{bytes};
     out.raw(ledger_file_magic);
@@ -111,8 +116,9 @@ void LedgerReader::decode_head(Decoder& in) {
     const std::uint32_t format = in.u32("format version");
     Decoder refusing = in;
     refusing.fail(DecodeReason::bad_version, "format version");
-    if (format != ledger_file_version && format != signed_ledger_version) in = refusing;
-    parameters_ = decode_parameters(in);
+    if (format < ledger_file_version || format > sampled_ledger_version) in = refusing;
+    parameters_ =
+        format == sampled_ledger_version ? decode_marked_parameters(in) : decode_parameters(in);
     if (!in.error() && format != version_for(parameters_)) in = refusing;
     block_count_ = in.u32("block count");
     if (file_.size && in.offset() + block_count_ * least_block_bytes > *file_.size) {

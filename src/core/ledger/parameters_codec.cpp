@@ -7,6 +7,7 @@
 
 #include "core/base/text_encoding.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/stated_rules.hpp"
 
 namespace bezant {
 
@@ -18,6 +19,8 @@ constexpr std::string_view lower_case_and_digits = "abcdefghijklmnopqrstuvwxyz01
 constexpr std::uint8_t signed_schedule = 128;
 /// The same for a signed network with a currency.
 constexpr std::uint8_t currency_schedule = 129;
+/// Is added to the schedule if the work is sampled, so that the genesis block commits to that.
+constexpr std::uint8_t sampled_mark = 64;
 
 bool has_rules_of_signers(const Parameters& parameters) {
     if (!parameters.is_signed()) return true;
@@ -122,7 +125,9 @@ void encode_rules(Encoder& out, const Parameters& parameters) {
     out.text(parameters.name);
     out.text(parameters.address_prefix);
     const std::uint8_t of_signers = parameters.currency ? currency_schedule : signed_schedule;
-    out.u8(parameters.is_signed() ? of_signers : static_cast<std::uint8_t>(parameters.schedule));
+    const auto of_miners = static_cast<std::uint8_t>(static_cast<int>(parameters.schedule) +
+                                                     (is_sampled(parameters) ? sampled_mark : 0));
+    out.u8(parameters.is_signed() ? of_signers : of_miners);
     out.u32(parameters.target_limit.value);
     out.u32(parameters.block_interval_seconds);
     out.u32(parameters.half_life_seconds);
@@ -170,6 +175,21 @@ bool commits_to_rules(const Parameters& parameters) {
     return again.genesis_hash == parameters.genesis_hash;
 }
 
+bool has_sampled_genesis(Parameters parameters) {
+    parameters.proof_of_work = ProofOfWork::sampled;
+    return !parameters.is_signed() && commits_to_rules(parameters);
+}
+
+bool contradicts_genesis(const Parameters& parameters) {
+    if (commits_to_rules(parameters)) return false;
+    const auto has_genesis_of = [&](std::string_view name) {
+        return built_in_parameters(name).value().genesis_hash == parameters.genesis_hash;
+    };
+    return parameters.is_signed() || !built_in_parameters(parameters.name) ||
+           std::ranges::any_of(std::array{"main", "test", "local"}, has_genesis_of) ||
+           has_sampled_genesis(parameters);
+}
+
 void encode(Encoder& out, const Currency& currency) {
     out.text(currency.title);
     out.text(currency.unit);
@@ -192,7 +212,9 @@ void encode(Encoder& out, const Parameters& parameters) {
     encode(out, parameters.genesis);
 }
 
-Parameters decode_parameters(Decoder& in) {
+namespace {
+
+Parameters decode_fields(Decoder& in, bool accepts_mark) {
     Parameters parameters;
     const auto set = [&](auto& member, std::string_view field, auto value) {
         member = std::move(value);
@@ -204,7 +226,11 @@ Parameters decode_parameters(Decoder& in) {
     set(parameters.name, "name", in.text(network_name_bytes_max, "name"));
     set(parameters.address_prefix, "address prefix",
         in.text(address_prefix_bytes_max, "address prefix"));
-    const std::uint8_t schedule = in.u8("schedule");
+    std::uint8_t schedule = in.u8("schedule");
+    if (accepts_mark && schedule >= sampled_mark && schedule < signed_schedule) {
+        parameters.proof_of_work = ProofOfWork::sampled;
+        schedule = static_cast<std::uint8_t>(schedule - sampled_mark);
+    }
     const bool is_signed = schedule == signed_schedule || schedule == currency_schedule;
     if (!is_signed) set(parameters.schedule, "schedule", TargetSchedule{schedule});
     set(parameters.target_limit, "target limit", CompactTarget{in.u32("target limit")});
@@ -224,6 +250,18 @@ Parameters decode_parameters(Decoder& in) {
     Block genesis = decode_genesis(in);
     parameters.genesis_hash = block_hash(genesis.header);
     set(parameters.genesis, genesis_field, std::move(genesis));
+    return parameters;
+}
+
+}  // namespace
+
+Parameters decode_parameters(Decoder& in) { return decode_fields(in, false); }
+
+Parameters decode_marked_parameters(Decoder& in) {
+    Parameters parameters = decode_fields(in, true);
+    // After an error, such as a truncated input, there may be no genesis block.
+    if (!in.error() && is_sampled(parameters) && !commits_to_rules(parameters))
+        in.fail(DecodeReason::bad_value, genesis_field);
     return parameters;
 }
 

@@ -5,6 +5,9 @@
 
 #include "core/chain/signature_memo.hpp"
 #include "core/ledger/ledger_file.hpp"
+#include "core/ledger/parameters_codec.hpp"
+#include "core/ledger/stated_rules.hpp"
+#include "tests/seeds.hpp"
 #include "tests/support/chain_builder.hpp"
 
 namespace bezant {
@@ -138,6 +141,88 @@ TEST(LedgerVerification, DetectsATruncatedFile) {
     longer.push_back(0);
     ASSERT_FALSE(verify_ledger(longer, verifier));
     EXPECT_FALSE(verify_ledger(longer, verifier).error().height);
+}
+
+/// Verifies a file with any version and parameters. It has no block, so no rule on blocks can
+/// refuse it in place of the check of its head.
+Result<LedgerAccount, LedgerViolation> verdict_on_head(std::uint32_t version,
+                                                       const Parameters& parameters) {
+    Bytes file;
+    Encoder out{file};
+    out.raw(ledger_file_magic);
+    out.u32(version);
+    encode(out, parameters);
+    out.u32(0);
+    Sha256 hasher;
+    hasher.update(file);
+    out.raw(hasher.finish().view());
+    DirectVerifier verifier;
+    return verify_ledger(file, verifier);
+}
+
+void change_a_rule(Parameters& rules, Random& random) {
+    const std::array numbers{&rules.block_interval_seconds, &rules.half_life_seconds,
+                             &rules.halving_interval,       &rules.coinbase_maturity,
+                             &rules.block_bytes_max,        &rules.transaction_bytes_max,
+                             &rules.future_seconds_max};
+    switch (random.below(8)) {
+        case 0:
+            rules.name = rules.name == "classroom" ? "own" : "classroom";
+            break;
+        case 1:
+            rules.schedule = static_cast<TargetSchedule>(random.below(5));
+            break;
+        case 2:
+            rules.target_limit = CompactTarget{0x207fffff};
+            break;
+        case 3:
+            rules.initial_subsidy = bezants(random.below(100));
+            break;
+        case 4:
+            set_signers(rules, {test::Person{std::to_string(random.next())}.public_key});
+            break;
+        case 5:
+            rules.signers.clear();
+            rules.proof_of_work = ProofOfWork::searched;
+            break;
+        default:
+            *numbers.at(random.below(numbers.size())) += 1;
+    }
+}
+
+// What passes with changed rules looks like the ledger of a class, and its user is told so.
+TEST(LedgerVerification, NoOtherMarkVersionOrRulePassesForTheSameGenesis) {
+    constexpr std::array names{"main", "test", "local", "classroom"};
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(2'000); ++seed) {
+        SCOPED_TRACE(seed);
+        Random random{seed};
+        Parameters real = built_in_parameters(names.at(random.below(names.size()))).value();
+        if (random.below(2) == 0) change_a_rule(real, random);
+        if (!real.is_signed() && random.below(4) == 0) real.proof_of_work = ProofOfWork::sampled;
+        set_genesis(real, real.genesis.header.time, real.first_target(), {});
+        const bool is_public =
+            std::ranges::any_of(std::span{names}.first(3), [&](const char* name) {
+                return built_in_parameters(name)->genesis_hash == real.genesis_hash;
+            });
+
+        Parameters forged = real;
+        const std::uint64_t changes = random.below(3);
+        for (std::uint64_t i = 0; i < changes; ++i) change_a_rule(forged, random);
+        if (!forged.is_signed() && random.below(2) == 0)
+            forged.proof_of_work =
+                is_sampled(forged) ? ProofOfWork::searched : ProofOfWork::sampled;
+        const std::uint32_t own_version = real.is_signed() ? 2 : is_sampled(real) ? 3 : 1;
+        for (std::uint32_t version = 0; version <= 4; ++version) {
+            const auto account = verdict_on_head(version, forged);
+            if (encoded(forged) == encoded(real)) {
+                ASSERT_EQ(account.has_value(), version == own_version);
+            } else if (account) {
+                const Parameters& taken = account->parameters;
+                ASSERT_FALSE(is_public || changes == 0 || is_sampled(taken) || taken.is_signed());
+                ASSERT_TRUE(built_in_parameters(taken.name) && !commits_to_rules(taken));
+            }
+        }
+    }
 }
 
 }  // namespace

@@ -187,8 +187,27 @@ TEST(LedgerFile, ReadsAGenesisBlockOfAnySize) {
     }
 }
 
+// With 200 coins, the reader first decodes a truncated head.
+TEST(LedgerFile, IsTheOnlyFormatThatTakesSampledWork) {
+    for (const std::size_t coins : {1U, 200U}) {
+        Parameters parameters = network();
+        parameters.proof_of_work = ProofOfWork::sampled;
+        parameters.schedule = TargetSchedule::bounded;
+        set_genesis(parameters, 1'000, parameters.first_target(),
+                    std::vector<Output>(coins, Output{bezants(1), PublicKeyHash{}}));
+        const Bytes file = file_of(some_blocks(1), parameters);
+        EXPECT_EQ(file[ledger_file_magic.size()], 3);
+        EXPECT_EQ(LedgerReader::open(file).value().parameters(), parameters);
+        EXPECT_EQ(whole<Parameters>(encoded(parameters), decode_parameters).error().field,
+                  "schedule");
+    }
+}
+
 TEST(LedgerFileDeathTest, MistakesOfTheProgramAreCaught) {
     const auto ignore = [](ByteView) {};
+    Parameters marked_later = network();
+    marked_later.proof_of_work = ProofOfWork::sampled;
+    EXPECT_DEATH(LedgerWriter(marked_later, 0, ignore), "commits to sampled work");
     EXPECT_DEATH(LedgerWriter(Parameters{}, 0, ignore), "valid parameters");
     EXPECT_DEATH(LedgerWriter(network(), 0, ignore).add(Block{}), "as announced");
     EXPECT_DEATH(LedgerWriter(network(), 1, ignore).finish(), "as announced");
