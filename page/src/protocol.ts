@@ -318,8 +318,8 @@ export type Effort = "payment" | "root" | "work" | "miner";
 
 /** Answer to POST api/alter, by the real rules. */
 export interface Altered {
-  /** The checks of the altered block in their order, up to the first that fails. */
-  checks: { what: string; passed: boolean; detail: string }[];
+  /** The checks of the altered block in their order, up to the first that fails. One that is not made does not fail. */
+  checks: { what: string; isMade: boolean; passed: boolean; detail: string }[];
   /** The altered block and those after it up to the tip. `hash` is the new one; `isValid` says whether it still fits. */
   blocks: { block: BlockNumber; hash: string; previous: string; isValid: boolean; why: string }[];
   /** One or two sentences: what the forger has reached, and what is still in the way. */

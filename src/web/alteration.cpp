@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/chain/indexed_coins.hpp"
+#include "core/ledger/stated_rules.hpp"
 #include "core/rules/block_rules.hpp"
 #include "core/text/json.hpp"
 #include "sim/attacks/support/altered_block.hpp"
@@ -17,18 +18,30 @@ namespace bezant::web {
 
 namespace {
 
-std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>& verdict) {
+/// Says why the network does not check the proof of work. It is empty if the network does.
+std::string_view why_no_work(const Parameters& parameters) {
+    if (parameters.is_signed()) return "This network has signers instead of miners.";
+    return is_sampled(parameters) ? "This run samples the work: nobody searches for a hash." : "";
+}
+
+bool has_rule(const json::value& step, Reason reason) {
+    return std::ranges::any_of(items_of(member_of(step, "rules")), [&](const json::value& rule) {
+        return text_in(rule, "name") == to_text(reason);
+    });
+}
+
+std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>& verdict,
+                                           const Parameters& parameters) {
     std::vector<AlteredChain::Check> checks;
     static const json::value table = json_or_null(sim::built_in_file("rules.json").value());
     for (const json::value& step : items_of(member_of(table, "steps"))) {
-        const bool passed =
-            verdict ||
-            std::ranges::none_of(items_of(member_of(step, "rules")), [&](const json::value& rule) {
-                return text_in(rule, "name") == to_text(verdict.error().reason);
-            });
+        const bool passed = verdict || !has_rule(step, verdict.error().reason);
+        const std::string_view omitted =
+            passed && has_rule(step, Reason::insufficient_work) ? why_no_work(parameters) : "";
         checks.push_back({.what = member_of(step, "what").get_string(),
+                          .is_made = omitted.empty(),
                           .passed = passed,
-                          .detail = passed ? std::string{} : finding_of(verdict.error())});
+                          .detail = passed ? std::string{omitted} : finding_of(verdict.error())});
         if (!passed) break;
     }
     return checks;
@@ -43,7 +56,8 @@ Block altered_block(const Archive& archive, const Alteration& wanted) {
                            subsidy_at(archive.blocks()[wanted.block].height, archive.parameters()),
                            sim::Keys{0}.of_stranger(0), archive.parameters());
     block.header.merkle_root = merkle_root(block);
-    if (wanted.effort >= Effort::work) sim::redo_work(block.header, archive.parameters());
+    if (wanted.effort >= Effort::work && !archive.parameters().is_signed())
+        sim::redo_work(block.header, archive.parameters());
     return block;
 }
 
@@ -99,13 +113,30 @@ std::string_view obstacle_of(Reason reason) {
     }
 }
 
-std::string conclusion_of(const AlteredChain& chain,
-                          const Result<BlockEffect, Rejection>& verdict) {
+/// A signed network has no mining to repeat. The signers' votes are for the block's old hash.
+std::string signed_conclusion_of(Reason reason) {
+    if (reason == Reason::coinbase_bad_signature)
+        return "The header fits, but the proposer has signed other payments, and nobody else can "
+               "sign for it. And the signers have voted for the old hash, not for the new one.";
+    if (reason == Reason::bad_signature)
+        return "The payer has signed another amount, and nobody else can sign for it, not even "
+               "all signers together.";
+    return std::string{obstacle_of(reason)};
+}
+
+std::string conclusion_of(const AlteredChain& chain, const Result<BlockEffect, Rejection>& verdict,
+                          Effort effort, const Parameters& parameters) {
     if (verdict) return "The block obeys all rules: nothing that they protect was changed.";
     const Reason reason = verdict.error().reason;
+    if (parameters.is_signed()) return signed_conclusion_of(reason);
     const std::size_t after = chain.links.size() - 1;
     const bool is_miners_signature = reason == Reason::coinbase_bad_signature;
-    std::string text{obstacle_of(reason)};
+    std::string text;
+    if (is_sampled(parameters) && effort == Effort::root)
+        text =
+            "With real work the block would already fail at its new hash, which proves no work. "
+            "This run does not check that. ";
+    text += obstacle_of(reason);
     // A forger can get past these two by mining a block of its own.
     if (after > 0 && (reason == Reason::insufficient_work || is_miners_signature)) {
         text += fmt::format(
@@ -121,10 +152,10 @@ std::string conclusion_of(const AlteredChain& chain,
 AlteredChain alter(const Archive& archive, BlockIndex tip, const Alteration& wanted) {
     const Block altered = altered_block(archive, wanted);
     const auto verdict = verdict_on(archive, archive.blocks()[wanted.block].parent, altered);
-    AlteredChain chain{.checks = checks_of(verdict),
+    AlteredChain chain{.checks = checks_of(verdict, archive.parameters()),
                        .links = links_of(archive, tip, wanted, altered, verdict.has_value()),
                        .conclusion = {}};
-    chain.conclusion = conclusion_of(chain, verdict);
+    chain.conclusion = conclusion_of(chain, verdict, wanted.effort, archive.parameters());
     return chain;
 }
 

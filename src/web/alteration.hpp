@@ -30,8 +30,10 @@ struct Alteration {
 struct AlteredChain {
     struct Check {
         std::string_view what;
-        bool passed = true;
-        std::string detail;  ///< of a check that failed
+        bool is_made =
+            true;            ///< false for the proof of work, if it is sampled or blocks are signed
+        bool passed = true;  ///< false only for a check that was made and failed
+        std::string detail;  ///< why it failed, or was not made
     };
     std::vector<Check> checks;  ///< up to the first that fails
 

@@ -50,8 +50,9 @@ std::size_t number_of(BlockIndex block, const std::vector<BlockIndex>& numbered)
 
 json::object in_json(const AlteredChain& chain, const std::vector<BlockIndex>& numbered) {
     json::array checks;
-    for (const auto& [what, passed, detail] : chain.checks)
-        checks.push_back(json::object{{"what", what}, {"passed", passed}, {"detail", detail}});
+    for (const auto& [what, is_made, passed, detail] : chain.checks)
+        checks.push_back(json::object{
+            {"what", what}, {"isMade", is_made}, {"passed", passed}, {"detail", detail}});
     json::array blocks;
     for (const AlteredChain::Link& link : chain.links) {
         blocks.push_back(json::object{{"block", number_of(link.block, numbered)},

@@ -20,6 +20,9 @@ const efforts: { effort: Effort; title: string }[] = [
   { effort: "miner", title: "and sign as its miner" },
 ];
 
+/** On a signed network nobody mines. */
+const signedEfforts: typeof efforts = [...efforts.slice(0, 2), { effort: "miner", title: "and sign as its proposer" }];
+
 export function Alter(props: ViewProps): ReactNode {
   const { run, moment, selection, move } = props;
   const { tip } = standingsAt(run, moment);
@@ -55,7 +58,7 @@ function Forgery(props: ViewProps & { block: BlockNumber; tip: BlockNumber; paym
         <input value={text} size={8} inputMode="decimal" aria-invalid={!isChanged} onChange={(event) => setText(event.target.value)} />
       </label>
       <div className="efforts" role="radiogroup" aria-label="How far does the forger go?">
-        {efforts.map((one) => (
+        {(run.world.signers > 0 ? signedEfforts : efforts).map((one) => (
           <label key={one.effort} className={one.effort === effort ? "chosen" : ""}>
             <input type="radio" name="effort" checked={one.effort === effort} onChange={() => move({ effort: one.effort })} />
             {one.title}

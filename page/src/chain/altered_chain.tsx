@@ -59,13 +59,13 @@ export function AlteredChain({ altered, run, names }: Props): ReactNode {
       <p className="conclusion">{conclusion}</p>
       <h3>Checks of block {names[blocks[0].block]}, in their order</h3>
       <ul className="checks">
-        {checks.map(({ what, passed, detail }) => (
-          <li key={what} className={passed ? "passed" : "failed"}>
-            <span aria-hidden="true">{passed ? "✓" : "✕"}</span>
+        {checks.map(({ what, isMade, passed, detail }) => (
+          <li key={what} className={!isMade ? "soft" : passed ? "passed" : "failed"}>
+            <span aria-hidden="true">{!isMade ? "–" : passed ? "✓" : "✕"}</span>
             <span>
               {what}
-              <span className="unseen">: {passed ? "passed" : "failed"}</span>
-              {!passed && detail !== "" && <small>{withShortHashes(detail)}</small>}
+              {isMade ? <span className="unseen">: {passed ? "passed" : "failed"}</span> : <b>: not checked</b>}
+              {detail !== "" && <small>{withShortHashes(detail)}</small>}
             </span>
           </li>
         ))}

@@ -128,6 +128,19 @@ visit("a forger is not told to mine again where the payer's signature fails", as
   assert.match(await conclusion("miner"), /the payer has signed[^.]*\. No amount of mining helps\.$/);
 });
 
+visit("where no hash proves work, Alter says that this check is not made", async (visitor) => {
+  for (const [choice, conclusion] of [
+    ["classroom&set=network.proof_of_work=sampled", /^With real work the block would already fail/],
+    ["signed", /the signers have voted for the old hash/],
+  ] as const) {
+    await visitor.page.goto("about:blank");
+    await visitor.open(`#scenario=${choice}&view=alter&payment=0&effort=root`);
+    await visitor.goToEnd();
+    await visitor.page.getByText(conclusion).waitFor();
+    assert.match(await visitor.page.locator(".checks li.soft").innerText(), /The hash proves the work: not checked/);
+  }
+});
+
 visit("an action happens at the moment that is shown, also between two events of a run that plays", async (visitor) => {
   const { page } = visitor;
   await visitor.open("#scenario=classroom&set=seed=1&at=7&participant=1");
