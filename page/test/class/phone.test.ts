@@ -8,6 +8,7 @@ import { after, test, type TestContext } from "node:test";
 import type { Page } from "playwright-core";
 import { WebSocketServer } from "ws";
 import { fragmentOf, readPageAddress } from "../../src/class/phone/moving";
+import type { Command } from "../../src/class/protocol";
 import { endTask, firstTaskOf } from "../../src/class/tasks";
 import { eventually, openBrowser } from "../browser/visit";
 import { forwardUpgrade } from "../upgrade";
@@ -91,6 +92,42 @@ void test("a phone is not silent about money, blocks, cheats and the end, and ca
   await eventually(() => Promise.resolve(assert.ok(!other.view().isConnected)));
   await look(ann.page, "ending");
   assert.match(await ann.page.innerText("main"), /^The lesson is over.*You mined\s+(\d+) of \1 block.*You made\s+2 payments\s+You got\s+12 payments/s);
+});
+
+/** A class before its start. Ann has a page, and Ben has none. */
+async function classOfTwo(context: TestContext): Promise<{ teacher: Teacher; ann: Student; wall: Page }> {
+  const teacher = await teacherOf(context);
+  const ann = await enter(await open(context, `${teacher.address}#${teacher.code}`, "Ann"));
+  const [other] = await nodePhones(teacher, 1, () => "Ben");
+  context.after(() => other.end());
+  await ann.sees("2 students");
+  const wall = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  context.after(() => wall.close());
+  await wall.goto(teacher.wall);
+  return { teacher, ann, wall };
+}
+
+void test("a double click counts once, on the wall and on a phone", async (context) => {
+  const { teacher, ann, wall } = await classOfTwo(context);
+  const twice = (page: Page, name: string): Promise<void> => page.getByRole("button", { name }).dblclick({ delay: 100 });
+  const orders: string[] = [];
+  wall.on("request", (request) => request.method() === "POST" && orders.push((request.postDataJSON() as Command).kind));
+  await twice(wall, "Start the class");
+  await ann.choose("to", { name: "Ben" });
+  await twice(ann.page, "Ask the bank to pay");
+  assert.equal(await ann.page.getByRole("alert").count(), 0);
+  for (const name of ["Undo the newest", "Next task", "Network"]) await twice(wall, name);
+  await wall.locator(".participants").getByRole("button", { name: "Ann" }).click();
+  for (const name of ["Cut the link to", "Heal all links"]) await twice(wall, name);
+  assert.deepEqual(orders, ["start", "undo", "task", "cut", "heal"]);
+  await ann.sees("Your own ledger says");
+  await ann.pay({ name: "Ben" }, "1");
+  await teacher.ask({ kind: "task", task: firstTaskOf.team });
+  await twice(ann.page, "Take my last payment back");
+  await ann.sees("The team has 1 member");
+  await ann.show("Mine");
+  await twice(ann.page, "Stop mining");
+  await ann.sees("Mine steadily");
 });
 
 void test("a new address of the laptop does not cost key and name, and a link plants no key unasked", async (context) => {

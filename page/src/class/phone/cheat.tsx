@@ -3,6 +3,7 @@
 import { useState, type ReactNode } from "react";
 import { plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
+import { ignoreRepeatedClick } from "../../single_click";
 import { sentence, shareText } from "../../texts";
 import type { Action, Cheat } from "../protocol";
 import { ruleTitle } from "../rules";
@@ -40,7 +41,7 @@ function Outcome(props: ScreenProps & { name: Cheat["name"] }): ReactNode {
 function CheatCard(props: ScreenProps & { title: string; text: string; action: Action & { kind: Cheat["name"] }; children?: ReactNode }): ReactNode {
   const [act, alert] = useActing(props);
   return (
-    <details className="card">
+    <details className="card" onClickCapture={ignoreRepeatedClick}>
       <summary>
         <b>{props.title}</b>
       </summary>
@@ -88,7 +89,7 @@ function TeamCard(props: ScreenProps): ReactNode {
           {rich("Your team is at block <b>{secret}</b>, and the class at <b>{height}</b>.", { secret: view.secretHeight, height: ledger.height })}
         </p>
       )}
-      <div className="buttons">
+      <div className="buttons" onClickCapture={ignoreRepeatedClick}>
         {isIn && button("leave", leads ? t("Give up") : t("Leave the team"))}
         {leads && button("publish", t("Publish our chain"))}
         {!isIn && (team ? button("follow", t("Join the team")) : button("lead", t("Take my last payment back")))}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { numberText, plural, t } from "../../language/language";
 import { richPlural } from "../../language/rich";
 import { amountText } from "../../moment";
+import { ignoreRepeatedClick } from "../../single_click";
 import { shareText } from "../../texts";
 import { Hash, Line, paymentsText, type ScreenProps, useActing } from "./parts";
 
@@ -32,7 +33,7 @@ export function MineScreen(props: ScreenProps): ReactNode {
           <button type="button" disabled={view.isMining} onClick={() => act({ kind: "attempt" })}>
             {t("Try one nonce")}
           </button>
-          <button type="button" className="primary" onClick={() => act({ kind: "mine", isOn: !view.isMining })}>
+          <button type="button" className="primary" onClickCapture={ignoreRepeatedClick} onClick={() => act({ kind: "mine", isOn: !view.isMining })}>
             {view.isMining ? t("Stop mining") : t("Mine steadily")}
           </button>
         </div>

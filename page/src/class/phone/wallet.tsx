@@ -4,6 +4,7 @@ import { useState, type ReactNode } from "react";
 import { localAmount, plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
+import { ignoreRepeatedClick } from "../../single_click";
 import type { Ledger, OwnPayment, Status } from "../protocol";
 import { failureText } from "../wording";
 import { watchedPayment } from "./news";
@@ -20,6 +21,7 @@ function PayForm(props: ScreenProps & { isAtBank: boolean }): ReactNode {
   return (
     <form
       className="card"
+      onClickCapture={ignoreRepeatedClick}
       onSubmit={(event) => {
         event.preventDefault();
         if (act(isAtBank ? { kind: "bank", to, amount } : { kind: "pay", to, amount, fee })) setTo(nobody);

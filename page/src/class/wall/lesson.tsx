@@ -6,6 +6,7 @@ import { Logo, ThemeSwitch } from "../../header";
 import { useKeys } from "../../keys";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
+import { ignoreRepeatedClick } from "../../single_click";
 import { endTask, firstTaskOf, taskHeading, tasks } from "../tasks";
 import { isCut } from "./facts/hints";
 import { Field, SaveButtons, typedNumber, type WallProps } from "./fields";
@@ -29,7 +30,7 @@ function TaskBar(props: WallProps & { tab: Tab }): ReactNode {
   const { task, isPaused } = wall.state;
   const isOver = task === endTask;
   return (
-    <section className="card task-bar" aria-label={t("Task")}>
+    <section className="card task-bar" aria-label={t("Task")} onClickCapture={ignoreRepeatedClick}>
       <div aria-live="polite">
         <h2>
           {isOver ? t("The lesson is over") : taskHeading(task)}

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { locale, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { linkNamed, type Moment } from "../../moment";
+import { ignoreRepeatedClick } from "../../single_click";
 import type { Seat } from "../protocol";
 import { isCut } from "./facts/hints";
 import type { WallProps } from "./fields";
@@ -25,7 +26,7 @@ export function Links({ wall: { state }, command, moment, links, who }: WallProp
   const cut = othersOf([...split, ...state.cuts.map(({ one, other }) => [one, other])]);
   const all = Array.from(new Set([...othersOf(Array.from(moment.connected, linkNamed)), ...cut])).sort((one, other) => one - other);
   return (
-    <p className="controls-line" lang={locale()}>
+    <p className="controls-line" lang={locale()} onClickCapture={ignoreRepeatedClick}>
       {all.map((other) => (
         <button type="button" key={other} onClick={() => command({ kind: "cut", one: who, other, isOn: !cut.includes(other) })}>
           {labelOf(cut.includes(other), <bdi>{state.students.at(other)?.name}</bdi>)}

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { Logo, ThemeSwitch } from "../../header";
 import { t } from "../../language/language";
+import { ignoreRepeatedClick } from "../../single_click";
 import type { WallProps } from "./fields";
 import { Invitation } from "./invitation";
 import { Students } from "./students";
@@ -24,7 +25,7 @@ export function Lobby(props: WallProps): ReactNode {
         <div className="view people">
           <Invitation {...props} />
           <Students {...props}>
-            <button type="button" className="primary" onClick={() => command({ kind: "start" })}>
+            <button type="button" className="primary" onClickCapture={ignoreRepeatedClick} onClick={() => command({ kind: "start" })}>
               {t("Start the class")}
             </button>
             {wall.state.students.length > 0 && (

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
 import { t } from "../../../language/language";
+import { ignoreRepeatedClick } from "../../../single_click";
 import { hintOf, hints } from "../facts/hints";
 import { BankPicture } from "./bank";
 import { CheatsPicture } from "./cheats";
@@ -20,7 +21,7 @@ export function TaskPicture(props: PictureProps & { since: number }): ReactNode 
   const Picture = pictures[props.wall.state.task - 1];
   const hint = hintOf(props, props.wall, props.since);
   return (
-    <section className="card wall-picture" aria-label={t("Picture of the task")}>
+    <section className="card wall-picture" aria-label={t("Picture of the task")} onClickCapture={ignoreRepeatedClick}>
       <Picture {...props} />
       <p className="wall-hint" role="status">
         {hint && hints[hint]}
