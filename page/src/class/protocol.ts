@@ -25,6 +25,12 @@ export interface Team {
   payment: number;
 }
 
+/** The last team, if it has ended without publishing its chain. */
+export interface EndedTeam {
+  leader: Seat;
+  isByRestart: boolean;
+}
+
 // The phone and its module.
 
 /** What a phone keeps of its class. Blocks are in hexadecimal, parents first. */
@@ -68,6 +74,7 @@ export interface Status {
   isPaused: boolean;
   present: number;
   team: Team | null;
+  endedTeam: EndedTeam | null;
   /** The id of the payment that the last team set out to take back; empty if there was no team. */
   stake: string;
   /** In which of the two largest parts of a cut network this phone is. The part with the lowest seat is 0. */
@@ -222,6 +229,7 @@ export interface Wall {
   /** How many WebSockets phones have opened since the program started. */
   visits: number;
   team: Team | null;
+  endedTeam: EndedTeam | null;
   /** What students may open, the most likely first. */
   addresses: string[];
 }

@@ -130,6 +130,31 @@ void test("a double click counts once, on the wall and on a phone", async (conte
   await ann.sees("Mine steadily");
 });
 
+void test("wall and phone say that a restart has ended the team, and do not show the win of the one before", async (context) => {
+  const { teacher, ann, wall } = await classOfTwo(context);
+  await teacher.ask({ kind: "start" });
+  await teacher.ask({ kind: "pace", seconds: 2 });
+  await teacher.ask({ kind: "task", task: firstTaskOf.team });
+  const lead = async (): Promise<void> => {
+    await ann.show("Wallet");
+    await ann.pay({ name: "Ben" }, "1");
+    await ann.show("Cheat");
+    await ann.press("Take my last payment back");
+    await ann.sees("You are ahead");
+  };
+  await lead();
+  await ann.press("Publish our chain");
+  await wall.getByRole("heading", { name: "The team of Ann took the payment back" }).waitFor();
+  await lead();
+  await teacher.end("SIGKILL");
+  await teacher.start();
+  await wall.getByRole("heading", { name: "The team of Ann ended without publishing" }).waitFor();
+  for (const [name, page] of Object.entries({ "wall-team-lost": wall, "team-lost": ann.page })) {
+    await page.getByText("The team and its secret blocks are lost").waitFor();
+    await look(page, name);
+  }
+});
+
 void test("a new address of the laptop does not cost key and name, and a link plants no key unasked", async (context) => {
   const teacher = await teacherOf(context);
   const ann = await enter(await open(context, `${teacher.address}#${teacher.code}`, "Ann", (page) => page.clock.install()));

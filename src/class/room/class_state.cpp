@@ -95,6 +95,8 @@ std::string state_file_of(const ClassState& state) {
     json::array banned;
     for (const PublicKey& key : state.banned) banned.emplace_back(to_hex(key.view()));
     object["banned"] = std::move(banned);
+    if (const auto& team = state.last_team)
+        object["lastTeam"] = {{"leader", team->leader}, {"isDissolved", team->is_dissolved}};
     object["secret"] = to_hex(state.secret.view());
     object["version"] = state_version;
     return json_text(object) + "\n";
@@ -123,6 +125,9 @@ Result<ClassState> state_from_file(std::string_view text) {
         state.bank_payments.push_back({.from = seat(item, "from"),
                                        .to = seat(item, "to"),
                                        .amount = read.amount(item, "amount")});
+    if (const json::value& team = member_of(file, "lastTeam"); !team.is_null())
+        state.last_team = {.leader = seat(team, "leader"),
+                           .is_dissolved = is_true_in(team, "isDissolved")};
     state.simulated = read.number(file, "simulated", 0, simulated_max);
     state.is_door_open = is_true_in(file, "isDoorOpen");
     state.start_time = read.number(file, "startTime", 0, UINT32_MAX);

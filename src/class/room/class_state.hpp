@@ -42,6 +42,12 @@ struct BankPayment {
     Amount amount;
 };
 
+/// A team that has not published its chain. No file has that chain.
+struct UnpublishedTeam {
+    Seat leader = 0;
+    bool is_dissolved = false;  ///< by its leader or the teacher
+};
+
 /// All that the teacher's program has to remember of a class, apart from what happened in it.
 struct ClassState {
     std::string id;
@@ -57,7 +63,8 @@ struct ClassState {
     std::uint32_t pace_seconds = 20;
     bool is_paused = false;
     std::set<sim::Edge> cuts{};
-    std::vector<BankPayment> bank_payments{};  ///< the newest ones, oldest first
+    std::vector<BankPayment> bank_payments{};    ///< the newest ones, oldest first
+    std::optional<UnpublishedTeam> last_team{};  ///< nothing if the last one has published
 
     [[nodiscard]] bool has_started() const { return owners > 0; }
     [[nodiscard]] bool has_mining() const { return task >= mining_task && task < end_task; }

@@ -168,6 +168,7 @@ private:
     // room_json.cpp
     [[nodiscard]] Weights weights() const;
     [[nodiscard]] json::value team_in_json(const Weights& weights) const;
+    [[nodiscard]] json::value ended_team_in_json() const;
     void send_status();
 
     ClassState state_;

@@ -59,6 +59,12 @@ json::value Room::team_in_json(const Weights& weights) const {
             {"share", part_of(whole_share, weights.team, weights.all)}};
 }
 
+/// A team that is gone and was not dissolved has ended with an earlier program.
+json::value Room::ended_team_in_json() const {
+    if (team_ || !state_.last_team) return nullptr;
+    return {{"leader", state_.last_team->leader}, {"isByRestart", !state_.last_team->is_dissolved}};
+}
+
 /// Those who mine share the hash rate that gives the pace, as if the difficulty had followed them.
 void Room::send_status() {
     const Weights sums = weights();
@@ -72,7 +78,7 @@ void Room::send_status() {
         {"kind", "status"},        {"now", chronicle_ ? chronicle_->now().microseconds / 1'000 : 0},
         {"task", state_.task},     {"isPaused", state_.is_paused},
         {"present", sums.present}, {"team", team_in_json(sums)},
-        {"stake", stake_}};
+        {"stake", stake_},         {"endedTeam", ended_team_in_json()}};
     std::set<Seat> present;
     for (Seat seat = 0; seat < presences_.size(); ++seat)
         if (presences_[seat].connection) present.insert(seat);
@@ -101,7 +107,8 @@ json::object Room::wall_in_json() const {
     return {{"state", state_in_json(state_)},
             {"present", std::move(present)},
             {"visits", visits_},
-            {"team", team_in_json(weights())}};
+            {"team", team_in_json(weights())},
+            {"endedTeam", ended_team_in_json()}};
 }
 
 json::object Room::world_in_json() const {

@@ -57,6 +57,8 @@ void Room::found_team(Seat leader, const json::value& item) {
                  .plan_bytes = bytes,
                  .payment = chronicle_->show(payments.front())};
     stake_ = to_hex(chronicle_->archive().transactions()[payments.front()].full_id.view());
+    state_.last_team = {.leader = leader};
+    note_change();
 }
 
 /// Only a chain that takes the payment back counts. A member who is on another one starts again.
@@ -84,6 +86,7 @@ void Room::publish() {
             blocks[team_->tip].work > blocks[chronicle_->tip_of(member)].work)
             chronicle_->note_tip(member, team_->tip, {});
     leave_team(leader);
+    state_.last_team.reset();
 }
 
 /// A team ends when its leader leaves it.
@@ -93,8 +96,11 @@ void Room::leave_team(Seat seat) {
     for (const Seat member : is_end ? team_->members : std::vector{seat})
         tell(member, {{"kind", "dismissed"}});
     std::erase(team_->members, seat);
-    if (is_end) team_.reset();
     is_status_due_ = true;
+    if (!is_end) return;
+    team_.reset();
+    state_.last_team = {.leader = seat, .is_dissolved = true};
+    note_change();
 }
 
 }  // namespace bezant::web

@@ -116,9 +116,24 @@ TEST_F(ClassTeam, RestartEndsItAndAnotherCanBegin) {
     room.restart();
     room.run(seconds(1));
     EXPECT_EQ(room.shown(3, "/secretHeight"), nullptr);
+    EXPECT_EQ(room.shown(3, "/status/endedTeam"),
+              (json::object{{"leader", 1}, {"isByRestart", true}}));
     lead();
+    EXPECT_EQ(room.shown(3, "/status/endedTeam"), nullptr);
     room.act(3, {{"kind", "follow"}});
     expect_to_win();
+    room.restart();
+    EXPECT_EQ(room.room().wall_in_json().at("endedTeam"), nullptr);
+}
+
+TEST_F(ClassTeam, RestartIsNotBlamedForOneThatGaveUp) {
+    room.pay(1, 2);
+    lead();
+    room.act(1, {{"kind", "leave"}});
+    room.run(seconds(1));
+    room.restart();
+    EXPECT_EQ(room.room().wall_in_json().at("endedTeam"),
+              (json::object{{"leader", 1}, {"isByRestart", false}}));
 }
 
 TEST_F(ClassTeam, ItEndsWhenItsAbsentLeaderIsRemoved) {

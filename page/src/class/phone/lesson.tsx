@@ -36,6 +36,9 @@ function TaskCard({ view, status }: ScreenProps): ReactNode {
       </h2>
       <p>{trouble || task.text}</p>
       {side && <p className={`own-side ${side.look}`}>{side.text}</p>}
+      {status.task === firstTaskOf.team && status.endedTeam?.isByRestart && (
+        <p className="impossible">{t("The teacher's program was restarted. The team and its secret blocks are lost.")}</p>
+      )}
     </section>
   );
 }

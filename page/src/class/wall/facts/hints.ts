@@ -41,9 +41,9 @@ function cutHint(scene: Scene, state: ClassState): Hint | null {
 }
 
 /** After a publication the picture shows the result, and the class talks about it. */
-function teamHint(scene: Scene, { team }: Wall): Hint | null {
+function teamHint(scene: Scene, { team, endedTeam }: Wall): Hint | null {
   const { run, moment } = scene;
-  if (!team) return publicationsOf(scene).length === 0 ? "lead" : null;
+  if (!team) return endedTeam || publicationsOf(scene).length === 0 ? "lead" : null;
   const classHeight = Math.max(...moment.tips.map((tip) => run.blocks[tip].height));
   if (team.height > classHeight) return "publish";
   return team.share < 500 ? "join" : null;

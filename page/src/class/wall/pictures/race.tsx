@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { plural, t } from "../../../language/language";
 import { rich, richPlural } from "../../../language/rich";
+import { participantNumber } from "../../../numbers";
 import type { ParticipantNumber } from "../../../protocol";
 import { shareText } from "../../../texts";
 import type { Team } from "../../protocol";
@@ -71,14 +72,21 @@ function Published(props: PictureProps & { publication: Publication }): ReactNod
   );
 }
 
-/** The sixth task: the race of the team, or how the last published one has ended. */
+/** The sixth task: the race of the team, or how the last one has ended. */
 export function RacePicture(props: PictureProps): ReactNode {
   const { run, moment, wall } = props;
   if (wall.team) return <Secret {...props} team={wall.team} />;
+  const { endedTeam } = wall;
   const publication = publicationsOf(props).at(-1);
-  if (publication) return <Published {...props} publication={publication} />;
+  if (publication && !endedTeam) return <Published {...props} publication={publication} />;
+  const title = endedTeam
+    ? rich("The team of {name} ended without publishing", { name: <Name run={run} who={participantNumber(endedTeam.leader)} /> })
+    : t("Who takes a payment back?");
+  const note = endedTeam?.isByRestart
+    ? t("The teacher's program was restarted. The team and its secret blocks are lost.")
+    : t("Pay, wait for a block, and lead a team. It must mine a longer chain without that payment.");
   return (
-    <Figure title={t("Who takes a payment back?")} note={t("Pay, wait for a block, and lead a team. It must mine a longer chain without that payment.")}>
+    <Figure title={title} note={note}>
       <BlockRow run={run} blocks={commonChain(props)} look="first" />
       <Crowd {...props} tileOf={(who) => ({ look: moment.mining[who] ? "first outlined" : "" })} />
     </Figure>
