@@ -26,7 +26,7 @@ interface State {
 
 export class Desk extends Store<State> {
   readonly work = new Work();
-  readonly tester = new Tester();
+  readonly tester = new Tester(stages.map(({ number }) => number));
   readonly console = new Console();
   readonly editors: Record<FileName, Editor> = {
     "node.py": new Editor("node.py", this.work.state().text, this.work.edit),

@@ -28,14 +28,16 @@ function Tabs<Name extends string>({ names, chosen, choose }: { names: Name[]; c
 function Stages({ desk }: { desk: Desk }): ReactNode {
   const { stage } = useStore(desk);
   const { results } = useStore(desk.tester);
+  const { text } = useStore(desk.work);
   return (
     <nav className="lab-stages" aria-label="Stages">
       {stages.map(({ number, title }) => {
         const status = results[number]?.status;
+        const isOutdated = results[number]?.source !== text;
         return (
           <button key={number} data-status={status} aria-current={number === stage && "step"} onClick={() => desk.chooseStage(number)}>
-            <span className="lab-sign">{status === "passed" ? "✓" : status === "failed" ? "✕" : number}</span> {title}
-            {status && <span className="unseen"> {statusWords[status]}</span>}
+            <span className="lab-sign">{status === "passed" && !isOutdated ? "✓" : status === "failed" ? "✕" : number}</span> {title}
+            {status && <span className="unseen"> {statusWords[status]}{isOutdated && " with earlier code"}</span>}
           </button>
         );
       })}

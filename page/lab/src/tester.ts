@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tests the node stage by stage, and keeps the last result of each.
+// Tests the node stage by stage, and keeps the last result of each. The browser keeps those that passed.
 import { answerOf, failureOf } from "../../src/program";
 import type { Failure } from "../../src/protocol";
+import { recall, remember } from "../../src/storage";
 import { type NodeWorker, prepareWorker, stuck, workerWith } from "./node_worker";
 import type { Mistake, Spot, Verdict } from "./protocol";
 import { Store } from "./store";
@@ -36,11 +37,21 @@ function spotOf({ name, log }: Mistake, source: string, end: Spot | null): Spot 
   return message && line > 0 ? { line, message } : null;
 }
 
+const passKey = (stage: number): string => `bezant-lab-pass-${stage}`;
+
+function keptPass(stage: number): Result | undefined {
+  try {
+    return JSON.parse(recall("localStorage", passKey(stage)) ?? "") as Result;
+  } catch {
+    return undefined;
+  }
+}
+
 export class Tester extends Store<State> {
   private running = new AbortController();
 
-  constructor() {
-    super({ results: {}, stage: null, isRunning: false, failure: null });
+  constructor(stages: number[]) {
+    super({ results: Object.fromEntries(stages.map((stage) => [stage, keptPass(stage)])), stage: null, isRunning: false, failure: null });
   }
 
   readonly stop = (): void => this.running.abort();
@@ -49,7 +60,10 @@ export class Tester extends Store<State> {
   async test(source: string, stages: number[], seed: string, onStage: (stage: number) => void): Promise<void> {
     this.running = new AbortController();
     const results = { ...this.current.results };
-    for (const stage of stages) delete results[stage];
+    for (const stage of stages) {
+      delete results[stage];
+      remember("localStorage", passKey(stage), null);
+    }
     this.change({ results, isRunning: true, failure: null });
     const worker = workerWith({ source }, this.running.signal);
     for (const stage of stages) {
@@ -57,6 +71,7 @@ export class Tester extends Store<State> {
       onStage(stage);
       await tested;
       if (this.current.results[stage]?.status !== "passed") break;
+      remember("localStorage", passKey(stage), JSON.stringify(this.current.results[stage]));
     }
     this.stop();
     this.change({ isRunning: false });

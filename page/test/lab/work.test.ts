@@ -60,6 +60,25 @@ visit("two tabs and a reload have the same work", async (page) => {
   assert.equal(await saved(page), `#two#one${starter}`);
 });
 
+visit("a tick outlasts a reload, but not the code that earned it", async (page) => {
+  const hasSign = (sign: string): Promise<void> => page.locator(".lab-stages .lab-sign").first().getByText(sign).waitFor();
+  await load(page, solution);
+  await press(page, "Test stage 1");
+  await hasSign("✓");
+  await page.reload();
+  await hasSign("✓");
+  await typeAtTop(page, ")");
+  await hasSign("1");
+  await page.reload();
+  await page.getByRole("button", { name: /^1 .* has passed with earlier code/ }).waitFor();
+  await inspect(page, "outdated");
+  await press(page, "Test stage 1");
+  await hasSign("✕");
+  await page.reload();
+  await hasSign("1");
+  assert.equal(await page.locator(".lab-stages [data-status]").count(), 0);
+});
+
 visit(
   "a tab that has missed another's change does not overwrite it",
   async (page) => {
