@@ -95,6 +95,15 @@ class ReportTest(ProgramTest):
         self.assertEqual(cells["… stale"], str(summary["blocks"]["stale"]))
         self.assertEqual(cells["Events"], f"{summary['events']:,}")
 
+    def test_one_is_singular_and_a_certainty_has_no_decimals(self):
+        for run, expected in ((["--rounds", 1, "--set", "workload.payments_per_round=1"], "1 is confirmed"),
+                              (["majority", "--seed", 7], "1 was refused"),
+                              (["majority", "--seed", 7], "<td>100 %</td>"),
+                              (["internet", "--set", "workload.blocks=1"], "1 block was found")):
+            source = self.page("simulate", *run).source
+            self.assertIn(expected, source)
+            self.assertNotRegex(source, r"\b(?<![,.])1 (\w+ )?(are|were|wait)\b")
+
     def test_names_of_users_stay_text(self):
         (self.folder / "two.graphml").write_text(
             '<graphml><graph edgedefault="undirected"><node id="&lt;b&gt;A"/><node id="B"/>'

@@ -36,7 +36,7 @@ std::string Way::text(std::span<const sim::ParticipantId> told, const Roster& pe
                             listed(names[sender], shown));
     }
     if (shown < told.size())
-        text += fmt::format("; {} more were told", grouped(told.size() - shown));
+        text += fmt::format("; {} told", counted(told.size() - shown, "more was", "more were"));
     return text;
 }
 

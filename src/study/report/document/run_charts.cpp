@@ -198,8 +198,9 @@ Chart waiting_chart(std::span<const FoundBlock> blocks, const sim::Summary& summ
             .title = "Payments that are not confirmed",
             .caption = fmt::format(
                 "Payments that were made and are in no block of the main chain. Of those at the "
-                "end, {} still wait and {} were refused.",
-                grouped(summary.transactions.pending), grouped(summary.transactions.rejected)),
+                "end, {} and {} refused.",
+                counted(summary.transactions.pending, "still waits", "still wait"),
+                counted(summary.transactions.rejected, "was", "were")),
             .x = run_time_axis(unit),
             .y = {.label = "Payments"},
             .series = {std::move(measured)}};

@@ -73,9 +73,10 @@ std::string outcome_text(const sim::Summary& summary) {
             : fmt::format("Participants do not agree: they are on {} different blocks.",
                           summary.agreement.tips);
     return fmt::format(
-        "{} Of {}, {} are confirmed, {} still wait, and {} were refused. {}", agreement,
-        counted(payments.created, "payment", "payments"), grouped(payments.confirmed),
-        grouped(payments.pending), grouped(payments.rejected),
+        "{} Of {}, {} confirmed, {}, and {} refused. {}", agreement,
+        counted(payments.created, "payment", "payments"), counted(payments.confirmed, "is", "are"),
+        counted(payments.pending, "still waits", "still wait"),
+        counted(payments.rejected, "was", "were"),
         summary.ledger.balanced ? "All balances add up to the money that was issued."
                                 : "The balances do NOT add up to the money that was issued.");
 }
@@ -100,7 +101,7 @@ void add_attack(Page& page, const sim::AttackOutcome& attack, const Roster& peop
     if (attack.theory_odds)
         figures.rows.push_back({"chance that such an attack succeeds",
                                 attack.succeeded ? "succeeded" : "failed",
-                                fmt::format("{:.2f} %", 100 * *attack.theory_odds)});
+                                rounded_text(100 * *attack.theory_odds) + " %"});
     if (!figures.rows.empty()) page.table(figures);
 }
 
@@ -203,8 +204,8 @@ std::string run_document(const sim::Summary& summary, const People& people,
 std::string run_document(const sim::RelaySummary& summary, const Roster& people,
                          std::span<const Chart> charts, const RunSource& source) {
     Page page{title_of(summary)};
-    page.paragraph(fmt::format("{} were found, and {} of them became stale.",
-                               counted(summary.blocks.mined, "block", "blocks"),
+    page.paragraph(fmt::format("{} found, and {} became stale.",
+                               counted(summary.blocks.mined, "block was", "blocks were"),
                                grouped(summary.blocks.stale)));
     add_deviations(page, summary.deviations, people);
     if (summary.attack) add_attack(page, *summary.attack, people);
