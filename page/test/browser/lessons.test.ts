@@ -61,6 +61,12 @@ visit(
   { ...rooms.phone, ...still, colorScheme: "dark" },
 );
 
+visit(
+  "on a phone of 320 pixels, all text is legible and whole",
+  async (visitor) => takePath(await studentAt(visitor, opening, inspected(visitor.page, mouse(visitor.page), "narrow"))),
+  { viewport: { width: 320, height: 568 }, ...still },
+);
+
 for (const [room, options] of Object.entries({ ...rooms, "phone on its side": { viewport: { width: 664, height: 340 } } })) {
   visit(
     `on a ${room}, an idle student reads the hints and skips everything`,

@@ -28,6 +28,8 @@ export interface Seen {
   words: string[];
   /** What is not whole on the screen. */
   hidden: string[];
+  /** The size of the smallest text on an upright screen, in pixels. */
+  smallestText: number;
   laboratory: string;
 }
 
@@ -38,11 +40,13 @@ export function look(): Seen {
   // What is on its way is judged where it arrives.
   for (const each of document.getAnimations()) if (each.effect?.getTiming().iterations === 1) each.finish();
   const words: string[] = [];
+  const sizes: number[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const parent = walker.currentNode.parentElement;
     const isShown = parent instanceof HTMLOptionElement ? parent.selected : parent?.getClientRects().length;
     const found = (walker.currentNode.textContent ?? "").split(/\s+/).filter((word) => /[a-z\d]/i.test(word));
+    if (isShown && parent && found.length > 0 && innerWidth < innerHeight) sizes.push(parseFloat(getComputedStyle(parent).fontSize));
     if (!isShown || parent?.closest(".people, code, .task-picture [translate=no]")) continue;
     words.push(...(parent?.closest(".task-picture") ? found.filter((word) => /[a-z]/i.test(word)) : found));
   }
@@ -70,6 +74,7 @@ export function look(): Seen {
     controls: all("a, button:not(.person), input, select").length,
     words,
     hidden: all(".lessons *:not(svg *, option)").filter(isCut).map((element) => `${element.tagName}.${element.className}`),
+    smallestText: Math.min(99, ...sizes),
     laboratory: document.querySelector("header a")?.getAttribute("href") ?? "",
   };
 }

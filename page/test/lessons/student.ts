@@ -20,6 +20,7 @@ export interface Hands {
 const mostControls = 8;
 /** The summary at the end may have more. */
 const mostWords = 50;
+const leastText = 11;
 
 export class Student {
   /** The screens that break a limit. */
@@ -57,6 +58,7 @@ export class Student {
     const faults = [
       ...(seen.controls > mostControls ? [`${seen.controls} controls`] : []),
       ...(seen.words.length > mostWords && seen.summary.length === 0 ? [`${seen.words.length} words`] : []),
+      ...(seen.smallestText < leastText ? [`text of ${seen.smallestText} px`] : []),
       ...seen.hidden.map((what) => `${what} is cut off`),
     ];
     this.faults.push(...faults.map((fault) => `${seen.step}, “${seen.title}”: ${fault}`));
