@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where participants are on the screen, in CSS pixels, with what the visitor has zoomed and moved.
 import type { ParticipantNumber, World } from "../protocol";
-import { fewParticipants, largestRadius, type Layout, layoutOf, leastLabelledRadius, type Measure, type Point, type Size } from "./layout";
+import { fewParticipants, largestRadius, type Layout, layoutOf, leastLabelledRadius, type Measure, type Size } from "./layout";
+import type { Point } from "./untangle";
 
 const mostZoom = 60;
 

@@ -2,22 +2,18 @@
 // Where participants and their names are in a picture of a given size, in CSS pixels.
 import type { ParticipantNumber, World } from "../protocol";
 import { roleOf } from "../roles";
+import { distanceFromLine, type Point, untangled } from "./untangle";
 
 export interface Size {
   width: number;
   height: number;
 }
 
-export interface Point {
-  x: number;
-  y: number;
-}
-
 /** The width of a text in a font of this size. */
 export type Measure = (text: string, size: number) => number;
 
 export interface Layout {
-  /** "free": where the program puts them. "columns": in two columns, with the names outside and all links between. */
+  /** "free": rings with straight links. "columns": in two columns, with the names outside and all links between. */
   kind: "free" | "columns";
   points: Point[];
   /** Of a participant; in columns, half of its width. */
@@ -73,12 +69,6 @@ function freeLayout(world: World, size: Size): Layout {
   // Dots leave more room for links.
   const radius = Math.min(largestRadius(size), spacing * (points.length > 200 ? 0.2 : 0.3));
   return { kind: "free", points, radius, labels: null, labelSize: labelSizeOf(radius) };
-}
-
-function distanceFromLine(point: Point, from: Point, to: Point): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const part = Math.max(0, Math.min(1, ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy)));
-  return Math.hypot(point.x - from.x - part * dx, point.y - from.y - part * dy);
 }
 
 /** Whether all names are whole and apart, and no link runs through a participant. Links that come and go may do so. */
@@ -171,12 +161,38 @@ function columnLayout(world: World, { width, height }: Size, measure: Measure): 
   return { kind: "columns", points, radius, labels, labelSize };
 }
 
-/** The program's layout if names or first names are legible in it. Otherwise two columns, if they have room. */
+/** Up to this many participants are easy to follow in columns. With more links for each, or less area, no places are legible. */
+const untangling = { above: 10, mostLinks: 3, leastArea: 5000 };
+const untangledRadii = [17, 14, 12, leastLabelledRadius];
+/** A longer name may be cut. */
+const nameWidth = 96;
+
+/** Layouts with few crossings, the one with the largest rings first. */
+function untangledLayouts(world: World, { width, height }: Size, labels: string[], measure: Measure): Layout[] {
+  const count = world.participants.length;
+  if (count <= untangling.above || world.links.length > untangling.mostLinks * count || width * height < untangling.leastArea * count) return [];
+  return untangledRadii.map((radius) => {
+    const labelSize = labelSizeOf(radius);
+    const side = 8 + Math.max(2 * radius, ...labels.map((label) => measure(label, labelSize) / 2));
+    const [above, below] = [radius + 14, labelDrop(radius) + labelSize * 1.9];
+    const points = untangled(world).map(({ x, y }) => ({ x: side + x * (width - 2 * side), y: above + y * (height - above - below) }));
+    return { kind: "free", points, radius, labels, labelSize };
+  });
+}
+
+/** The program's layout if names or first names are legible in it, or else an untangled one. Otherwise two columns, if they have room. */
 export function layoutOf(world: World, size: Size, measure: Measure): Layout {
   const free = freeLayout(world, size);
   if (world.participants.length > fewParticipants) return free;
   const names = Array.from(world.participants, ({ name }) => name);
   const first = names.map((name) => name.split(" ")[0]);
-  const labels = [names, first].find((list) => new Set(list).size === list.length && isLegible(world, free, list, size, measure));
-  return labels ? { ...free, labels } : (columnLayout(world, size, measure) ?? free);
+  const short = names.map((name) => cut(name, nameWidth, (text) => measure(text, labelSizeOf(leastLabelledRadius))));
+  const fits = (layout: Layout): boolean =>
+    layout.labels !== null && new Set(layout.labels).size === names.length && isLegible(world, layout, layout.labels, size, measure);
+  return (
+    [names, first].map((labels) => ({ ...free, labels })).find(fits) ??
+    [names, first, short].flatMap((labels) => untangledLayouts(world, size, labels, measure)).find(fits) ??
+    columnLayout(world, size, measure) ??
+    free
+  );
 }

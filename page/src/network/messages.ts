@@ -3,11 +3,11 @@ import { colourOf } from "../branches";
 import type { Transfer } from "../protocol";
 import type { Flights } from "./flights";
 import { type Curve, type Geometry, pointOn } from "./geometry";
-import type { Point } from "./layout";
 import type { Palette } from "./palette";
 import { circle, drawFlag } from "./pen";
 import type { Scene } from "./scene";
 import type { Trail } from "./trails";
+import type { Point } from "./untangle";
 
 /** More streaks than this would hide the network, and take long to draw. */
 const mostStreaks = 400;

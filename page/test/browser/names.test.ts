@@ -2,6 +2,7 @@
 // Thirty names are legible in the picture: each is drawn whole, none covers another, and no link crosses a participant.
 import assert from "node:assert/strict";
 import { Geometry, pointOn } from "../../src/network/geometry";
+import { cross } from "../../src/network/untangle";
 import { rooms } from "./rooms";
 import { eventually, visits } from "./visit";
 
@@ -35,7 +36,7 @@ function recordTexts(): void {
   }
 }
 
-for (const [room, options] of Object.entries(rooms)) {
+for (const [room, options] of Object.entries({ ...rooms, laptop: {} })) {
   visit(
     `thirty names and the word “attacker” are legible on a ${room}`,
     async (visitor) => {
@@ -70,4 +71,26 @@ for (const [room, options] of Object.entries(rooms)) {
     },
     options,
   );
+}
+
+const surnames = ["Featherstonehaugh", "Papadopoulos"];
+const longNames = surnames.flatMap((surname) => given.map((name, index) => `${name} ${surname}-${given.at(-index)}`));
+const circle = names.flatMap((name, who) => [1, 2].map((step) => `${name},${names[(who + step) % names.length]}`.replaceAll(" ", "")));
+const classes = { names, "long names": longNames, links: circle };
+
+for (const [title, lines] of Object.entries(classes)) {
+  visit(`on a laptop, a class from a file of ${title} has fewer crossings than links`, async (visitor) => {
+    const { page } = visitor;
+    await visitor.open("#scenario=classroom&set=workload.rounds=1&at=0");
+    await visitor.drop({ "own.txt": lines.join("\n") });
+    await visitor.begin(() => visitor.press("Run it"));
+    const { world } = await visitor.goToEnd();
+    const geometry = new Geometry(world, (text, size) => text.length * size * 0.6);
+    geometry.resize((await page.locator(".layers").boundingBox()) ?? assert.fail("no picture"));
+    const { kind, labels, points } = geometry.layout;
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/class of ${title}.png` });
+    assert.deepEqual([kind, new Set(labels).size], ["free", names.length]);
+    const crossings = world.links.flatMap(([a, b], index) => world.links.slice(0, index).filter(([c, d]) => cross(points[a], points[b], points[c], points[d])));
+    assert.ok(crossings.length < world.links.length, `${crossings.length} crossings`);
+  }, { colorScheme: lines === longNames ? "light" : "dark" });
 }
