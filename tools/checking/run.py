@@ -3,6 +3,7 @@
 import os
 import signal
 import subprocess
+import sys
 import textwrap
 import time
 from collections import Counter
@@ -79,6 +80,9 @@ class Check:
         self.timings.append(Timing("packages", "good", time.monotonic() - began, 0))
         with subprocess.Popen(["nice", "-n", "19", *self.command_of(Step("build", "", build=build), log)], process_group=0,
                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as builder:
+            for number in (signal.SIGHUP, signal.SIGTERM):
+                if signal.getsignal(number) == signal.SIG_DFL:
+                    signal.signal(number, lambda number, _: sys.exit(128 + number))
             try:
                 yield
             finally:
