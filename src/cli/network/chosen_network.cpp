@@ -7,8 +7,10 @@
 #include <cstdlib>
 #include <utility>
 
+#include "cli/common/failure.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/ledger_file.hpp"
+#include "core/ledger/parameters_codec.hpp"
 #include "core/ledger/stated_rules.hpp"
 #include "system/files.hpp"
 #include "system/os/machine.hpp"
@@ -45,6 +47,11 @@ Result<Parameters> network_of_ledger(const std::string& name) {
     }
     if (contradicts_genesis(ledger->parameters()))
         return refused("it states other rules or signers than those of its genesis block");
+    if (!commits_to_rules(ledger->parameters()))
+        print_warning(
+            fmt::format("--network {}: its rules are not proved, because its genesis block does "
+                        "not commit to them",
+                        name));
     return ledger->parameters();
 }
 

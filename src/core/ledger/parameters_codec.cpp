@@ -182,11 +182,8 @@ bool has_sampled_genesis(Parameters parameters) {
 
 bool contradicts_genesis(const Parameters& parameters) {
     if (commits_to_rules(parameters)) return false;
-    const auto has_genesis_of = [&](std::string_view name) {
-        return built_in_parameters(name).value().genesis_hash == parameters.genesis_hash;
-    };
     return parameters.is_signed() || !built_in_parameters(parameters.name) ||
-           std::ranges::any_of(std::array{"main", "test", "local"}, has_genesis_of) ||
+           parameters.genesis_hash == built_in_parameters("main").value().genesis_hash ||
            has_sampled_genesis(parameters);
 }
 

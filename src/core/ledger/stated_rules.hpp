@@ -28,7 +28,7 @@ namespace bezant {
 ///
 /// Classes, and simulations of early releases, have genesis blocks that do not commit to their
 /// rules. These networks are mined and have a built-in name. So a missing commitment is tolerated
-/// for such parameters, unless the block is that of `main`, `test` or `local`, or the mark of
+/// for such parameters, unless the block is that of `main`, or the mark of
 /// sampled work was removed. Anybody can change tolerated rules: a caller that accepts them must
 /// tell its user if commits_to_rules is false.
 [[nodiscard]] bool contradicts_genesis(const Parameters& parameters);

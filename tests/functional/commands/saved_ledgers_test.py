@@ -86,10 +86,10 @@ class SavedLedgersTest(ProgramTest):
         for command in ("verify", "show"):
             self.assert_refused(CHECK_FAILED, "simulate with --pow real", command, SOURCE / "tests/samples/unmarked.bzt")
 
-    def test_the_genesis_of_a_built_in_network_implies_its_rules(self):
-        data = self.simulate("--set=network.rules=local", "--set=network.allocation=0", "--rounds", 1)
+    def test_rules_that_contradict_the_genesis_are_refused(self):
+        data = self.simulate("--rounds", 1)
         self.assertIn("intact", self.run_good("verify", "run"))
-        data[schedule_at(data) + 17] += 1  # a higher subsidy
+        data[13] += 1  # a name that is not built in
         self.assert_refused(CHECK_FAILED, "other rules", "verify", self.forge(data))
         self.assert_no_network("other rules", "forged.bzt")
 
@@ -102,6 +102,7 @@ class SavedLedgersTest(ProgramTest):
                 self.assertTrue(text.lstrip().startswith(NO_RULES), text)
                 self.assertNotRegex(text, "intact|All checks passed")
                 self.assertFalse(json.loads(self.run_good(command, path, "--json"))["commits_to_rules"])
+            self.assertIn("its rules are not proved", bezant("network", "show", path, folder=self.folder).stderr)
 
 
 if __name__ == "__main__":

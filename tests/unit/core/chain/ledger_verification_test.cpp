@@ -200,10 +200,7 @@ TEST(LedgerVerification, NoOtherMarkVersionOrRulePassesForTheSameGenesis) {
         if (random.below(2) == 0) change_a_rule(real, random);
         if (!real.is_signed() && random.below(4) == 0) real.proof_of_work = ProofOfWork::sampled;
         set_genesis(real, real.genesis.header.time, real.first_target(), {});
-        const bool is_public =
-            std::ranges::any_of(std::span{names}.first(3), [&](const char* name) {
-                return built_in_parameters(name)->genesis_hash == real.genesis_hash;
-            });
+        const bool is_public = built_in_parameters("main")->genesis_hash == real.genesis_hash;
 
         Parameters forged = real;
         const std::uint64_t changes = random.below(3);
