@@ -60,13 +60,11 @@ export class Tester extends Store<State> {
   async test(source: string, stages: number[], seed: string, onStage: (stage: number) => void): Promise<void> {
     this.running = new AbortController();
     const results = { ...this.current.results };
-    for (const stage of stages) {
-      delete results[stage];
-      remember("localStorage", passKey(stage), null);
-    }
+    for (const stage of stages) delete results[stage];
     this.change({ results, isRunning: true, failure: null });
     const worker = workerWith({ source }, this.running.signal);
     for (const stage of stages) {
+      remember("localStorage", passKey(stage), null);
       const tested = this.testStage(worker, stage, { status: "running", source, seed, summary: "", rules: [], log: "" });
       onStage(stage);
       await tested;
