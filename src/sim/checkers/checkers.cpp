@@ -27,10 +27,10 @@ void Checkers::noticed(ParticipantId who, const Notice& notice) {
 
 void Checkers::tip_moved(ParticipantId who, const TipChange& change) {
     ++steps_;
-    moved_to_ = change.to;
+    moved_to_ = tips_[who] = change.to;
     keep(who, check_tip_change(change, archive_.blocks(), is_equal_work_allowed_));
     keep(who, delivery_.check_use(who, change));
-    if (!failure_ && audited_.insert(change.to.value)) keep(who, audit_.move_to(change.to));
+    if (!failure_ && audited_.insert(change.to.value)) keep(who, audit_.move_to(change.to, tips_));
 }
 
 void Checkers::handled(ParticipantId who, const Participant& participant) {
@@ -68,13 +68,13 @@ void Checkers::finished(ParticipantId who, const Participant& participant) {
     ++steps_;
     keep(who, check_pool(participant.mempool(), participant.chain(), archive_));
     if (failure_) return;
-    keep(who, audit_.move_to(participant.chain().tip()));
+    keep(who, audit_.move_to(participant.chain().tip(), tips_));
     if (!failure_) keep(who, check_wallet(participant, audit_));
 }
 
 void Checkers::prune_below(BlockIndex block) {
     if (failure_) return;
-    if (!archive_.blocks().is_ancestor(block, audit_.at())) failure_ = audit_.move_to(block);
+    if (!archive_.blocks().is_ancestor(block, audit_.at())) failure_ = audit_.move_to(block, tips_);
     if (!failure_) audit_.prune_below(block);
 }
 

@@ -29,6 +29,7 @@ public:
     Checkers(const Archive& archive, SignatureVerifier& signatures, std::uint32_t participants)
         : archive_(archive),
           audit_(archive, signatures),
+          tips_(participants, genesis_index),
           delivery_(archive, participants),
           wallet_counts_(coins_per_wallet_check, participants) {
         audited_.insert(genesis_index.value);
@@ -66,7 +67,8 @@ private:
 
     const Archive& archive_;
     LedgerAudit audit_;
-    IndexSet audited_;  ///< blocks that the audit has checked
+    IndexSet audited_;              ///< blocks that the audit has checked
+    std::vector<BlockIndex> tips_;  ///< by participant, as its last notice named it
     DeliveryCheck delivery_;
     std::optional<BlockIndex> moved_to_;      ///< the new tip, if the present event moved it
     std::vector<TransactionIndex> accepted_;  ///< payments accepted in the present event

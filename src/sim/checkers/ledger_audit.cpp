@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <set>
+
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/reference.hpp"
@@ -14,6 +17,8 @@ namespace {
 /// All coins are added up again after this many blocks, or later if they are many
 /// (CountAllowance).
 constexpr std::uint32_t blocks_between_recounts = 256;
+/// A move that undoes more blocks may copy the ledger. Ordinary stale blocks need no copy.
+constexpr std::uint32_t short_branch_blocks = 8;
 
 std::string name_of(BlockIndex block, const Archive& archive) {
     const BlockNode& node = archive.blocks()[block];
@@ -42,10 +47,14 @@ LedgerAudit::LedgerAudit(const Archive& archive, SignatureVerifier& signatures)
     }
 }
 
-CheckResult LedgerAudit::move_to(BlockIndex block) {
+CheckResult LedgerAudit::move_to(BlockIndex block, std::span<const BlockIndex> tips) {
     const BlockTree& blocks = archive_.blocks();
-    const BlockIndex fork = blocks.fork_point(at_, block);
-    while (at_ != fork) undo(at_);
+    if (Ledger& nearest = nearest_to(block); &nearest != &ledger_) std::swap(nearest, ledger_);
+    const BlockIndex fork = blocks.fork_point(ledger_.at, block);
+    const std::uint32_t depth = blocks.height_of(ledger_.at).value - blocks.height_of(fork).value;
+    // A copy waits until undoing has cost as much, so copying never dominates the cost.
+    if (depth > short_branch_blocks && coins_undone_ >= coin_count()) keep_copy(tips);
+    while (ledger_.at != fork) undo(ledger_.at);
     const Height goal = blocks[block].height;
     for (Height height = next(blocks[fork].height); height <= goal; height = next(height)) {
         if (auto failure = apply(blocks.ancestor(block, height))) return failure;
@@ -53,15 +62,36 @@ CheckResult LedgerAudit::move_to(BlockIndex block) {
     return std::nullopt;
 }
 
+LedgerAudit::Ledger& LedgerAudit::nearest_to(BlockIndex block) {
+    const BlockTree& blocks = archive_.blocks();
+    const auto distance = [&](const Ledger& ledger) {
+        return blocks.height_of(ledger.at).value + blocks.height_of(block).value -
+               2 * blocks.height_of(blocks.fork_point(ledger.at, block)).value;
+    };
+    const auto copy = std::ranges::min_element(copies_, {}, distance);
+    return copy != copies_.end() && distance(*copy) < distance(ledger_) ? *copy : ledger_;
+}
+
+void LedgerAudit::keep_copy(std::span<const BlockIndex> tips) {
+    std::set<BlockIndex> needed;
+    for (const BlockIndex tip : std::set(tips.begin(), tips.end()))
+        needed.insert(nearest_to(tip).at);
+    std::erase_if(copies_, [&](const Ledger& copy) { return !needed.contains(copy.at); });
+    copies_.push_back(ledger_);
+    coins_undone_ = 0;
+}
+
 void LedgerAudit::prune_below(BlockIndex block) {
     const BlockTree& blocks = archive_.blocks();
-    CHECK(blocks.is_ancestor(block, at_), "only blocks below the audit's can be pruned");
+    CHECK(blocks.is_ancestor(block, ledger_.at), "only blocks below the audit's can be pruned");
+    std::erase_if(copies_, [&](const Ledger& copy) { return !blocks.is_ancestor(block, copy.at); });
     boost::unordered::erase_if(steps_, [&](const auto& step) {
         return blocks[BlockIndex{step.first}].height <= blocks[block].height;
     });
 }
 
 CheckResult LedgerAudit::apply(BlockIndex block) {
+    ++work_;
     Step step;
     const auto body = archive_.body(block);
     for (std::size_t i = 1; i < body.size(); ++i) {
@@ -71,8 +101,8 @@ CheckResult LedgerAudit::apply(BlockIndex block) {
         }
     }
     if (auto failure = apply_coinbase(block, step)) return failure;
-    fees_ += step.fees;
-    at_ = block;
+    ledger_.fees += step.fees;
+    ledger_.at = block;
     steps_[block.value] = std::move(step);
     if (auto failure = check_sums(block)) return failure;
     return check_shown_coins(block);
@@ -80,22 +110,25 @@ CheckResult LedgerAudit::apply(BlockIndex block) {
 
 void LedgerAudit::undo(BlockIndex block) {
     const Step& step = steps_.at(block.value);
+    ++work_;
+    coins_undone_ += step.spent.size() + step.created.size();
     for (const auto& [outpoint, output] : step.spent) put(outpoint, output);
     for (const OutPoint& outpoint : step.created) {
-        const auto coin = coins_.find(outpoint);
-        CHECK(coin != coins_.end(), "a block is undone after the blocks that were built on it");
+        const auto coin = ledger_.coins.find(outpoint);
+        CHECK(coin != ledger_.coins.end(),
+              "a block is undone after the blocks that were built on it");
         take(outpoint, Output{coin->second});
     }
-    fees_ -= step.fees;
-    at_ = archive_.blocks()[block].parent;
+    ledger_.fees -= step.fees;
+    ledger_.at = archive_.blocks()[block].parent;
 }
 
 CheckResult LedgerAudit::apply_payment(TransactionIndex payment, Step& step) {
     const TransactionFact& fact = archive_.transactions()[payment];
     std::vector<Output> spent;
     for (const Input& input : fact.transaction.inputs) {
-        const auto coin = coins_.find(input.previous);
-        if (coin == coins_.end()) {
+        const auto coin = ledger_.coins.find(input.previous);
+        if (coin == ledger_.coins.end()) {
             return CheckFailure{"no_double_spend", "payment spends " + name_of(input.previous) +
                                                        ", which is spent or never existed"};
         }
@@ -159,7 +192,7 @@ CheckResult LedgerAudit::check_sums(BlockIndex block) {
     return CheckFailure{
         "supply_conserved",
         fmt::format("{}: {} units counted, {} in the archive, {} allowed", name_of(block, archive_),
-                    supply_, in_archive.value, most.value)};
+                    ledger_.supply, in_archive.value, most.value)};
 }
 
 CheckResult LedgerAudit::check_shown_coins(BlockIndex block) const {
@@ -169,7 +202,7 @@ CheckResult LedgerAudit::check_shown_coins(BlockIndex block) const {
         for (const auto* touched : {&fact.spends, &fact.creates}) {
             for (const CoinIndex coin : *touched) {
                 const OutPoint& outpoint = archive_.coins().outpoint(coin);
-                const bool is_unspent = coins_.contains(outpoint);
+                const bool is_unspent = ledger_.coins.contains(outpoint);
                 if ((shown.at(coin).state == CoinState::unspent) == is_unspent) continue;
                 return CheckFailure{"same_tip_same_ledger",
                                     fmt::format("{}: {} is {} but the archive has it as {}",
@@ -192,27 +225,27 @@ void LedgerAudit::create(TransactionIndex transaction, Step& step) {
 }
 
 void LedgerAudit::put(const OutPoint& outpoint, const Output& output) {
-    const bool is_new = coins_.emplace(outpoint, output).second;
+    const bool is_new = ledger_.coins.emplace(outpoint, output).second;
     CHECK(is_new, "no two coins of a ledger have the same outpoint");
-    balances_[output.owner] += output.amount.value;
-    supply_ += output.amount.value;
+    ledger_.balances[output.owner] += output.amount.value;
+    ledger_.supply += output.amount.value;
 }
 
 void LedgerAudit::take(const OutPoint& outpoint, const Output& output) {
-    coins_.erase(outpoint);
-    balances_[output.owner] -= output.amount.value;
-    supply_ -= output.amount.value;
+    ledger_.coins.erase(outpoint);
+    ledger_.balances[output.owner] -= output.amount.value;
+    ledger_.supply -= output.amount.value;
 }
 
 Amount LedgerAudit::recount() const {
     std::uint64_t sum = 0;
-    for (const auto& [outpoint, output] : coins_) sum += output.amount.value;
+    for (const auto& [outpoint, output] : ledger_.coins) sum += output.amount.value;
     return Amount{sum};
 }
 
 Amount LedgerAudit::balance_of(const PublicKeyHash& owner) const {
-    const auto found = balances_.find(owner);
-    return found == balances_.end() ? Amount{} : Amount{found->second};
+    const auto found = ledger_.balances.find(owner);
+    return found == ledger_.balances.end() ? Amount{} : Amount{found->second};
 }
 
 }  // namespace bezant::sim

@@ -3,6 +3,7 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -18,8 +19,9 @@ namespace bezant::sim {
 /// block, in a plain table that moves from block to block. It shares only hashes and signatures
 /// with the rules, and none of their verdicts.
 ///
-/// It takes the memory of one ledger. A move takes time in proportion to the blocks between the old
-/// and the new block.
+/// Branches that grow far apart, as in a partition, get a copy of the ledger each. A move takes
+/// time in proportion to the blocks between the nearest ledger and the new block, plus O(log n) for
+/// each ledger.
 class LedgerAudit {
 public:
     /// Begins after the genesis block. The verifier may remember earlier verdicts. Both must
@@ -34,23 +36,37 @@ public:
     /// - supply_conserved: only miners create money, and no more than the subsidy; the sum of all
     ///   coins is the one in the archive, and no more than the schedule has issued;
     /// - same_tip_same_ledger: the archive has the same unspent coins on this block as the audit.
-    [[nodiscard]] CheckResult move_to(BlockIndex block);
+    ///
+    /// `tips` are the blocks on which branches may still grow. A move that copies a ledger drops
+    /// the copies that are nearest to none of them, so at most two more ledgers than tips remain.
+    [[nodiscard]] CheckResult move_to(BlockIndex block, std::span<const BlockIndex> tips = {});
 
     /// Forgets how to undo blocks up to this one. From then on, the audit moves only to blocks that
     /// are built on it. The audit must be at this block or above it.
     void prune_below(BlockIndex block);
 
-    [[nodiscard]] BlockIndex at() const { return at_; }
+    [[nodiscard]] BlockIndex at() const { return ledger_.at; }
     /// The sum of all unspent coins, updated with each block. O(1).
-    [[nodiscard]] Amount supply() const { return Amount{supply_}; }
+    [[nodiscard]] Amount supply() const { return Amount{ledger_.supply}; }
     /// Adds up all unspent coins. O(coins).
     [[nodiscard]] Amount recount() const;
-    [[nodiscard]] std::uint64_t coin_count() const { return coins_.size(); }
+    [[nodiscard]] std::uint64_t coin_count() const { return ledger_.coins.size(); }
     [[nodiscard]] Amount balance_of(const PublicKeyHash& owner) const;
     /// The sum of the fees of all blocks up to this one.
-    [[nodiscard]] Amount fees() const { return Amount{fees_}; }
+    [[nodiscard]] Amount fees() const { return Amount{ledger_.fees}; }
+    /// How many times a block was applied or undone.
+    [[nodiscard]] std::uint64_t work() const { return work_; }
+    [[nodiscard]] std::size_t ledger_count() const { return 1 + copies_.size(); }
 
 private:
+    /// The unspent coins after one block, and their sums.
+    struct Ledger {
+        BlockIndex at = genesis_index;
+        boost::unordered_flat_map<OutPoint, Output, OutPointHasher> coins;
+        boost::unordered_flat_map<PublicKeyHash, std::uint64_t, DigestHasher> balances;
+        std::uint64_t supply = 0;
+        std::uint64_t fees = 0;
+    };
     /// What is needed to undo a block.
     struct Step {
         std::vector<std::pair<OutPoint, Output>> spent;
@@ -58,6 +74,8 @@ private:
         std::uint64_t fees = 0;
     };
 
+    [[nodiscard]] Ledger& nearest_to(BlockIndex block);
+    void keep_copy(std::span<const BlockIndex> tips);
     [[nodiscard]] CheckResult apply(BlockIndex block);
     void undo(BlockIndex block);
     [[nodiscard]] CheckResult apply_payment(TransactionIndex payment, Step& step);
@@ -72,14 +90,13 @@ private:
 
     const Archive& archive_;
     SignatureVerifier& signatures_;
-    BlockIndex at_ = genesis_index;
-    boost::unordered_flat_map<OutPoint, Output, OutPointHasher> coins_;
-    boost::unordered_flat_map<PublicKeyHash, std::uint64_t, DigestHasher> balances_;
+    Ledger ledger_;
+    std::vector<Ledger> copies_;  ///< at other blocks
     boost::unordered_flat_map<std::uint32_t, Step>
-        steps_;          ///< by block, for all that were applied and not pruned
-    IndexSet verified_;  ///< payments whose signatures are valid
-    std::uint64_t supply_ = 0;
-    std::uint64_t fees_ = 0;
+        steps_;                       ///< by block, for all that were applied and not pruned
+    IndexSet verified_;               ///< payments whose signatures are valid
+    std::uint64_t coins_undone_ = 0;  ///< since the last copy was made
+    std::uint64_t work_ = 0;
     CountAllowance recounts_{65'536};
 };
 

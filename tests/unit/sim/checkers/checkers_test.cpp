@@ -133,6 +133,47 @@ TEST(Checkers, FindAnInvalidBlockOnABestChain) {
     EXPECT_EQ(name_of(checkers.failure()), "no_double_spend");
 }
 
+/// Each participant mines alone, until a test lets it join another.
+struct Sides {
+    explicit Sides(std::uint32_t count)
+        : checkers(ledger.archive, ledger.verifier, count), tips(count, genesis_index) {}
+
+    void mine(ParticipantId who) {
+        const BlockIndex block = ledger.add_good_block(tips[who]);
+        TipChange change = step_to(block);
+        change.from = std::exchange(tips[who], block);
+        checkers.noticed(who, BlockMined{block});
+        checkers.noticed(who, TipMoved{change, PoolChange{}});
+    }
+
+    TestLedger ledger;
+    Checkers checkers;
+    std::vector<BlockIndex> tips;
+};
+
+TEST(Checkers, ApplyEachBlockOnceOnAnyNumberOfLongBranches) {
+    for (const std::uint32_t count : {2U, 3U, 12U}) {
+        Sides sides{count};
+        const auto mine_in_turn = [&] {
+            for (std::uint32_t block = 0; block < 20 * count; ++block) sides.mine(block % count);
+            return sides.checkers.audit().work();
+        };
+        const std::uint64_t before = mine_in_turn();
+        EXPECT_EQ(mine_in_turn() - before, 20 * count);
+        EXPECT_EQ(name_of(sides.checkers.failure()), "nothing");
+    }
+}
+
+TEST(Checkers, KeepNoLedgersForPartitionsThatHaveHealed) {
+    Sides sides{2};
+    for (int partition = 0; partition < 8; ++partition) {
+        for (std::uint32_t block = 0; block < 40; ++block) sides.mine(block % 2);
+        sides.tips[1] = sides.tips[0];
+    }
+    EXPECT_LE(sides.checkers.audit().ledger_count(), 4U);
+    EXPECT_EQ(name_of(sides.checkers.failure()), "nothing");
+}
+
 TEST(Checkers, FindATipThatDiffersFromItsNotice) {
     TestLedger ledger;
     const BlockIndex block = ledger.add_good_block(genesis_index);

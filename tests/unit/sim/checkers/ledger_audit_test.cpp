@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
+
+#include "core/base/random.hpp"
 #include "tests/unit/sim/checkers/name_of.hpp"
 #include "tests/unit/sim/test_ledger.hpp"
 
@@ -48,6 +51,72 @@ TEST(LedgerAudit, MovesBetweenBranchesAndBack) {
     EXPECT_EQ(audit.move_to(genesis_index), std::nullopt);
     EXPECT_EQ(audit.coin_count(), TestLedger::participants);
     EXPECT_EQ(audit.fees(), Amount{});
+}
+
+/// A tree of valid blocks. In about every second one, a coin of participant 1 or 2 changes hands.
+struct PayingTree {
+    struct Held {
+        ParticipantId who = 1;
+        OutPoint coin;
+        Amount amount = bezants(10);
+    };
+
+    BlockIndex grow(BlockIndex parent, Random& random) {
+        Held now = held.at(parent);
+        std::vector<Transaction> payments;
+        if (random.below(2) == 0) {
+            const Output spent{.amount = now.amount, .owner = ledger.owner(now.who)};
+            const Output paid{.amount = Amount{now.amount.value - random.below(9)},
+                              .owner = ledger.owner(3 - now.who)};
+            payments.push_back(ledger.payment(now.who, now.coin, spent, {paid}));
+            now = {3 - now.who, {transaction_id(payments.back()), 0}, paid.amount};
+        }
+        const BlockIndex block = ledger.add_good_block(parent, std::move(payments));
+        held[block] = now;
+        return block;
+    }
+
+    TestLedger ledger;
+    std::map<BlockIndex, Held> held{{genesis_index, {.coin = ledger.allocation(1)}}};
+};
+
+// The slow twin is a new audit, which applies every block from genesis and undoes none.
+TEST(LedgerAudit, AgreesWithANewAuditOnAnyTree) {
+    std::size_t ledgers_max = 0;
+    for (std::uint64_t seed = 0; seed < 4; ++seed) {
+        SCOPED_TRACE(seed);
+        Random random{seed};
+        PayingTree tree;
+        Archive& archive = tree.ledger.archive;
+        const BlockTree& blocks = archive.blocks();
+        const auto state_of = [&](const LedgerAudit& audit) {
+            return std::tuple{audit.at(),      audit.supply(),
+                              audit.recount(), audit.coin_count(),
+                              audit.fees(),    audit.balance_of(tree.ledger.owner(1))};
+        };
+        LedgerAudit audit{archive, archive.signatures()};
+        std::vector<BlockIndex> tips(2 + seed, genesis_index);
+        BlockIndex root = genesis_index;
+        for (int move = 1; move <= 120; ++move) {
+            BlockIndex& tip = tips[random.below(tips.size())];
+            if (random.below(12) == 0) {
+                const BlockIndex any{static_cast<std::uint32_t>(random.below(blocks.size()))};
+                tip = blocks.is_ancestor(root, any) ? any : root;
+            }
+            for (auto more = random.below(3); more > 0; --more) tip = tree.grow(tip, random);
+            LedgerAudit twin{archive, archive.signatures()};
+            ASSERT_EQ(name_of(twin.move_to(tip)), "nothing");
+            ASSERT_EQ(name_of(audit.move_to(tip, tips)), "nothing");
+            ASSERT_EQ(state_of(audit), state_of(twin));
+            ledgers_max = std::max(ledgers_max, audit.ledger_count());
+            if (move != 80) continue;
+            root = tip;
+            audit.prune_below(root);
+            ASSERT_EQ(audit.ledger_count(), 1U);
+            std::ranges::fill(tips, root);
+        }
+    }
+    EXPECT_GE(ledgers_max, 4U) << "the trees have long branches";
 }
 
 TEST(LedgerAudit, FindsADoubleSpend) {
