@@ -30,17 +30,26 @@ Estimate Estimator::estimate() const {
     return {values_.count(), values_.mean(), interval(), distribution_ == Distribution::exact};
 }
 
+/// A series tends to stop when its interval is too narrow by chance, and the fewer its runs, the
+/// more. So the rate of misses is divided by 1 + 250 / runs. The constant was found by simulation:
+/// with it, exponentially distributed values are covered about 95 % of the time, at worst.
+double Estimator::confidence() const {
+    if (!may_stop_early_) return default_confidence;
+    return 1 - (1 - default_confidence) / (1 + 250 / static_cast<double>(values_.count()));
+}
+
 std::optional<Interval> Estimator::interval() const {
     const auto runs = static_cast<double>(values_.count());
     if (distribution_ == Distribution::truth)
-        return statistics::interval_of_share(std::clamp(values_.mean(), 0.0, 1.0), runs);
+        return statistics::interval_of_share(std::clamp(values_.mean(), 0.0, 1.0), runs,
+                                             confidence());
     if (values_.count() < 2) return std::nullopt;
     // Whole numbers with a mean below 1 scatter at least nearly as much as independent events do.
     if (distribution_ == Distribution::events ||
         (distribution_ == Distribution::tally && values_.mean() < 1))
-        return statistics::interval_of_events(values_);
+        return statistics::interval_of_events(values_, confidence());
     if (distribution_ == Distribution::share) return interval_of_share();
-    const auto interval = values_.interval();
+    const auto interval = values_.interval(confidence());
     return distribution_ == Distribution::tally
                ? Interval{std::max(0.0, interval->low), interval->high}
                : interval;
@@ -49,11 +58,12 @@ std::optional<Interval> Estimator::interval() const {
 /// If run i has n_i cases, the effective sample size of the mean share is runs² / sum(1 / n_i).
 Interval Estimator::interval_of_share() const {
     const auto runs = static_cast<double>(values_.count());
-    if (knows_wholes_) return statistics::interval_of_shares(values_, runs * runs / reciprocals_);
+    if (knows_wholes_)
+        return statistics::interval_of_shares(values_, runs * runs / reciprocals_, confidence());
     // If it is not known of how many cases the shares are, each run is at least one.
     if (values_.variance() == 0 && (values_.mean() == 0 || values_.mean() == 1))
-        return statistics::interval_of_share(values_.mean(), runs);
-    return within(*values_.interval(), 0, 1);
+        return statistics::interval_of_share(values_.mean(), runs, confidence());
+    return within(*values_.interval(confidence()), 0, 1);
 }
 
 }  // namespace bezant::statistics

@@ -39,16 +39,21 @@ struct MeasuredValue {
 /// Computes an estimate from a measure's values, which must be added in the order of the seeds.
 class Estimator {
 public:
-    explicit Estimator(Distribution distribution) : distribution_(distribution) {}
+    /// `may_stop_early` says that the values decide how many of them there are. The interval is
+    /// then wider, so that it still contains the true mean as often as it says.
+    explicit Estimator(Distribution distribution, bool may_stop_early = false)
+        : distribution_(distribution), may_stop_early_(may_stop_early) {}
 
     void add(const MeasuredValue& value);
     [[nodiscard]] Estimate estimate() const;
 
 private:
+    [[nodiscard]] double confidence() const;
     [[nodiscard]] std::optional<Interval> interval() const;
     [[nodiscard]] Interval interval_of_share() const;
 
     Distribution distribution_;
+    bool may_stop_early_;
     SampleMean values_;
     bool knows_wholes_ = true;
     double reciprocals_ = 0;  ///< sum of 1 / whole

@@ -19,14 +19,15 @@ struct JudgedMeasure {
     std::string whole;
     report::MeasureLaw::Kind law{};
     bool is_count = false;
+    bool may_stop_early = false;
 };
 
-std::vector<JudgedMeasure> judged(const std::vector<KnownMeasure>& measures) {
+std::vector<JudgedMeasure> judged(const std::vector<KnownMeasure>& measures, const Plan& plan) {
     std::vector<JudgedMeasure> judged;
     for (const auto& [name, kind] : measures) {
         const report::MeasureLaw law = report::law_of(name, kind);
-        judged.push_back(
-            {name, std::string{law.whole}, law.kind, kind == report::MeasureKind::count});
+        judged.push_back({name, std::string{law.whole}, law.kind,
+                          kind == report::MeasureKind::count, plan.stop.has_value()});
     }
     return judged;
 }
@@ -72,7 +73,7 @@ Estimate if_unbiased(const Estimate& estimate, const JudgedMeasure& measure, std
 }
 
 Estimate estimate_of(const StoredCell& cell, const JudgedMeasure& measure) {
-    Estimator estimator{measure.law};
+    Estimator estimator{measure.law, measure.may_stop_early};
     for (const std::int64_t run : cell.runs()) {
         if (const auto value = cell.value(measure, run)) estimator.add(*value);
     }
@@ -95,7 +96,7 @@ Estimate difference_of(const StoredCell& cell, const StoredCell& baseline,
         pairs.cell.push_back(*value);
         pairs.baseline.push_back(*other);
     }
-    return if_unbiased(difference_of(measure.law, pairs), measure, common);
+    return if_unbiased(difference_of(measure.law, pairs, measure.may_stop_early), measure, common);
 }
 
 /// Whether the cell sets the model "relay", whose runs have no lists of counts.
@@ -119,7 +120,7 @@ public:
     StatisticsTables(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures)
         : plan_(plan),
-          measures_(judged(measures)),
+          measures_(judged(measures, plan)),
           runs_(database.prepare(
               "SELECT number FROM runs WHERE cell = ? AND error IS NULL ORDER BY number")),
           values_(database.prepare("SELECT number, measure, value FROM measures WHERE cell = ?")),

@@ -8,10 +8,11 @@
 
 namespace bezant::sweep {
 
-Estimate difference_of(report::MeasureLaw::Kind law, const PairedValues& pairs) {
+Estimate difference_of(report::MeasureLaw::Kind law, const PairedValues& pairs,
+                       bool may_stop_early) {
     CHECK(pairs.cell.size() == pairs.baseline.size(), "each run of one cell has a partner");
     const auto estimate_of = [&](const std::vector<MeasuredValue>& values) {
-        Estimator estimator{law};
+        Estimator estimator{law, may_stop_early};
         for (const MeasuredValue& value : values) estimator.add(value);
         return estimator.estimate();
     };

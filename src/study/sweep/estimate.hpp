@@ -21,7 +21,8 @@ struct PairedValues {
 
 /// Estimates how much higher the mean is in the cell than in its baseline. Both series must have
 /// the same length and be in the order of the seeds.
-[[nodiscard]] Estimate difference_of(report::MeasureLaw::Kind law, const PairedValues& pairs);
+[[nodiscard]] Estimate difference_of(report::MeasureLaw::Kind law, const PairedValues& pairs,
+                                     bool may_stop_early = false);
 
 /// Whether the estimate is precise enough for the rule, so that the cell can end.
 [[nodiscard]] bool is_enough(const StopRule& rule, const Estimate& estimate);

@@ -54,7 +54,7 @@ void Schedule::judge(CellState& cell) {
         cell.waiting.erase(cell.waiting.begin());
         ++cell.judged;
         if (!watched) continue;
-        if (!cell.estimator) cell.estimator.emplace(watched->law);
+        if (!cell.estimator) cell.estimator.emplace(watched->law, /*may_stop_early=*/true);
         cell.estimator->add(watched->value);
         if (is_enough(*plan_.stop, cell.estimator->estimate())) return close(cell, cell.judged);
     }

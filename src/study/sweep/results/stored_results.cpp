@@ -87,6 +87,8 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
                                  const std::vector<std::string>& wanted) {
     auto stored = read_stored_sweep(database, path);
     if (!stored) return unexpected(stored.error());
+    if (const std::string watched = stored->fact("stop.measure"); !watched.empty())
+        stored->plan.stop.emplace().measure = watched;
     stored->plan.baselines = stored_baselines(database, *stored);
     auto measures = stored->is_finished ? measures_of_view(database, stored->plan)
                                         : std::vector<KnownMeasure>{};

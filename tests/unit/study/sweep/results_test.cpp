@@ -275,7 +275,10 @@ TEST_F(SweepResults, ACellWithoutEventsIsNotPreciseEnough) {
     const std::string plan = std::string{relay_plan} +
                              "[stop]\nmeasure = \"stale_share\"\nrelative_half_width = 0.5\n"
                              "seeds_min = 3\n";
-    EXPECT_EQ(good(task(plan)).results.runs[1], 6U);
+    const SweepResult result = good(task(plan));
+    EXPECT_EQ(result.results.runs[1], 6U);
+    EXPECT_NEAR(result.results.estimates[1][1].interval->high, 10.53 / 6, 0.01)
+        << "with a stop rule, z is 3.25 for six runs";
 }
 
 /// Another baseline needs no new runs, and changes only the differences.

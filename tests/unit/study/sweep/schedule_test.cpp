@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
+#include <cmath>
 #include <set>
 
 #include "core/base/random.hpp"
@@ -113,7 +114,7 @@ TEST(Schedule, ACellEndsWhenItsIntervalIsNarrow) {
     Schedule schedule{plan};
     for (std::uint32_t run = 0; run < 4; ++run) {
         ASSERT_EQ(schedule.next(), (Job{0, run}));
-        const auto effect = schedule.finish({0, run}, number(5.0 + 0.1 * run));
+        const auto effect = schedule.finish({0, run}, number(5.0 + 0.01 * run));
         EXPECT_EQ(effect.closed_at, run == 3 ? std::optional{4U} : std::nullopt);
     }
     EXPECT_EQ(schedule.next(), std::nullopt);
@@ -126,7 +127,7 @@ TEST(Schedule, RelativeWidthsArePartsOfTheMean) {
     plan.stop =
         StopRule{.measure = "x", .half_width = {}, .relative_half_width = 0.1, .seeds_min = 2};
     Schedule schedule{plan};
-    for (const double value : {-100.0, -101.0}) {
+    for (const double value : {-100.0, -100.01}) {
         const Job job = *schedule.next();
         schedule.finish(job, number(value));
     }
@@ -156,10 +157,57 @@ TEST(Schedule, EqualRunsEndACellOnlyIfTheirValueIsExact) {
     EXPECT_EQ(runs_if_all_are(Law::number, {7}, relative), 100U);
     EXPECT_EQ(runs_if_all_are(Law::exact, {7}, relative), 5U);
     EXPECT_EQ(runs_if_all_are(Law::exact, {0}, relative), 5U);
-    // The upper end after n runs without an event is 3.84 / n, so the half width is 1.92 / n.
-    EXPECT_EQ(runs_if_all_are(Law::events, {0}, absolute), 20U);
-    // The same for shares of 100 cases a run is 1.92 / (100 n + 3.84).
+    // After n runs without an event, the half width is z² / 2n. For 38 runs, z is 2.72.
+    EXPECT_EQ(runs_if_all_are(Law::events, {0}, absolute), 38U);
+    // The same for shares of 100 cases a run is z² / 2 (100 n + z²).
     EXPECT_EQ(runs_if_all_are(Law::share, {0, 100}, absolute), 5U);
+}
+
+/// A measure whose true mean is known, and a width at which stopping costs much coverage.
+struct KnownMean {
+    std::string_view name;
+    report::MeasureLaw::Kind law;
+    double (*value_at)(double uniform);
+    double mean;
+    std::optional<double> half_width;
+    std::optional<double> relative_half_width;
+};
+
+/// The share of 2,000 cells whose last interval contains the true mean.
+double coverage_of(const KnownMean& known) {
+    constexpr std::uint32_t cells = 2'000;
+    Plan plan = plan_with(1, 1'000);
+    plan.stop = StopRule{"x", known.half_width, known.relative_half_width};
+    double covered = 0;
+    for (std::uint32_t cell = 0; cell < cells; ++cell) {
+        Random random = Random{cell}.stream(known.name);
+        Schedule schedule{plan};
+        Estimator reported{known.law, /*may_stop_early=*/true};
+        while (const auto job = schedule.next()) {
+            const double uniform = (static_cast<double>(random.below(1'000'000)) + 0.5) / 1e6;
+            const MeasuredValue value{known.value_at(uniform)};
+            reported.add(value);
+            schedule.finish(*job, Schedule::WatchedValue{known.law, value});
+        }
+        const statistics::Interval interval = *reported.estimate().interval;
+        if (interval.low <= known.mean && known.mean <= interval.high) ++covered;
+    }
+    return covered / cells;
+}
+
+TEST(Schedule, IntervalsOfCellsThatEndEarlyContainTheTrueMean) {
+    using Law = report::MeasureLaw::Kind;
+    const auto exponential = [](double u) { return -std::log(u); };
+    for (const KnownMean& known : std::initializer_list<KnownMean>{
+             {"uniform", Law::number, [](double u) { return u; }, 0.5, 0.2, {}},
+             {"exponential", Law::number, exponential, 1, 0.45, {}},
+             {"exponential, relative", Law::number, exponential, 1, {}, 0.8},
+             {"even odds", Law::truth, [](double u) { return u < 0.5 ? 1.0 : 0.0; }, 0.5, 0.2, {}},
+             {"rare", Law::truth, [](double u) { return u < 0.05 ? 1.0 : 0.0; }, 0.05, {}, 1.5}}) {
+        const double coverage = coverage_of(known);
+        RecordProperty(std::string{known.name}, std::to_string(coverage));
+        EXPECT_GE(coverage, 0.935) << known.name;
+    }
 }
 
 // The number of workers and an interruption at any point make no difference.
