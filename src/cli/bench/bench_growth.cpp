@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -12,24 +11,26 @@
 #include "cli/bench/measured_run.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
+#include "sim/attacks/make_attack.hpp"
 
 namespace bezant::cli {
 
 namespace {
 
-/// The most that ten times the size may cost.
-constexpr int growth_max = 11;
-
 /// A scenario, and the key that is set to a number and to ten times that number.
 struct GrowthCase {
-    std::string_view name;
+    std::string name;
     std::string_view scenario;
     std::string_view key;
     std::uint64_t size;
-    std::array<std::string_view, 3> settings;  ///< of both runs; `payments_max=0` is no limit
+    /// Of both runs, as format strings: {0} is nine tenths of the size. `payments_max=0` is no
+    /// limit.
+    std::vector<std::string> settings;
+    int growth_max = 11;  ///< the most that ten times the size may cost
+    bool has_output = false;
 };
 
-constexpr std::array<GrowthCase, 4> growth_cases{{
+const std::array<GrowthCase, 4> plain_cases{{
     {"blocks",
      "hundred",
      "workload.blocks",
@@ -54,8 +55,58 @@ constexpr std::array<GrowthCase, 4> growth_cases{{
       "workload.payments_per_1000_seconds=1000"}},
 }};
 
+/// Returns the setting for a fault and its repair near the end. `whom` has the keys of both.
+std::string lasting(std::string_view fault, std::string_view repair, std::string_view whom) {
+    return fmt::format("fault=[{{{{kind='{0}',at=10,{2}}}}},{{{{kind='{1}',at={{0}},{2}}}}}]",
+                       fault, repair, whom);
+}
+
+/// Returns a case for each kind of fault, mined and signed, and for each attack; each of them
+/// without and with output. Their size is the length of the run in seconds.
+std::vector<GrowthCase> disturbed_cases() {
+    std::vector<GrowthCase> cases;
+    const auto add = [&](const std::string& name, std::string_view scenario,
+                         std::vector<std::string> settings) {
+        if (scenario == "hundred") settings.emplace_back("participants=10");
+        const std::uint64_t seconds = scenario == "hundred" ? 1'500 : 300;
+        cases.push_back({name, scenario, "workload.duration", seconds, settings, 13});
+        cases.push_back(
+            {name + "-out", scenario, "workload.duration", seconds, settings, 13, true});
+    };
+    for (const auto& [name, setting] : std::initializer_list<std::pair<std::string, std::string>>{
+             {"split",
+              "fault=[{{kind='partition',at=10,participants=[0,4,5,6,7]}},{{kind='heal',at={0}}}]"},
+             {"crash", lasting("crash", "restart", "participants=[1]")},
+             {"leave", lasting("leave", "restart", "participants=[1]")},
+             {"disconnect", lasting("disconnect", "reconnect", "participants=[1],neighbour=2")},
+             {"skew", "fault=[{{kind='clock_skew',at=10,participants=[1],skew=60}}]"},
+             {"chaos", "chaos.until={0}"},
+             {"churn", "churn.until={0}"}}) {
+        std::vector<std::string> settings{setting, "topology.generator=complete"};
+        if (name == "churn")
+            settings.insert(settings.end(), {"churn.online_mean=100", "churn.offline_mean=20"});
+        add("mined-" + name, "hundred", settings);
+        settings.emplace_back("attack.kind=none");
+        add("signed-" + name, "censor", settings);
+    }
+    for (const sim::AttackHelp& attack : sim::attack_help()) {
+        const bool has_own =
+            sim::is_attack_of_signers(attack.kind) || attack.kind == sim::AttackKind::eclipse;
+        add(std::string{attack.name}, has_own ? attack.name : "hundred",
+            {fmt::format("attack.kind={}", attack.name)});
+    }
+    return cases;
+}
+
+std::vector<GrowthCase> growth_cases(bool all) {
+    std::vector<GrowthCase> cases = all ? disturbed_cases() : std::vector<GrowthCase>{};
+    cases.insert(cases.begin(), plain_cases.begin(), plain_cases.end());
+    return cases;
+}
+
 struct GrowthOptions {
     std::vector<std::string> only;
+    bool all = false;
 };
 
 /// The costs of a run and of one that is ten times as large.
@@ -74,16 +125,18 @@ sim::ScenarioChoice choice_of(const GrowthCase& growth_case, std::uint64_t size)
     sim::ScenarioChoice choice;
     choice.scenario = growth_case.scenario;
     for (const std::string_view setting : growth_case.settings)
-        choice.settings.emplace_back(setting);
+        choice.settings.push_back(fmt::format(fmt::runtime(setting), size / 10 * 9));
     choice.settings.push_back(fmt::format("{}={}", growth_case.key, size));
     return choice;
 }
 
 Result<Growth> measure_pair(const GrowthCase& growth_case) {
-    const std::string name{growth_case.name};
-    auto small = run_measured(name, choice_of(growth_case, growth_case.size));
+    const std::string& name = growth_case.name;
+    auto small =
+        run_measured(name, choice_of(growth_case, growth_case.size), growth_case.has_output);
     if (!small) return unexpected{small.error()};
-    auto large = run_measured(name, choice_of(growth_case, 10 * growth_case.size));
+    auto large =
+        run_measured(name, choice_of(growth_case, 10 * growth_case.size), growth_case.has_output);
     if (!large) return unexpected{large.error()};
     return Growth{.small = *std::move(small), .large = *std::move(large)};
 }
@@ -102,18 +155,18 @@ Result<Growth> measure_growth(const GrowthCase& growth_case) {
 }
 
 void print_growth(const GrowthCase& growth_case, const Growth& growth) {
-    fmt::print("{:<14}{:>10}{:>10}{:>10.3f}{:>10.3f}{:>9.1f}{:>7}{:>8.0f}{:>8.0f}\n",
+    fmt::print("{:<24}{:>7}{:>7}{:>10.3f}{:>10.3f}{:>9.1f}{:>7}{:>8.0f}{:>8.0f}\n",
                growth_case.name, growth_case.size, 10 * growth_case.size,
                growth.small.cpu_seconds + growth.small.setup_cpu_seconds,
                growth.large.cpu_seconds + growth.large.setup_cpu_seconds, growth.factor(),
-               growth_max, static_cast<double>(growth.small.peak_rss_bytes) / 1e6,
+               growth_case.growth_max, static_cast<double>(growth.small.peak_rss_bytes) / 1e6,
                static_cast<double>(growth.large.peak_rss_bytes) / 1e6);
 }
 
 boost::json::object to_json(const GrowthCase& growth_case, const Growth& growth) {
-    return {{"name", growth_case.name},      {"key", growth_case.key},
-            {"size", growth_case.size},      {"growth", growth.factor()},
-            {"limit", growth_max},           {"small", to_json(growth.small)},
+    return {{"name", growth_case.name},        {"key", growth_case.key},
+            {"size", growth_case.size},        {"growth", growth.factor()},
+            {"limit", growth_case.growth_max}, {"small", to_json(growth.small)},
             {"large", to_json(growth.large)}};
 }
 
@@ -126,9 +179,9 @@ Figures bench_growth(const GrowthOptions& options, bool prints_table) {
     use_memory_freely();
     boost::json::array list;
     if (prints_table)
-        fmt::print("{:<14}{:>10}{:>10}{:>10}{:>10}{:>9}{:>7}{:>8}{:>8}\n", "", "small", "large",
+        fmt::print("{:<24}{:>7}{:>7}{:>10}{:>10}{:>9}{:>7}{:>8}{:>8}\n", "", "small", "large",
                    "CPU s", "CPU s", "times", "target", "MB", "MB");
-    for (const GrowthCase& each : growth_cases) {
+    for (const GrowthCase& each : growth_cases(options.all || !options.only.empty())) {
         if (!is_chosen(options, each)) continue;
         std::fflush(stdout);
         const auto growth = measure_growth(each);
@@ -141,7 +194,7 @@ Figures bench_growth(const GrowthOptions& options, bool prints_table) {
 
 std::vector<std::string> case_names_of_growth() {
     std::vector<std::string> names;
-    for (const GrowthCase& each : growth_cases) names.emplace_back(each.name);
+    for (const GrowthCase& each : growth_cases(true)) names.emplace_back(each.name);
     return names;
 }
 
@@ -151,11 +204,13 @@ SpeedBench add_bench_growth(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
         "growth", "Measure what ten times the blocks, payments, coins or participants cost");
     const auto options = std::make_shared<GrowthOptions>();
-    app->add_option("--only", options->only,
-                    fmt::format("Run only this measurement: {}; may be repeated",
-                                fmt::join(case_names_of_growth(), ", ")))
+    app->add_option(
+           "--only", options->only,
+           "Run only this measurement, such as blocks, mined-split or selfish-out; may be repeated")
         ->option_text("NAME")
         ->check(allow_one_of(case_names_of_growth()));
+    app->add_flag("--all", options->all,
+                  "Measure ten times the length under each fault and attack, too; takes minutes");
     app->footer(
         "Each row compares a run with one that is ten times as large. It shows the "
         "median of five such pairs.\n"

@@ -15,8 +15,10 @@
 #include <map>
 #include "cli/common/signature_workers.hpp"
 #include "core/text/json.hpp"
+#include "study/report/event_log.hpp"
 #include "study/report/models/model_run.hpp"
 #include "study/report/plain_numbers.hpp"
+#include "study/report/run_ledger.hpp"
 #include "system/files.hpp"
 #include "system/os/file.hpp"
 #include "system/os/machine.hpp"
@@ -56,15 +58,26 @@ private:
     Clock::time_point started_ = Clock::now();
 };
 
-Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice) {
+Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice, bool has_output) {
     Stopwatch watch;
     const auto loaded = sim::load_scenario(choice, {.files = system::read_named_file});
     if (!loaded) return unexpected{loaded.error()};
     const auto verifier = make_signature_workers();
-    const auto run = report::make_run(*loaded, {.signatures = verifier.get()});
+    report::EventLog events{[](std::string_view) {}};
+    const auto run = report::make_run(*loaded, {.tables = has_output,
+                                                .messages = has_output,
+                                                .charts = has_output,
+                                                .signatures = verifier.get()});
+    sim::World* logged = has_output ? run->world() : nullptr;
+    if (logged != nullptr) logged->add_observer(events);
     watch.end_setup();
     const report::RunOutcome outcome = run->finish({});
     if (outcome.failure) return unexpected{check_error(outcome.error.with_names({}))};
+    if (logged != nullptr) (void)report::ledger_file_of(*logged);
+    if (has_output) {
+        (void)run->tables();
+        (void)run->document(run->charts(), {});
+    }
     Measured measured;
     watch.stop(measured);
     std::map<std::string, double> figures;
@@ -170,7 +183,8 @@ json::object to_json(const Measured& measured) {
             {"digest", measured.digest}};
 }
 
-Result<Measured> run_measured(const std::string& name, const sim::ScenarioChoice& choice) {
+Result<Measured> run_measured(const std::string& name, const sim::ScenarioChoice& choice,
+                              bool has_output) {
     std::array<int, 2> ends{};
     if (::pipe(ends.data()) != 0) return unexpected{failure_of_system("cannot make a pipe")};
     const system::File reading{ends[0]};
@@ -179,8 +193,9 @@ Result<Measured> run_measured(const std::string& name, const sim::ScenarioChoice
     const pid_t child = ::fork();
     if (child < 0) return unexpected{failure_of_system("cannot start a process")};
     if (child == 0) {
-        (void)system::write_all(writing.descriptor(),
-                                as_bytes(encode_outcome(name, run_in_this_process(choice))));
+        (void)system::write_all(
+            writing.descriptor(),
+            as_bytes(encode_outcome(name, run_in_this_process(choice, has_output))));
         ::_exit(0);
     }
     writing = system::File{-1};
