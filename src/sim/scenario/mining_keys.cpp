@@ -74,7 +74,7 @@ std::vector<KeyEntry> mining_keys() {
     return {
         hash_rate_entry(),
         key_entry(
-            "mining.shares", share_list(participant_count_max), FIELD(mining.shares),
+            "mining.shares", share_or_weight_list(participant_count_max), FIELD(mining.shares),
             "Each participant's share of the hash rate; those without one do not mine; left out: "
             "as "
             "`mining.law` says."),

@@ -82,12 +82,12 @@ std::vector<KeyEntry> network_keys() {
             "as \"asert\", but it forgets pauses and eases while no block comes; \"bounded\": as "
             "\"asert\", but with a floor, and a pause counts little."),
         key_entry(
-            "network.block_interval_seconds", whole_number(1, 86'400),
+            "network.block_interval_seconds", whole_seconds(1, 86'400),
             FIELD(network.block_interval_seconds),
             "The mean time between blocks. It sets the first target, and a schedule aims at it; "
             "only with a schedule does `network.hashes_per_block` count beside it."),
         key_entry(
-            "network.half_life_seconds", whole_number(1, UINT32_MAX),
+            "network.half_life_seconds", whole_seconds(1, UINT32_MAX),
             FIELD(network.half_life_seconds),
             "ASERT doubles the target when blocks are this far behind their plan; left out: the "
             "time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
@@ -169,8 +169,7 @@ std::vector<KeyEntry> link_keys() {
                   "… to this."),
         key_entry("link.jitter", duration(no_time, an_hour), FIELD(link.jitter),
                   "Each message takes longer by a random time of up to this."),
-        key_entry("link.bandwidth_bps", whole_number(0, 1'000'000'000'000),
-                  FIELD(link.bandwidth_bps),
+        key_entry("link.bandwidth_bps", bit_rate(1'000'000'000'000), FIELD(link.bandwidth_bps),
                   "Bits a second in each direction; messages queue. 0: unlimited."),
         key_entry("link.loss", share(), FIELD(link.loss),
                   "Chance that a message is lost and must be sent again."),

@@ -10,6 +10,7 @@
 #include <ranges>
 
 #include "core/base/wide.hpp"
+#include "sim/topology/link_value.hpp"
 #include "sim/topology/probability.hpp"
 
 namespace bezant::sim {
@@ -88,6 +89,28 @@ std::optional<PartsPerMillion> share_from(const toml::node& node) {
     return static_cast<PartsPerMillion>(*number * one_million + 0.5);
 }
 
+/// Returns the shares of a list of weights; nothing if the node is no such list. Their running sum
+/// is rounded, so that they add up to exactly 1.
+std::optional<std::vector<PartsPerMillion>> shares_of_weights(const toml::node& node) {
+    if (!node.is_array()) return std::nullopt;
+    std::vector<double> sums{0};
+    bool are_whole = true;
+    bool is_any_large = false;
+    for (const toml::node& item : *node.as_array()) {
+        const double weight = item.value<double>().value_or(-1);
+        if (!(weight >= 0)) return std::nullopt;
+        are_whole = are_whole && weight == std::floor(weight);
+        is_any_large = is_any_large || weight > 1;
+        sums.push_back(sums.back() + weight);
+    }
+    if ((!are_whole && !is_any_large) || !std::isnormal(sums.back())) return std::nullopt;
+    const auto part = [&](double sum) { return std::llround(sum / sums.back() * one_million); };
+    std::vector<PartsPerMillion> shares;
+    for (std::size_t i = 1; i < sums.size(); ++i)
+        shares.push_back(static_cast<PartsPerMillion>(part(sums[i]) - part(sums[i - 1])));
+    return shares;
+}
+
 /// Reads a number from 0 to 10, as millionths.
 std::optional<std::uint32_t> law_parameter(std::string_view written) {
     constexpr std::uint64_t parameter_max = 10 * std::uint64_t{one_million};
@@ -144,6 +167,37 @@ ValueKind<Duration> duration(Duration low, Duration high) {
             text_of};
 }
 
+ValueKind<std::uint64_t> whole_seconds(std::uint64_t low, std::uint64_t high) {
+    ValueKind<std::uint64_t> kind = whole_number(low, high);
+    kind.type += ", or a duration";
+    kind.read = [low, high](const toml::node& node) -> Result<std::uint64_t> {
+        const auto span = duration_from(node);
+        const auto count = static_cast<std::uint64_t>(span ? span->microseconds / 1'000'000 : 0);
+        if (span && span->microseconds % 1'000'000 == 0 && count >= low && count <= high)
+            return count;
+        return wrong_value(fmt::format(
+            "write a whole number from {} to {}, or whole seconds with a unit, such as \"10 min\"",
+            low, high));
+    };
+    return kind;
+}
+
+ValueKind<std::uint64_t> bit_rate(std::uint64_t high) {
+    ValueKind<std::uint64_t> kind = whole_number(0, high);
+    kind.type += ", or a bit rate";
+    kind.read = [high, whole = kind.read](const toml::node& node) -> Result<std::uint64_t> {
+        if (const auto count = whole(node)) return *count;
+        const auto rate = link_bandwidth_from_text(
+            decimal_text(node).value_or(node.value_exact<std::string>().value_or("")), 0);
+        if (rate && *rate <= high) return *rate;
+        return wrong_value(
+            fmt::format("write a whole number from 0 to {}, or one with bit, kbit, Mbit or Gbit, "
+                        "such as \"10 Mbit\"",
+                        high));
+    };
+    return kind;
+}
+
 ValueKind<Amount> amount() {
     return {
         "amount in BZT",
@@ -191,6 +245,18 @@ ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max) {
                 }
                 return written + "]";
             }};
+}
+
+ValueKind<std::vector<PartsPerMillion>> share_or_weight_list(std::size_t count_max) {
+    using List = std::vector<PartsPerMillion>;
+    ValueKind<List> kind = share_list(count_max);
+    kind.read = [count_max, shares = kind.read](const toml::node& node) -> Result<List> {
+        if (auto list = shares_of_weights(node); list && list->size() <= count_max) return *list;
+        auto list = shares(node);
+        if (!list) list.error().advice += ", or weights, such as [10, 1, 1]";
+        return list;
+    };
+    return kind;
 }
 
 ValueKind<PartsPerMillion> factor() {

@@ -27,6 +27,12 @@ using toml_value::yes_or_no;
 /// seconds.
 [[nodiscard]] ValueKind<Duration> duration(Duration low, Duration high);
 
+/// Whole seconds from `low` to `high`: 600, or "10 min".
+[[nodiscard]] ValueKind<std::uint64_t> whole_seconds(std::uint64_t low, std::uint64_t high);
+
+/// Bits a second from 0 to `high`: 10000000, 1e7, or "10 Mbit", as in a network's file.
+[[nodiscard]] ValueKind<std::uint64_t> bit_rate(std::uint64_t high);
+
 /// Amounts in BZT: "0.25" or 0.25. At most 21 million.
 [[nodiscard]] ValueKind<Amount> amount();
 
@@ -35,6 +41,10 @@ using toml_value::yes_or_no;
 
 /// Lists of at most `count_max` shares.
 [[nodiscard]] ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max);
+
+/// The same, or weights such as [10, 1, 1], which become shares that add up to 1. A list has
+/// weights if all its numbers are whole, or one is above 1.
+[[nodiscard]] ValueKind<std::vector<PartsPerMillion>> share_or_weight_list(std::size_t count_max);
 
 /// Numbers from 0 to 1,000, kept in millionths.
 [[nodiscard]] ValueKind<PartsPerMillion> factor();

@@ -34,8 +34,10 @@ Quantity quantity(const sim::ValueKind<T>& kind, Number number, Value value, dou
 
 std::optional<Quantity> quantity_of(std::string_view type) {
     const auto as_whole = [](auto number) { return static_cast<std::int64_t>(number); };
-    const auto whole = sim::whole_number(0, static_cast<std::uint64_t>(largest));
-    if (type.starts_with(whole.type)) {
+    constexpr auto most = static_cast<std::uint64_t>(largest);
+    for (const auto& whole :
+         {sim::whole_seconds(0, most), sim::bit_rate(most), sim::whole_number(0, most)}) {
+        if (!type.starts_with(whole.type)) continue;
         return quantity(
             whole, as_whole, [](std::int64_t units) { return static_cast<std::uint64_t>(units); },
             1);

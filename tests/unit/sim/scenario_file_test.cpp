@@ -285,5 +285,26 @@ TEST(ScenarioDocument, ListsEveryKeyAsTheProgramDoes) {
     }
 }
 
+TEST(ScenarioFile, TakesTheUnitsAndWeightsThatPeopleWrite) {
+    const auto meaning = [](std::string_view key, std::string_view value) {
+        Scenario scenario;
+        const auto done = set_scenario_key(scenario, key, value);
+        return done ? scenario_to_toml(scenario) : done.error().advice;
+    };
+    for (const std::string_view value : {"600", "600.0", "10min", "'10 minutes'"})
+        EXPECT_EQ(meaning("network.block_interval_seconds", value),
+                  "network.block_interval_seconds = 600\n");
+    EXPECT_THAT(meaning("network.block_interval_seconds", "12.42"), HasSubstr("whole seconds"));
+    for (const std::string_view value : {"10_000_000", "1e7", "10Mbit", "'0.01 Gbit/s'"})
+        EXPECT_EQ(meaning("link.bandwidth_bps", value), "link.bandwidth_bps = 10000000\n");
+    for (const std::string_view value : {"10MB", "-1", "0.5", "2000Gbit"})
+        EXPECT_THAT(meaning("link.bandwidth_bps", value), HasSubstr("such as \"10 Mbit\""));
+    EXPECT_EQ(meaning("mining.shares", "[6, 1.5, 0]"), "mining.shares = [0.8, 0.2, 0.0]\n");
+    EXPECT_EQ(meaning("mining.shares", "[1, 1, 1]"),
+              "mining.shares = [0.333333, 0.333334, 0.333333]\n");
+    for (const std::string_view value : {"[2, -1]", "[2, inf]", "[2, nan]", "[2, 'a']"})
+        EXPECT_THAT(meaning("mining.shares", value), HasSubstr("or weights"));
+}
+
 }  // namespace
 }  // namespace bezant::sim
