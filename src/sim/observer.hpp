@@ -54,6 +54,8 @@ public:
                                 const BlockHeader* /*header*/, Duration /*from*/) {}
     /// A participant that still runs does not mine from now on.
     virtual void mining_stopped(const ObservedWorld&, ParticipantId /*who*/) {}
+    /// A participant has another hash rate from now on, or mines for an order.
+    virtual void miner_changed(const ObservedWorld&, ParticipantId /*who*/) {}
     /// A participant gave notice of something.
     virtual void noticed(const ObservedWorld&, ParticipantId /*who*/, const Notice&) {}
     /// A signer has voted in a round.

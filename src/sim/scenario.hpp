@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <map>
@@ -189,7 +190,8 @@ enum class FaultKind : std::uint8_t {
     disconnect,
     reconnect,
     clock_skew,
-    leave
+    leave,
+    reconnect_all  ///< ends all partitions, and all cuts of links
 };
 
 /// A fault or a repair at a given moment. One [[fault]] table each.
@@ -200,7 +202,32 @@ struct Fault {
     std::optional<std::uint32_t> neighbour;   ///< disconnect, reconnect: the other end of the link
     /// For clock_skew: how far the clock is ahead from then on.
     Duration skew{};
+    /// If not 0, a partition, crash, departure or cut ends by itself after so long.
+    Duration duration{};
+    /// A `heal` ends only the partition that has cut off `participants`. It is no key.
+    bool is_for_one_partition = false;
+
+    [[nodiscard]] bool is_for_whole_network() const {
+        return kind == FaultKind::heal || kind == FaultKind::reconnect_all;
+    }
+    [[nodiscard]] Duration end() const { return at + duration; }
+    [[nodiscard]] bool stops() const {
+        return kind == FaultKind::crash || kind == FaultKind::leave;
+    }
+    /// Whether it starts its participants, at once or at its end.
+    [[nodiscard]] bool restarts() const {
+        return kind == FaultKind::restart || (stops() && duration > Duration{});
+    }
 };
+
+/// Returns the repair that ends one partition, and leaves all others.
+[[nodiscard]] inline Fault healing_of(std::vector<std::uint32_t> side, Duration at = {}) {
+    return {.kind = FaultKind::heal,
+            .at = at,
+            .participants = std::move(side),
+            .neighbour = {},
+            .is_for_one_partition = true};
+}
 
 enum class ActionKind : std::uint8_t {
     pay,

@@ -202,6 +202,15 @@ std::span<const ScenarioKey> scenario_keys() {
     return keys;
 }
 
+std::vector<std::string> key_values(Scenario scenario, const ParticipantLookup& names) {
+    std::vector<std::string> values;
+    for (const KeyEntry& entry : key_entries()) {
+        std::string value = entry.write(scenario, names);
+        values.push_back(value.empty() ? std::string{unset_text} : std::move(value));
+    }
+    return values;
+}
+
 Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source,
                                     const ParticipantLookup& names) {
     Scenario scenario;
@@ -264,7 +273,7 @@ Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::str
                 ? Error{.where = sim::in_quotes(where), .what = error.what, .advice = error.advice}
                 : Error{.where = where,
                         .what = "this is not KEY=VALUE",
-                        .advice = "write for example --set link.loss=0.01"});
+                        .advice = "write for example link.loss=0.01"});
     }
     auto done = Reader{scenario, names}.read(*table);
     if (!done) done.error().where = where;

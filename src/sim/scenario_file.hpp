@@ -28,6 +28,10 @@ struct ScenarioKey {
 /// Returns all keys, in the order of the documentation.
 [[nodiscard]] std::span<const ScenarioKey> scenario_keys();
 
+/// Returns the value of each of these keys in a scenario, written like `default_text`.
+[[nodiscard]] std::vector<std::string> key_values(Scenario scenario,
+                                                  const ParticipantLookup& names);
+
 /// Reads a scenario. `source` is its name in errors, such as the name of a file. Does not check
 /// whether the values fit each other; check_scenario does. Keys may call participants by
 /// the `names`; load_scenario takes those from the network.

@@ -134,6 +134,14 @@ bool World::is_partitioned(Edge pair) const {
     return parts_->engine.obstacles().is_partitioned(pair);
 }
 
+bool World::has_cuts() const { return parts_->engine.obstacles().separate_any(); }
+
+PossibleOrders World::possible_orders(ParticipantId who) const {
+    PossibleOrders possible = parts_->actions.possible_for(who);
+    possible.links = link_choices(who, parts_->graph, parts_->engine);
+    return possible;
+}
+
 void World::add_link(Edge pair, const LinkTraits& traits) {
     parts_->engine.add_link(pair, traits);
     inflict({.kind = FaultKind::reconnect, .participants = {pair.low}, .neighbour = pair.high});

@@ -26,6 +26,7 @@
 namespace bezant::sim {
 
 struct Census;
+struct PossibleOrders;
 
 /// A simulated world: participants on a graph of links, a virtual clock, and everything that the
 /// scenario asks for. The scenario's seed determines the whole run.
@@ -85,6 +86,10 @@ public:
     [[nodiscard]] bool has_link(Edge pair) const;
     /// Whether a partition lies between two participants now.
     [[nodiscard]] bool is_partitioned(Edge pair) const;
+    /// Whether there is any partition or cut link now.
+    [[nodiscard]] bool has_cuts() const;
+    /// What a participant can be ordered to do now (workload/possible_orders.hpp).
+    [[nodiscard]] PossibleOrders possible_orders(ParticipantId who) const;
     // These change the network at once, in a world without discovery. `graph` stays the network of
     // the start. Observers learn of a reconnection or a disconnection.
     void add_link(Edge pair, const LinkTraits& traits);

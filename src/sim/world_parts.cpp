@@ -59,6 +59,7 @@ struct World::Parts::Reaction {
 
     void operator()(const FaultDue& due) const {
         parts.fault_source = parts.fault_sources[due.fault];
+        if (due.is_end) return parts.faults.end(due.fault);
         // The user's faults are the first that were scheduled.
         if (due.fault >= parts.wishes.faults) return parts.faults.strike(due.fault);
         const auto refusal = parts.faults.strike_if_it_counts(due.fault);
@@ -176,6 +177,11 @@ void World::Parts::prune() {
 void World::Parts::apply_rate(ParticipantId who, HashRate rate) {
     engine.set_hash_rate(who, rate);
     census.hash_rates.set_rate(who, rate, self.elapsed());
+    miner_changed(who);
+}
+
+void World::Parts::miner_changed(ParticipantId who) {
+    for (Observer* observer : observers) observer->miner_changed(self, who);
 }
 
 void World::Parts::schedule_fault(const Fault& fault, FaultSource source) {

@@ -109,6 +109,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
                       Duration after) override;
     [[nodiscard]] UserActions& user() override { return actions; }
     void report(const OrderResult& result) override;
+    void miner_changed(ParticipantId who) override;
     [[nodiscard]] LoadCensus& load() override { return census.load; }
     [[nodiscard]] std::optional<Duration> run_own_workload() override;
     [[nodiscard]] bool wants_more() const override;

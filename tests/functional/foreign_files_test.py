@@ -108,7 +108,7 @@ class ForeignFilesTest(ProgramTest):
 
     def test_the_largest_part_is_advised_and_kept(self):
         self.write("parts.edges", "0 1\n2 3\n3 4\n")
-        self.assert_refused(INPUT, "--set topology.largest_part=true", "simulate", "--topology", "parts.edges")
+        self.assert_refused(INPUT, "with topology.largest_part=true", "simulate", "--topology", "parts.edges")
         keep = ("--rounds", 1, "--set", "topology.largest_part=true")
         self.assertEqual(self.summary("--topology", "parts.edges", *keep)["participants"], 3)
         self.assertEqual(self.summary(*keep)["warnings"],

@@ -68,7 +68,7 @@ void add_troubles(sim::Scenario& scenario) {
                               60'000,  130'000, 130'000, 60'000,  60'000};
     const std::vector<std::uint32_t> side{dave, 4, 5, 8, judy};
     scenario.faults.insert(
-        scenario.faults.begin(),
+        scenario.faults.end(),
         {{.kind = sim::FaultKind::partition,
           .at = seconds(14),
           .participants = side,

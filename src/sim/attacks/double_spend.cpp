@@ -37,10 +37,14 @@ void DoubleSpend::payments_spread(const World& world, const std::vector<Holder>&
     const auto to_victim = std::ranges::count_if(holders, &Holder::has_to_victim);
     const auto to_self = std::ranges::count_if(holders, &Holder::has_to_self);
     const auto both = to_victim + to_self - std::ssize(holders);
-    story_.tell(StepKind::observation, world.elapsed(),
-                sentence("{} of {} participants have {} in their mempool, {} have {}, and {} both",
-                         to_victim, world.size(), name_payment(true), to_self, name_payment(false),
-                         both == 0 ? "none has" : fmt::format("{} have", both)));
+    const auto have = [](std::ptrdiff_t count) {
+        return fmt::format("{} {}", count, count == 1 ? "has" : "have");
+    };
+    story_.tell(
+        StepKind::observation, world.elapsed(),
+        sentence("{} of {} participants {} {} in their mempool, {} {}, and {} both", to_victim,
+                 world.size(), to_victim == 1 ? "has" : "have", name_payment(true), have(to_self),
+                 name_payment(false), both == 0 ? "none has" : have(both)));
 }
 
 void DoubleSpend::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {

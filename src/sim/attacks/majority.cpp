@@ -162,10 +162,14 @@ AttackOutcome Majority::outcome(const World& world) const {
     }
     if (block_ != no_block && trade_.is_paid(world))
         outcome.detail += " The rewards of the secret blocks are lost.";
+    const double odds = 100 * outcome.theory_odds.value();
     state_theory(outcome, broken_assumption(world, {.no_delays = false}),
-                 fmt::format("In theory, this attack succeeds in {:.3f} % of all runs, if blocks "
+                 fmt::format("In theory, this attack succeeds in {:.{}f} % of all runs, if blocks "
                              "spread as they did here.",
-                             100 * outcome.theory_odds.value()));
+                             odds,
+                             odds < 1       ? 3
+                             : odds < 99.95 ? 1
+                                            : 0));
     return outcome;
 }
 

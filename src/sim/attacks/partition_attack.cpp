@@ -112,8 +112,7 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
 
 void PartitionAttack::mend(AttackControl& control) {
     if (std::exchange(is_mended_, true)) return;
-    control.inflict(
-        {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
+    control.inflict(healing_of(side_));
 }
 
 void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {

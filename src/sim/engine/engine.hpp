@@ -90,6 +90,9 @@ public:
     /// Whether this link carries messages, or will when it is tried again: both ends run, and it is
     /// neither cut, nor partitioned, nor refused for good by either end.
     [[nodiscard]] bool is_usable(Connections::EdgeIndex edge) const;
+    /// Whether only a partition is in the way of this link, and an attacker at one end may cross
+    /// it.
+    [[nodiscard]] bool is_crossing(Connections::EdgeIndex edge) const;
     /// Says in plain words what keeps a link from being usable.
     [[nodiscard]] Sentence obstacle_of(Connections::EdgeIndex edge) const;
     /// Whether participants find each other, instead of having the graph's links.
@@ -127,7 +130,8 @@ public:
     /// Links between the two sides carry nothing until `heal`. `side` has the side of each
     /// participant.
     void partition(const std::vector<bool>& side);
-    void heal();
+    /// Ends the one partition that has these sides, or all if `side` is empty.
+    void heal(const std::vector<bool>& side = {});
     /// Lets an attacker connect with honest participants across every partition. These connections
     /// end with the partition, and count as no path for others.
     void let_cross_partitions(ParticipantId who) { obstacles_.let_cross(who); }
@@ -228,7 +232,6 @@ private:
 
     // Connections
     [[nodiscard]] bool can_connect(Edge pair) const;
-    [[nodiscard]] bool is_crossing(Connections::EdgeIndex edge) const;
     void connect_if_possible(Connections::EdgeIndex edge);
     void disconnect(Connections::EdgeIndex edge);
     void note_closing(Connections::EdgeIndex edge);

@@ -26,10 +26,10 @@ void Engine::partition(const std::vector<bool>& side) {
     ++links_lost_;
 }
 
-void Engine::heal() {
+void Engine::heal(const std::vector<bool>& side) {
     for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge)
         if (is_crossing(edge)) disconnect(edge);
-    obstacles_.heal();
+    obstacles_.heal(side);
     for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge)
         connect_if_possible(edge);
 }
@@ -89,7 +89,6 @@ Sentence Engine::obstacle_of(Connections::EdgeIndex edge) const {
     return obstacles_.describe(edge, ends);
 }
 
-/// Whether only a partition is in the way of this link, and an attacker at one end may cross it.
 bool Engine::is_crossing(Connections::EdgeIndex edge) const {
     const Edge ends = connections_.ends_of(edge);
     return obstacles_.may_cross(ends) && !connections_.is_removed(edge) && is_running(ends.low) &&

@@ -86,10 +86,11 @@ struct LinkRetry {
     OpenConnections::EdgeIndex link = 0;
 };
 
-/// A fault of the scenario, or of an attack, strikes.
+/// A fault of the scenario, or of an attack, strikes; or its duration is over.
 struct FaultDue {
     static constexpr EventKind kind = EventKind::fault;
     std::size_t fault = 0;  ///< as Faults counts them
+    bool is_end = false;
 };
 
 /// A user does what the scenario says.

@@ -14,9 +14,7 @@ bool history_may_be_asked_for(const Scenario& scenario) {
     return scenario.workload.kind == WorkloadKind::rounds || chaos_crashes ||
            scenario.network.signers > 0 || scenario.churn.until > Duration{} ||
            scenario.participant.fork_choice != nullptr || scenario.own.fork_choice ||
-           scenario.own.workload || std::ranges::any_of(scenario.faults, [](const Fault& fault) {
-               return fault.kind == FaultKind::restart;
-           });
+           scenario.own.workload || std::ranges::any_of(scenario.faults, &Fault::restarts);
 }
 
 }  // namespace

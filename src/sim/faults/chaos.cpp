@@ -2,6 +2,7 @@
 #include "sim/faults/chaos.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace bezant::sim {
 
@@ -66,13 +67,12 @@ std::vector<Chaos::Kind> Chaos::kinds() const {
 }
 
 void Chaos::toggle_partition() {
-    is_partitioned_ = !is_partitioned_;
-    if (!is_partitioned_)
-        return faults_.inflict({.kind = FaultKind::heal, .participants = {}, .neighbour = {}});
+    if (side_) return faults_.inflict(healing_of(*std::exchange(side_, std::nullopt)));
     Fault fault{.kind = FaultKind::partition, .participants = {}, .neighbour = {}};
     for (ParticipantId who = 0; who < engine_.size(); ++who) {
         if (random_.chance(1, 2)) fault.participants.push_back(who);
     }
+    side_ = fault.participants;
     faults_.inflict(fault);
 }
 

@@ -40,8 +40,8 @@ private:
     Faults& faults_;
     Random random_;
     bool is_active_ = false;
-    bool is_partitioned_ = false;
-    std::vector<bool> cut_;  ///< by edge
+    std::optional<std::vector<ParticipantId>> side_;  ///< that its own partition cuts off
+    std::vector<bool> cut_;                           ///< by edge
 };
 
 }  // namespace bezant::sim

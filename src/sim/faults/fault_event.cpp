@@ -10,8 +10,9 @@
 namespace bezant::sim {
 
 std::string_view to_text(FaultEvent::Kind kind) {
-    constexpr std::array names{"partition", "heal",       "crash", "restart",      "disconnect",
-                               "reconnect", "clock_skew", "leave", "no_such_link", "repair_all"};
+    constexpr std::array names{"partition",    "heal",       "crash",        "restart",
+                               "disconnect",   "reconnect",  "clock_skew",   "leave",
+                               "no_such_link", "repair_all", "reconnect_all"};
     return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -22,7 +23,8 @@ Sentence sentence_of(const FaultEvent& event) {
         case partition:
             return sentence("a partition cuts {} off from the others", them);
         case heal:
-            return "the partition is healed";
+            if (event.participants.empty()) return "the partition is healed";
+            return sentence("the partition that cut {} off ends", them);
         case crash:
             return sentence("{} crashes", them);
         case restart:
@@ -30,7 +32,7 @@ Sentence sentence_of(const FaultEvent& event) {
         case disconnect:
             return sentence("the link of {} is cut", them);
         case reconnect:
-            return sentence("the link of {} works again", them);
+            return sentence("the link of {} is no longer cut", them);
         case clock_skew:
             return sentence("the clock of {} is {} {}", them,
                             span_text(Duration{std::abs(event.skew.microseconds)}),
@@ -41,6 +43,8 @@ Sentence sentence_of(const FaultEvent& event) {
             return sentence("the link of {} does not exist", them);
         case repair_all:
             return "everything is repaired: all participants run, and all links work";
+        case reconnect_all:
+            return "all cuts and partitions end";
     }
     CHECK(false, "every kind has a sentence");
 }

@@ -2,6 +2,7 @@
 #include "sim/faults/faults.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace bezant::sim {
 
@@ -10,6 +11,8 @@ bool would_change(const Fault& fault, const Obstacles& obstacles,
     switch (fault.kind) {
         case FaultKind::heal:
             return obstacles.has_partition();
+        case FaultKind::reconnect_all:
+            return obstacles.separate_any();
         case FaultKind::crash:
         case FaultKind::leave:
             return std::ranges::any_of(fault.participants, is_running);
@@ -24,6 +27,18 @@ bool would_change(const Fault& fault, const Obstacles& obstacles,
     }
 }
 
+std::vector<bool> side_of(const Fault& fault, std::size_t participants) {
+    if (fault.kind == FaultKind::heal && !fault.is_for_one_partition) return {};
+    std::vector<bool> side(participants);
+    for (const ParticipantId who : fault.participants) side[who] = true;
+    return side;
+}
+
+FaultEvent event_of_healing(const Fault& healing, const Obstacles& left) {
+    if (!left.has_partition()) return {FaultEvent::Kind::heal};
+    return {FaultEvent::Kind::heal, healing.participants};
+}
+
 void Faults::schedule(const Fault& fault, Time since) {
     engine_.schedule_for_world(since + fault.at, FaultDue{faults_.size()});
     faults_.push_back(fault);
@@ -31,7 +46,25 @@ void Faults::schedule(const Fault& fault, Time since) {
 
 void Faults::strike(std::size_t number) {
     ++struck_;
+    schedule_end(number);
     inflict(Fault{faults_[number]});
+}
+
+void Faults::schedule_end(std::size_t number) {
+    const Fault& fault = faults_[number];
+    lasting_.add(number, fault, [&](ParticipantId who) { return engine_.is_running(who); });
+    if (fault.duration == Duration{}) return;
+    engine_.schedule_for_world(engine_.timeline().now() + fault.duration,
+                               FaultDue{.fault = number, .is_end = true});
+}
+
+void Faults::end(std::size_t number) {
+    if (const auto repair = lasting_.expire(number)) inflict(*repair);
+}
+
+void Faults::report(FaultEvent event) {
+    lasting_.note(event);
+    report_(event);
 }
 
 std::optional<OrderRefusal> Faults::strike_if_it_counts(std::size_t number) {
@@ -52,18 +85,21 @@ std::optional<OrderRefusal> Faults::strike_if_it_counts(std::size_t number) {
                       return engine_.obstacles().is_refused(link);
                   }));
     }
-    if (!counts) return OrderRefusal::nothing_to_change;
-    inflict(fault);
+    if (!counts && !lasting_.prolongs(fault)) return OrderRefusal::nothing_to_change;
+    schedule_end(number);
+    if (counts) inflict(fault);
     return std::nullopt;
 }
 
 void Faults::inflict(const Fault& fault) {
     switch (fault.kind) {
         case FaultKind::partition:
-            return partition(fault);
+            engine_.partition(side_of(fault, engine_.size()));
+            return report({FaultEvent::Kind::partition, fault.participants});
+        case FaultKind::reconnect_all:
+            return reconnect_all();
         case FaultKind::heal:
-            engine_.heal();
-            return report_({FaultEvent::Kind::heal});
+            return heal(fault);
         case FaultKind::crash:
             for (const ParticipantId who : fault.participants) crash(who);
             return;
@@ -90,32 +126,38 @@ void Faults::repair_all(bool clocks) {
         if (clocks) engine_.set_skew(who, Duration{});
         if (!engine_.is_running(who)) engine_.start(who);
     }
-    report_({FaultEvent::Kind::repair_all});
+    report({FaultEvent::Kind::repair_all});
 }
 
 void Faults::crash(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.crash(who);
-    report_({FaultEvent::Kind::crash, {who}});
+    report({FaultEvent::Kind::crash, {who}});
 }
 
 void Faults::leave(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.leave(who);
-    report_({FaultEvent::Kind::leave, {who}});
+    report({FaultEvent::Kind::leave, {who}});
 }
 
 void Faults::restart(ParticipantId who) {
     if (engine_.is_running(who)) return;
     engine_.start(who);
-    report_({FaultEvent::Kind::restart, {who}});
+    report({FaultEvent::Kind::restart, {who}});
 }
 
-void Faults::partition(const Fault& fault) {
-    std::vector<bool> side(engine_.size());
-    for (const ParticipantId who : fault.participants) side[who] = true;
-    engine_.partition(side);
-    report_({FaultEvent::Kind::partition, fault.participants});
+void Faults::heal(const Fault& healing) {
+    const std::vector<bool> side = side_of(healing, engine_.size());
+    if (healing.is_for_one_partition && !engine_.obstacles().has_partition(side)) return;
+    engine_.heal(side);
+    report(event_of_healing(healing, engine_.obstacles()));
+}
+
+void Faults::reconnect_all() {
+    engine_.heal();
+    for (const Edge link : std::set{engine_.obstacles().cuts()}) engine_.set_cut(link, false);
+    report({FaultEvent::Kind::reconnect_all});
 }
 
 void Faults::set_link(const Fault& fault, bool cut) {
@@ -123,14 +165,14 @@ void Faults::set_link(const Fault& fault, bool cut) {
     const ParticipantId other = fault.neighbour.value_or(one);
     const Edge pair = edge_of(one, other);
     if (!engine_.has_discovery() && engine_.links().links_between(pair).empty())
-        return report_({FaultEvent::Kind::no_such_link, {one, other}});
+        return report({FaultEvent::Kind::no_such_link, {one, other}});
     engine_.set_cut(pair, cut);
-    report_({cut ? FaultEvent::Kind::disconnect : FaultEvent::Kind::reconnect, {one, other}});
+    report({cut ? FaultEvent::Kind::disconnect : FaultEvent::Kind::reconnect, {one, other}});
 }
 
 void Faults::skew_clock(ParticipantId who, Duration skew) {
     engine_.set_skew(who, skew);
-    report_({FaultEvent::Kind::clock_skew, {who}, skew});
+    report({FaultEvent::Kind::clock_skew, {who}, skew});
 }
 
 }  // namespace bezant::sim

@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t named_parts_max = 4;
 constexpr std::size_t named_causes_max = 6;
+constexpr std::size_t link_choices_max = 12;
 
 /// Links the running participants that are on the same side of all partitions in a row. With
 /// discovery, these can find each other, however they are connected now.
@@ -108,6 +109,23 @@ std::optional<Separation> find_separation(const Engine& engine) {
                       ? partitions_between(honest)
                       : causes_of(engine, part_numbers(all_parts, engine.size()));
     return Separation{.parts = std::move(honest), .causes = std::move(causes)};
+}
+
+std::vector<LinkChoice> link_choices(ParticipantId who, const Graph& graph, const Engine& engine) {
+    std::vector<LinkChoice> choices;
+    if (engine.has_discovery()) return choices;
+    for (const ParticipantId other : graph.neighbours(who)) {
+        if (choices.size() == link_choices_max) break;
+        const Edge pair = edge_of(who, other);
+        const auto links = engine.links().links_between(pair);
+        if (links.empty()) continue;
+        LinkChoice& choice = choices.emplace_back(LinkChoice{.neighbour = other});
+        if (engine.is_usable(links.front()) || engine.is_crossing(links.front())) continue;
+        choice.obstacle = engine.obstacle_of(links.front());
+        choice.can_be_mended = engine.is_running(who) && engine.is_running(other) &&
+                               !engine.obstacles().is_partitioned(pair);
+    }
+    return choices;
 }
 
 PartCounts count_parts(const Engine& engine) {

@@ -8,6 +8,7 @@
 #include "sim/engine/engine.hpp"
 #include "sim/results/sentence.hpp"
 #include "sim/topology/graph.hpp"
+#include "sim/workload/possible_orders.hpp"
 
 namespace bezant::sim {
 
@@ -21,6 +22,11 @@ struct Separation {
 /// Checks whether all honest, running participants are connected, directly or over others, by links
 /// that are usable now. Returns nothing if they are. Takes O(participants + links).
 [[nodiscard]] std::optional<Separation> find_separation(const Engine& engine);
+
+/// Returns the first twelve of a participant's links in the graph, as they are now. With discovery
+/// there are none.
+[[nodiscard]] std::vector<LinkChoice> link_choices(ParticipantId who, const Graph& graph,
+                                                   const Engine& engine);
 
 /// Into how many groups the running participants fall.
 struct PartCounts {

@@ -26,9 +26,10 @@ public:
 
     /// Adds a partition. `side` says for each participant on which side it is.
     void partition(const std::vector<bool>& side) { partitions_.push_back(side); }
-    /// Removes all partitions.
-    void heal() { partitions_.clear(); }
-    [[nodiscard]] bool has_partition() const { return !partitions_.empty(); }
+    /// Removes one partition that has these sides, which must exist; or all if `side` is empty.
+    void heal(const std::vector<bool>& side = {});
+    /// Whether there is a partition with these sides, or any if `side` is empty.
+    [[nodiscard]] bool has_partition(const std::vector<bool>& side = {}) const;
     [[nodiscard]] bool is_partitioned(Edge pair) const;
 
     /// Lets a participant cross partitions, except to another one that may.
@@ -43,8 +44,11 @@ public:
     void cut(Edge pair) { cuts_.insert(pair); }
     void restore(Edge pair) { cuts_.erase(pair); }
     void restore_all() { cuts_.clear(); }
+    [[nodiscard]] const std::set<Edge>& cuts() const { return cuts_; }
     [[nodiscard]] bool is_cut(Edge pair) const { return cuts_.contains(pair); }
 
+    /// Whether there is any cut or partition.
+    [[nodiscard]] bool separate_any() const { return has_partition() || !cuts_.empty(); }
     /// Whether a cut or a partition separates this pair.
     [[nodiscard]] bool separate(Edge pair) const {
         return cuts_.contains(pair) || is_partitioned(pair);

@@ -22,11 +22,17 @@ bool sets_neighbours(const Settings& settings) {
 
 }  // namespace
 
+std::string written(const ScenarioChoice& choice, std::string_view flag, std::string_view key,
+                    std::string_view value) {
+    return choice.are_flags ? fmt::format("--{} {}", flag, value)
+                            : fmt::format("{}={}", key, value);
+}
+
 Result<Settings> settings_of(const ScenarioChoice& choice, const std::string& named_attack) {
     Settings settings;
     const auto flag = [&](std::string_view name, std::string_view key, const auto& value) {
         if (value)
-            settings.push_back({std::string{key}, *value, fmt::format("--{} {}", name, *value)});
+            settings.push_back({std::string{key}, *value, written(choice, name, key, *value)});
     };
     flag("seed", "seed", choice.seed);
     flag("participants", "participants", choice.participants);
@@ -38,11 +44,13 @@ Result<Settings> settings_of(const ScenarioChoice& choice, const std::string& na
         settings.push_back({"attack.kind", named_attack, named_attack});
     for (const std::string& setting : choice.settings) {
         const std::size_t sign = setting.find('=');
+        const std::string flag_name = choice.are_flags ? "--set " : "";
         if (sign == std::string::npos) {
-            return unexpected(input_error(fmt::format("--set {}: this is not KEY=VALUE", setting),
-                                          "write for example --set link.loss=0.01"));
+            return unexpected(input_error(flag_name + setting + ": this is not KEY=VALUE",
+                                          "write for example " + flag_name + "link.loss=0.01"));
         }
-        settings.push_back({setting.substr(0, sign), setting.substr(sign + 1), "--set " + setting});
+        settings.push_back(
+            {setting.substr(0, sign), setting.substr(sign + 1), flag_name + setting});
     }
     return settings;
 }

@@ -20,6 +20,10 @@ struct Setting {
 };
 using Settings = std::vector<Setting>;
 
+/// Returns how the user has written a value: after its flag, or after its key.
+[[nodiscard]] std::string written(const ScenarioChoice& choice, std::string_view flag,
+                                  std::string_view key, std::string_view value);
+
 /// Returns all keys that the command line sets. Later ones override earlier ones.
 [[nodiscard]] Result<Settings> settings_of(const ScenarioChoice& choice,
                                            const std::string& named_attack = {});

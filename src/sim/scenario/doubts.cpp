@@ -38,7 +38,7 @@ void doubt_long_search(LoadedScenario& loaded) {
     constexpr double hashes_max = 0x1p40;  // three hours at 10^8 hashes a second
     if (first_hashes_per_block(parameters_of(scenario, {})) >= hashes_max)
         loaded.doubts.emplace_back(
-            "a real search for one block takes hours or more; add --pow sampled");
+            "a real search for one block takes hours or more; set network.proof_of_work=sampled");
 }
 
 /// Doubts [[round]] tables that will not run.

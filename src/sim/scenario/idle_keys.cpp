@@ -54,7 +54,7 @@ bool has_no_restart(const Situation& at) {
     const Scenario& scenario = at.scenario;
     return at.runner != Runner::program && scenario.chaos.until == Duration{} &&
            scenario.churn.until == Duration{} && scenario.attack.kind == AttackKind::none &&
-           std::ranges::count(scenario.faults, FaultKind::restart, &Fault::kind) == 0;
+           std::ranges::none_of(scenario.faults, &Fault::restarts);
 }
 
 bool is_strategy(const Situation& at) { return is_mining_strategy(at.scenario.attack.kind); }
@@ -131,8 +131,7 @@ constexpr std::string_view no_compact_blocks =
 constexpr std::string_view not_this_attack = "the attack does not use it";
 
 constexpr std::string_view tie_network =
-    "attack.gamma replaces the network and the others' hash rates; --set attack.gamma=none keeps "
-    "them";
+    "attack.gamma replaces the network and the others' hash rates; attack.gamma=none keeps them";
 constexpr std::string_view own_network = "this attack makes its own network";
 constexpr std::string_view fixed_target = "the difficulty never changes without network.schedule";
 

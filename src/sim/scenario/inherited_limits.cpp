@@ -27,7 +27,7 @@ double expected_payments(const Scenario& scenario) {
 /// Returns the time of the last fault or change of hash rates.
 Duration last_planned_event(const Scenario& scenario) {
     Duration last;
-    for (const Fault& fault : scenario.faults) last = std::max(last, fault.at);
+    for (const Fault& fault : scenario.faults) last = std::max(last, fault.end());
     for (const HashRateChange& change : scenario.hash_rate_changes)
         last = std::max(last, change.at);
     return last;

@@ -88,7 +88,7 @@ KeyEntry key_entry(std::string_view path, const Kind& kind, FieldOf field_of,
     const auto write = writer<Scenario>(with_names(kind), field_of);
     Scenario defaults;
     std::string default_text = write(defaults, ParticipantLookup{});
-    if (default_text.empty()) default_text = "not set";
+    if (default_text.empty()) default_text = unset_text;
     return {path, kind.type, meaning, default_text, reader<Scenario>(with_names(kind), field_of),
             write};
 }

@@ -127,7 +127,7 @@ Result<void> check_network_size(const Scenario& scenario, const Topology& topolo
     if (nodes == scenario.participants) return {};
     return unexpected(Error{.what = fmt::format("the network has {} participants, the scenario {}",
                                                 nodes, scenario.participants),
-                            .advice = "change --participants or --topology",
+                            .advice = "change the number of participants, or the topology",
                             .key = "participants"});
 }
 

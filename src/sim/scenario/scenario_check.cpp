@@ -215,9 +215,12 @@ void check_fault(Checks& checks, const Scenario& scenario, const Fault& fault,
     const std::string participants = name + ".participants";
     const std::string neighbour = name + ".neighbour";
     need_participants(checks, scenario, fault.participants, participants);
-    const bool affects_someone = fault.kind == FaultKind::heal || !fault.participants.empty();
-    checks.need(affects_someone, participants, "the fault affects no participant",
-                "write participants = [NUMBER, …]");
+    checks.need(fault.is_for_whole_network() || !fault.participants.empty(), participants,
+                "the fault affects no participant", "write participants = [NUMBER, …]");
+    const bool can_end =
+        fault.stops() || fault.kind == FaultKind::partition || fault.kind == FaultKind::disconnect;
+    checks.need(can_end || fault.duration == Duration{}, name + ".duration",
+                "only partition, crash, leave and disconnect have a duration", "remove this key");
     const bool is_link = fault.kind == FaultKind::disconnect || fault.kind == FaultKind::reconnect;
     checks.need(!is_link || (fault.neighbour && fault.participants.size() == 1), neighbour,
                 "a link has two ends", "write participants = [ONE] and neighbour = THE_OTHER");

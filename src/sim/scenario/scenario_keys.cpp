@@ -120,7 +120,7 @@ KeyEntry constant_latency_entry() {
     return {"link.latency",
             kind.type,
             "The latency of every link; it sets the next two keys.",
-            "not set",
+            std::string{unset_text},
             [kind](Scenario& scenario, const toml::node& node,
                    const ParticipantLookup&) -> Result<void> {
                 const auto value = kind.read(node);

@@ -22,6 +22,9 @@ using KeyReader = std::function<Result<void>(Whole&, const toml::node&, const Pa
 template <class Whole>
 using KeyWriter = std::function<std::string(Whole&, const ParticipantLookup&)>;
 
+/// Stands for the value of a key that has none.
+inline constexpr std::string_view unset_text = "not set";
+
 /// A key of a scenario: its description, and how its value is read and written.
 struct KeyEntry {
     std::string_view path;  ///< "link.latency_min"

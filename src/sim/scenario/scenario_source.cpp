@@ -13,6 +13,7 @@
 #include "core/text/table.hpp"
 #include "core/text/toml_reader.hpp"
 #include "sim/attacks/make_attack.hpp"
+#include "sim/attacks/support/tie_network.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/command_settings.hpp"
 #include "sim/scenario/doubts.hpp"
@@ -110,12 +111,16 @@ std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Sourc
     return idle;
 }
 
+std::string written_topology(const ScenarioChoice& choice) {
+    return written(choice, "topology", "topology", choice.topology.value());
+}
+
 /// Notes if the flag --topology changes nothing. It sets no key.
-void note_idle_topology(LoadedScenario& loaded, const std::string& value) {
+void note_idle_topology(LoadedScenario& loaded, const ScenarioChoice& choice) {
     const std::string_view key =
         loaded.scenario.topology.file.empty() ? "topology.generator" : "topology.file";
     const std::string_view reason = reason_for_idleness(key, loaded.scenario, loaded.topology);
-    if (!reason.empty()) loaded.idle.push_back({"--topology " + value, {key, reason}});
+    if (!reason.empty()) loaded.idle.push_back({written_topology(choice), {key, reason}});
 }
 
 /// Raises the allocation of a built-in scenario to what its workload needs, unless a flag sets it
@@ -212,7 +217,7 @@ void doubt_overridden_flags(LoadedScenario& loaded, const ScenarioChoice& choice
     for (const Setting* set :
          {flag_of("topology.generator", settings), flag_of("topology.file", settings)}) {
         if (set != nullptr && choice.topology && set->value != *choice.topology)
-            doubt(set->written, "--topology " + *choice.topology);
+            doubt(set->written, written_topology(choice));
     }
 }
 
@@ -263,7 +268,7 @@ Error failure_of_network(const Scenario& scenario, const ScenarioChoice& choice,
         if (bytes || bytes.error().kind != ErrorKind::missing) return problem;
     }
     if (!choice.topology) return failure_of_misfit(choice, access, problem);
-    return usage_error(fmt::format("--topology {}: {}", *choice.topology, problem.message()),
+    return usage_error(fmt::format("{}: {}", written_topology(choice), problem.message()),
                        problem.advice);
 }
 
@@ -350,7 +355,9 @@ Result<void> complete(LoadedScenario& loaded, const ScenarioChoice& choice, cons
                       const Settings& settings) {
     Scenario& scenario = loaded.scenario;
     const auto is_flagged = [&](std::string_view key) { return flag_of(key, settings) != nullptr; };
-    auto done = check_cut_links(scenario, loaded.topology);
+    // The links of a network that an attack makes are known only in the run.
+    auto done = does_attack_replace_network(scenario) ? Result<void>{}
+                                                      : check_cut_links(scenario, loaded.topology);
     if (done) done = take_hash_rates(loaded);
     if (done) done = check_and_lift(scenario, source, is_flagged);
     if (!done) return done;
@@ -358,7 +365,7 @@ Result<void> complete(LoadedScenario& loaded, const ScenarioChoice& choice, cons
     if (source.is_built_in) raise_allocation(scenario, settings);
     doubt_values(loaded, source.is_built_in && !is_flagged("relay.block_bytes"));
     loaded.idle = idle_settings(loaded, source, settings, choice.runner);
-    if (choice.topology) note_idle_topology(loaded, *choice.topology);
+    if (choice.topology) note_idle_topology(loaded, choice);
     loaded.inherited_idle = inherited_idle_keys(loaded);
     resolve(loaded);
     return {};
@@ -431,6 +438,7 @@ Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAcces
 ScenarioChoice without_flags(const ScenarioChoice& choice) {
     ScenarioChoice plain;
     plain.scenario = choice.scenario;
+    plain.are_flags = choice.are_flags;
     return plain;
 }
 

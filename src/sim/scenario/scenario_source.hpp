@@ -30,6 +30,8 @@ struct ScenarioChoice {
     std::optional<std::string> difficulty;
     std::vector<std::string> settings;  ///< KEY=VALUE
     Runner runner = Runner::simulation;
+    /// Whether the user has typed flags. If not, messages call a setting KEY=VALUE.
+    bool are_flags = true;
 
     bool operator==(const ScenarioChoice&) const = default;
 };

@@ -109,7 +109,7 @@ std::string LinkAttributes::advice() const {
         const auto found = std::ranges::find_if(
             unread_, [fits](const Unread& unread) { return unread.has_numbers && unread.*fits; });
         if (is_declared(meaning) || found == unread_.end()) return;
-        advice += fmt::format("; if {} is the {}, add --set topology.{}_attribute={}",
+        advice += fmt::format("; if {} is the {}, set topology.{}_attribute={}",
                               in_quotes(found->name), what, key, name_for_flag(found->name));
     };
     advise(Meaning::latency, &Unread::may_be_latency, "one-way latency in milliseconds", "latency");

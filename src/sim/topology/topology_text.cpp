@@ -92,8 +92,7 @@ Result<Topology, TopologyError> topology_from_text(std::string_view text,
     if (!topology) return topology;
     if (auto checked = check_connected(topology->graph, topology->labels); !checked) {
         if (topology->graph.node_count() > 0)
-            checked.error().message +=
-                ", or keep the largest with --set topology.largest_part=true";
+            checked.error().message += ", or keep the largest with topology.largest_part=true";
         return unexpected(std::move(checked.error()));
     }
     return topology;

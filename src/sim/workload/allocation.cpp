@@ -59,11 +59,13 @@ double payments_in_outage(const Scenario& scenario, const LoadPerBlock& load) {
     double last = 0;
     if (!scenario.faults.empty()) {
         using enum FaultKind;
-        const auto [earliest, latest] = std::ranges::minmax(scenario.faults, {}, &Fault::at);
-        const bool is_repair =
-            latest.kind == heal || latest.kind == restart || latest.kind == reconnect;
-        first = payments_in(earliest.at, workload);
-        last = is_repair ? payments_in(latest.at, workload) : all;
+        // Of several at one moment, the one that is listed last counts.
+        const Fault latest = std::ranges::minmax(scenario.faults, {}, &Fault::end).max;
+        const bool is_repair = latest.kind == heal || latest.kind == restart ||
+                               latest.kind == reconnect || latest.kind == reconnect_all ||
+                               latest.duration > Duration{};
+        first = payments_in(std::ranges::min(scenario.faults, {}, &Fault::at).at, workload);
+        last = is_repair ? payments_in(latest.end(), workload) : all;
     }
     for (const HashRateChange& change : scenario.hash_rate_changes) {
         if (change.factor >= one_million) continue;
@@ -116,8 +118,7 @@ double payers_of(const Scenario& scenario) {
     const std::vector<std::uint32_t> attackers = attackers_of(scenario.attack);
     std::set<std::uint32_t> absent{attackers.begin(), attackers.end()};
     for (const Fault& fault : scenario.faults) {
-        if (fault.kind == FaultKind::crash || fault.kind == FaultKind::leave)
-            absent.insert(fault.participants.begin(), fault.participants.end());
+        if (fault.stops()) absent.insert(fault.participants.begin(), fault.participants.end());
     }
     double payers = scenario.participants - static_cast<double>(absent.size());
     if (const ChurnSettings& churn = scenario.churn;

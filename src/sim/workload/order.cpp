@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "sim/faults/fault_event.hpp"
 #include "sim/results/wording.hpp"
 
 namespace bezant::sim {
@@ -13,34 +14,44 @@ namespace bezant::sim {
 namespace {
 
 struct KindWords {
-    std::string_view name;
+    FaultEvent::Kind event;
     std::string_view wish;       ///< before the participants: "the link of"
     std::string_view verb;       ///< after them: "cannot be cut"
     std::string_view unchanged;  ///< why it changes nothing
 };
 
 /// In the order of FaultKind.
-constexpr auto fault_words = std::to_array<KindWords>({
-    {"partition", "", " cannot be cut off", ""},
-    {"heal", "", "the network cannot be healed", "there is no partition"},
-    {"crash", "", " cannot crash", "already offline"},
-    {"restart", "", " cannot restart", "already running"},
-    {"disconnect", "the link of ", " cannot be cut", "it is cut already"},
-    {"reconnect", "the link of ", " cannot be repaired", "it is not cut"},
-    {"clock_skew", "the clock of ", " cannot be set", ""},
-    {"leave", "", " cannot leave", "already offline"},
-});
+constexpr auto fault_words = [] {
+    using enum FaultEvent::Kind;
+    return std::to_array<KindWords>({
+        {partition, "", " cannot be cut off", ""},
+        {heal, "", "the network cannot be healed", "there is no partition"},
+        {crash, "", " cannot crash", "already offline"},
+        {restart, "", " cannot restart", "already running"},
+        {disconnect, "the link of ", " cannot be cut", "it is cut already"},
+        {reconnect, "the link of ", " cannot be repaired", "it is not cut"},
+        {clock_skew, "the clock of ", " cannot be set", ""},
+        {leave, "", " cannot leave", "already offline"},
+        {reconnect_all, "", "the network cannot be healed", "nothing is cut"},
+    });
+}();
 
 const KindWords& words_of(const Fault& fault) {
     return fault_words.at(std::to_underlying(fault.kind));
 }
 
-Sentence fault_refusal_text(const Fault& fault, OrderRefusal refusal) {
+/// Returns those whom a fault strikes; none if it is for the whole network.
+std::vector<ParticipantId> subjects_of(const Fault& fault) {
+    if (fault.is_for_whole_network()) return {};
     std::vector<ParticipantId> them = fault.participants;
     if (fault.neighbour) them.push_back(*fault.neighbour);
+    return them;
+}
+
+Sentence fault_refusal_text(const Fault& fault, OrderRefusal refusal) {
+    const std::vector<ParticipantId> them = subjects_of(fault);
     const KindWords& words = words_of(fault);
-    return sentence("{}{}{}: {}", words.wish,
-                    fault.kind == FaultKind::heal ? Sentence{} : named(them), words.verb,
+    return sentence("{}{}{}: {}", words.wish, them.empty() ? Sentence{} : named(them), words.verb,
                     refusal == OrderRefusal::no_such_link ? "there is none" : words.unchanged);
 }
 
@@ -51,11 +62,7 @@ Sentence lack_of_funds(const Action& action, const std::optional<OrderResult::Fu
         sentence("{} can spend only {} BZT", named(action.participant), to_text(funds->spendable));
     if (funds->spendable >= action.amount)
         text.add(fmt::format(", and the fee is {}", to_text(action.fee)));
-    if (funds->unconfirmed > Amount{})
-        text.add(fmt::format("; another {} wait for a block", to_text(funds->unconfirmed)));
-    if (funds->immature > Amount{})
-        text.add(fmt::format("; rewards of {} are too new (network.coinbase_maturity)",
-                             to_text(funds->immature)));
+    text.add(text_of_locked(*funds));
     return text;
 }
 
@@ -126,8 +133,31 @@ std::string_view to_text(OrderRefusal refusal) {
 
 std::string_view kind_of(const Order& order) {
     constexpr std::array actions{"pay", "mine", "hand"};
-    if (const auto* fault = std::get_if<Fault>(&order.what)) return words_of(*fault).name;
+    if (const auto* fault = std::get_if<Fault>(&order.what)) return to_text(words_of(*fault).event);
     return actions.at(std::to_underlying(std::get<Action>(order.what).kind));
+}
+
+std::string text_of_locked(const OrderResult::Funds& funds) {
+    std::string text;
+    if (funds.unconfirmed > Amount{})
+        text += fmt::format("; another {} wait for a block", to_text(funds.unconfirmed));
+    if (funds.immature > Amount{})
+        text += fmt::format("; rewards of {} are too new (network.coinbase_maturity)",
+                            to_text(funds.immature));
+    return text;
+}
+
+Sentence result_text(const OrderResult& result) {
+    if (result.refusal) return refusal_text(result);
+    if (const auto* fault = std::get_if<Fault>(&result.order.what))
+        return sentence_of({words_of(*fault).event, subjects_of(*fault), fault->skew});
+    const auto& action = std::get<Action>(result.order.what);
+    const Sentence who = named(action.participant);
+    if (action.kind == ActionKind::mine) return sentence("{} mines, and finds a block", who);
+    if (action.kind == ActionKind::pay)
+        return sentence("{} pays {} {} BZT", who, named(action.payee), to_text(action.amount));
+    return sentence("{} hands {} a payment of {} BZT from the coin of {}", who, named(action.payee),
+                    to_text(action.amount), named(action.owner.value_or(action.participant)));
 }
 
 Sentence refusal_text(const OrderResult& refused) {

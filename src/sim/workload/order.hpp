@@ -69,6 +69,12 @@ struct OrderResult {
 [[nodiscard]] std::string_view to_text(OrderRefusal refusal);
 [[nodiscard]] std::string_view kind_of(const Order& order);
 
+/// Names the money that cannot be spent yet, each part after a semicolon. Empty if there is none.
+[[nodiscard]] std::string text_of_locked(const OrderResult::Funds& funds);
+
+/// Says what came of an order, without a full stop.
+[[nodiscard]] Sentence result_text(const OrderResult& result);
+
 /// Says what a refused order asked for, and why it was refused, without a full stop.
 [[nodiscard]] Sentence refusal_text(const OrderResult& refused);
 

@@ -5,11 +5,18 @@
 #include <utility>
 
 #include "sim/attacks/support/crafted_payment.hpp"
+#include "sim/results/wording.hpp"
 #include "sim/workload/keys.hpp"
 
 namespace bezant::sim {
 
 namespace {
+
+/// The run goes on for so long after the payment of an action. Otherwise it could end at once,
+/// because it waits for messages, but not for the timers that announce payments.
+constexpr Duration spreading_time = seconds(3);
+/// Stands for that moment in place of an action's number.
+constexpr std::size_t end_of_spreading = SIZE_MAX;
 
 OrderRefusal refusal_for(PayError error) {
     if (error == PayError::insufficient_funds) return OrderRefusal::insufficient_funds;
@@ -38,18 +45,23 @@ OrderResult::Funds funds_of(const Participant& payer, const Archive& archive) {
 }  // namespace
 
 void UserActions::begin() {
-    for (std::size_t i = 0; i < scenario_.actions.size(); ++i)
-        engine_.schedule_for_world(engine_.timeline().now() + scenario_.actions[i].at,
-                                   ActionDue{i});
+    for (std::size_t i = 0; i < scenario_.actions.size(); ++i) schedule(i, scenario_.actions[i].at);
+}
+
+void UserActions::schedule(std::size_t number, Duration after) {
+    ++to_come_;
+    engine_.schedule_for_world(engine_.timeline().now() + after, ActionDue{number});
 }
 
 void UserActions::perform(std::size_t number) {
-    ++performed_;
+    --to_come_;
+    if (number == end_of_spreading) return;
     const Action& action = scenario_.actions[number];
     const Order order{.source = OrderSource::action, .table = number, .what = action};
     if (action.kind == ActionKind::mine) return mine(order);
     if (!engine_.is_running(action.participant))
         return host_.report({.order = order, .refusal = OrderRefusal::offline});
+    schedule(end_of_spreading, spreading_time);
     if (action.kind == ActionKind::hand) return host_.report(hand_over(order));
     pay(order, {});
 }
@@ -124,6 +136,21 @@ std::optional<OrderRefusal> UserActions::obstacle_to_mining(ParticipantId who) c
     return std::nullopt;
 }
 
+PossibleOrders UserActions::possible_for(ParticipantId who) const {
+    if (!engine_.is_running(who)) return {.limit = sentence("{} is offline", named(who))};
+    if (!engine_.is_honest(who))
+        return {.limit = sentence("{} is an attacker, and follows its own plan", named(who))};
+    const OrderResult::Funds funds = funds_of(*engine_.participant(who), engine_.archive());
+    const Amount fee = scenario_.network.currency ? Amount{} : Action{}.fee;
+    const Amount payable = checked_subtract(funds.spendable, fee).value_or(Amount{});
+    const std::string most = payable == Amount{} ? "nothing now"
+                                                 : fmt::format("up to {} BZT, plus a fee of {}",
+                                                               to_text(payable), to_text(fee));
+    return {.payable = payable,
+            .limit = sentence("{} can pay {}{}", named(who), most, text_of_locked(funds)),
+            .can_mine = !obstacle_to_mining(who) && !is_mining(who)};
+}
+
 void UserActions::mine(const Order& order) {
     const ParticipantId who = std::get<Action>(order.what).participant;
     auto refusal = obstacle_to_mining(who);
@@ -146,6 +173,7 @@ void UserActions::start_miner(ParticipantId who, std::optional<Order> order) {
     if (order && order->source == OrderSource::round)
         engine_.set_hash_rate(who, {scenario_.mining.hash_rate * one_million});
     miners_.emplace(who, std::move(order));
+    host_.miner_changed(who);
     if (!engine_.is_mining()) engine_.switch_miner(who, true);
 }
 

@@ -10,6 +10,7 @@
 #include "sim/mining/miner_rates.hpp"
 #include "sim/scenario.hpp"
 #include "sim/workload/order.hpp"
+#include "sim/workload/possible_orders.hpp"
 #include "sim/workload/workload.hpp"
 
 namespace bezant::sim {
@@ -40,6 +41,10 @@ public:
 
     [[nodiscard]] bool is_mining(ParticipantId who) const { return miners_.contains(who); }
 
+    /// Returns what an [[action]] of a participant could do now. An attacker follows its own plan,
+    /// so nothing is possible for it. Takes time in proportion to its coins and its mempool.
+    [[nodiscard]] PossibleOrders possible_for(ParticipantId who) const;
+
     /// Learns of the blocks that were found, and of the wallets' answers.
     void noticed(ParticipantId who, const Notice& notice);
 
@@ -52,12 +57,12 @@ public:
         if (!miners_.empty()) keep_mining();
     }
 
-    /// Whether an action is still to come, or somebody still mines for an order.
-    [[nodiscard]] bool any_to_come() const {
-        return performed_ < scenario_.actions.size() || !miners_.empty();
-    }
+    /// Whether an action is still to come, a payment of one has had no time to spread, or somebody
+    /// still mines for an order.
+    [[nodiscard]] bool any_to_come() const { return to_come_ > 0 || !miners_.empty(); }
 
 private:
+    void schedule(std::size_t number, Duration after);
     [[nodiscard]] OrderResult hand_over(const Order& order);
     [[nodiscard]] std::optional<OrderRefusal> obstacle_to_mining(ParticipantId who) const;
     void start_miner(ParticipantId who, std::optional<Order> order);
@@ -68,7 +73,7 @@ private:
     Engine& engine_;
     const MinerRates& rates_;
     WorkloadHost& host_;
-    std::size_t performed_ = 0;
+    std::size_t to_come_ = 0;                        ///< the ActionDue events that are scheduled
     std::map<std::uint64_t, OrderResult> payments_;  ///< those under way, by their PayOrder
     /// Those that mine until they find a block, and their orders; nothing for a program's.
     std::map<ParticipantId, std::optional<Order>> miners_;

@@ -40,6 +40,9 @@ public:
     /// Tells the result of one of the user's orders.
     virtual void report(const OrderResult& result) = 0;
 
+    /// Tells that a participant mines for an order from now on.
+    virtual void miner_changed(ParticipantId who) = 0;
+
     /// Calls OwnBehaviour::workload, and returns its answer.
     [[nodiscard]] virtual std::optional<Duration> run_own_workload() = 0;
     /// Whether an attack or a caller needs the run to go on.

@@ -359,8 +359,8 @@ claim("attack", r"<P> (?:has lost its copy|goes down).*")(
     lambda at, name: at.events("fault", fault="crash", participants=[at.run.names.index(name)]))
 
 
-@claim("attack", r"<N> of <N> participants have the payment to <P> in their mempool, "
-                 r"<N> have the payment back to <P>, and none has both")
+@claim("attack", r"<N> of <N> participants ha(?:s|ve) the payment to <P> in their mempool, "
+                 r"<N> ha(?:s|ve) the payment back to <P>, and none has both")
 def split_mempools(at, first, everybody, _, second, __):
     both = {event[side] for event in at.run.events if event["event"] == "double_spend_attempted" for side in ("held", "offered")}
     held = [event["payment"] for event in at.run.events if event["event"] in ("payment_made", "payment_accepted")

@@ -14,7 +14,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.program import ProgramTest  # noqa: E402
 
 SEEDS = range(int(os.environ.get("BEZANT_FIRST_SEED", 0)), int(os.environ.get("BEZANT_LAST_SEED", 15)) + 1)
-KINDS = {"partition", "heal", "crash", "leave", "restart", "disconnect", "reconnect", "clock_skew"}
+KINDS = {"partition", "heal", "crash", "leave", "restart", "disconnect", "reconnect", "reconnect_all", "clock_skew"}
 NODES = 5
 # A real node takes time to start and to dial. A mined block comes at random, after half a second on average.
 MARGIN_SECONDS = {"signed": 3, "mined": 6}
@@ -49,7 +49,12 @@ def drawn_faults(draw, kind):
         faults += [("disconnect", 0, [one], f", neighbour = {other}"), ("reconnect", 7, [one], f", neighbour = {other}")]
     stopped = others if draw.random() < 0.6 else draw.sample(others, 1)
     faults += [(draw.choice(["crash", "leave"]), 6, [who], "") for who in stopped] + [("restart", 8, stopped, "")]
-    return faults + [("heal" if first == "partition" else "restart", draw.choice([14, 20]), away, "")]
+    end = draw.choice([14, 20])
+    repair = draw.choice(["", *(["heal", "reconnect_all"] if first == "partition" else ["restart"])])
+    if not repair:
+        # Two faults with a duration that overlap do the same.
+        return [(first, 0, away, ", duration = 4"), (first, 2, away, f", duration = {end - 2}"), *faults[1:]]
+    return faults + [(repair, end, away, "")]
 
 
 class SameFaultsTest(ProgramTest):

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/up/fleet/timed_faults.hpp"
 
-#include <algorithm>
-
 #include "cli/up/fleet/node_clock.hpp"
 #include "cli/up/fleet/wallet_calls.hpp"
 #include "sim/faults/faults.hpp"
@@ -16,37 +14,56 @@ TimedFaults::TimedFaults(Fleet& fleet, const sim::Graph& graph,
                          const std::vector<sim::Observer*>& observers)
     : fleet_(fleet), graph_(graph), observers_(observers), begun_(fleet.elapsed()) {
     const std::vector<sim::Fault>& faults = fleet.world().scenario().faults;
-    for (std::size_t table = 0; table < faults.size(); ++table) to_come_.push_back(table);
-    std::ranges::stable_sort(to_come_, {}, [&](std::size_t table) { return faults[table].at; });
+    for (std::size_t table = 0; table < faults.size(); ++table)
+        to_come_.emplace(faults[table].at, table);
 }
 
 Result<void> TimedFaults::strike_due() {
-    for (; any_to_come(); to_come_.pop_front()) {
-        const sim::Fault& fault = fleet_.world().scenario().faults[to_come_.front()];
-        if (begun_ + fault.at > fleet_.elapsed()) break;
+    while (any_to_come()) {
+        const bool is_end = to_come_.empty() ||
+                            (!to_end_.empty() && to_end_.begin()->first < to_come_.begin()->first);
+        auto& next = is_end ? to_end_ : to_come_;
+        const auto [at, table] = *next.begin();
+        if (begun_ + at > fleet_.elapsed()) break;
+        next.erase(next.begin());
         fleet_.world().notify(observers_);
-        sim::OrderResult result{.order = {sim::OrderSource::fault, to_come_.front(), fault}};
-        if (!would_change(fault, obstacles_,
-                          [&](sim::ParticipantId who) { return fleet_.is_running(who); })) {
-            result.refusal = sim::OrderRefusal::nothing_to_change;
-        } else if (auto done = inflict(fault); !done) {
-            return done;
-        }
-        for (sim::Observer* const observer : observers_)
-            observer->order_result(fleet_.world(), result);
+        if (auto done = is_end ? end(table) : strike(table); !done) return done;
     }
     return {};
 }
 
+Result<void> TimedFaults::strike(std::size_t table) {
+    const sim::Fault& fault = fleet_.world().scenario().faults[table];
+    const auto is_running = [&](sim::ParticipantId who) { return fleet_.is_running(who); };
+    const bool counts = would_change(fault, obstacles_, is_running);
+    sim::OrderResult result{.order = {sim::OrderSource::fault, table, fault}};
+    if (!counts && !lasting_.prolongs(fault)) {
+        result.refusal = sim::OrderRefusal::nothing_to_change;
+    } else {
+        lasting_.add(table, fault, is_running);
+        if (fault.duration > Duration{}) to_end_.emplace(fault.end(), table);
+    }
+    if (auto done = counts ? inflict(fault) : Result<void>{}; !done) return done;
+    for (sim::Observer* const observer : observers_) observer->order_result(fleet_.world(), result);
+    return {};
+}
+
+Result<void> TimedFaults::end(std::size_t table) {
+    const auto repair = lasting_.expire(table);
+    return repair ? inflict(*repair) : Result<void>{};
+}
+
 Result<void> TimedFaults::inflict(const sim::Fault& fault) {
     if (fault.kind == FaultKind::partition) {
-        std::vector<bool> side(graph_.node_count());
-        for (const sim::ParticipantId who : fault.participants) side[who] = true;
-        obstacles_.partition(side);
+        obstacles_.partition(side_of(fault, graph_.node_count()));
         report({Struck::partition, fault.participants});
-    } else if (fault.kind == FaultKind::heal) {
+    } else if (fault.kind == FaultKind::reconnect_all) {
         obstacles_.heal();
-        report({Struck::heal});
+        obstacles_.restore_all();
+        report({Struck::reconnect_all});
+    } else if (fault.kind == FaultKind::heal) {
+        obstacles_.heal(side_of(fault, graph_.node_count()));
+        report(event_of_healing(fault, obstacles_));
     } else if (fault.kind == FaultKind::disconnect || fault.kind == FaultKind::reconnect) {
         const sim::Edge link = sim::edge_of(fault.participants.front(), fault.neighbour.value());
         const bool cuts = fault.kind == FaultKind::disconnect;
@@ -92,7 +109,8 @@ Result<void> TimedFaults::update_links() {
     return {};
 }
 
-void TimedFaults::report(const sim::FaultEvent& event) {
+void TimedFaults::report(sim::FaultEvent event) {
+    lasting_.note(event);
     fleet_.world().set_elapsed(fleet_.elapsed());
     for (sim::Observer* const observer : observers_) observer->fault(fleet_.world(), event);
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <deque>
+#include <map>
 #include <set>
 #include <vector>
 
 #include "cli/up/fleet/fleet.hpp"
+#include "sim/faults/lasting_faults.hpp"
 #include "sim/links/obstacles.hpp"
 #include "sim/observer.hpp"
 
@@ -22,19 +23,24 @@ public:
 
     /// Inflicts the faults whose time has come, and tells the observers.
     [[nodiscard]] Result<void> strike_due();
-    [[nodiscard]] bool any_to_come() const { return !to_come_.empty(); }
+    [[nodiscard]] bool any_to_come() const { return !to_come_.empty() || lasting_.any_to_end(); }
 
 private:
+    [[nodiscard]] Result<void> strike(std::size_t table);
+    [[nodiscard]] Result<void> end(std::size_t table);
     [[nodiscard]] Result<void> inflict(const sim::Fault& fault);
     [[nodiscard]] Result<void> switch_node(sim::ParticipantId who, sim::FaultKind kind);
     [[nodiscard]] Result<void> update_links();
-    void report(const sim::FaultEvent& event);
+    void report(sim::FaultEvent event);
 
     Fleet& fleet_;
     const sim::Graph& graph_;
     const std::vector<sim::Observer*>& observers_;
     Duration begun_;
-    std::deque<std::size_t> to_come_;  ///< the numbers of the tables, in order of time
+    /// The numbers of the tables, by the moments at which they strike, and at which they end.
+    std::multimap<Duration, std::size_t> to_come_;
+    std::multimap<Duration, std::size_t> to_end_;
+    sim::LastingFaults lasting_;
     sim::Obstacles obstacles_{0};
     std::set<sim::Edge> ended_links_;
 };

@@ -164,7 +164,7 @@ void DoubleSigning::prepare(Scenario& scenario, Graph& graph) {
         make_stream(workload, 0);
         workload.duration = own_stream_ends;
         for (const Fault& fault : scenario.faults)
-            workload.duration = std::max(workload.duration, fault.at);
+            workload.duration = std::max(workload.duration, fault.end());
     }
     if (has_partition) return;
     const Duration end = std::clamp(workload.duration, own_partition_begins, own_partition_ends);
@@ -172,8 +172,7 @@ void DoubleSigning::prepare(Scenario& scenario, Graph& graph) {
                                .at = own_partition_begins,
                                .participants = second_half(scenario, graph),
                                .neighbour = {}});
-    scenario.faults.push_back(
-        {.kind = FaultKind::heal, .at = end, .participants = {}, .neighbour = {}});
+    scenario.faults.push_back(healing_of(scenario.faults.back().participants, end));
 }
 
 std::unique_ptr<Actor> DoubleSigning::take(Seat& seat, AttackControl& control) {

@@ -81,7 +81,7 @@ TEST(TopologyText, RefusesADisconnectedNetworkAndNamesItsParts) {
     EXPECT_THAT(topology_from_text("0 1\n2 3\n").error().message,
                 HasSubstr("in 2 parts that cannot reach each other: 2 participants (0, 1); 2 "
                           "participants (2, 3); add links between the parts, or keep the largest "
-                          "with --set topology.largest_part=true"));
+                          "with topology.largest_part=true"));
     EXPECT_THAT(
         topology_from_text(graphml_text("<node id='ann'/><node id='ben'/>")).error().message,
         HasSubstr("1 participant (ann); 1 participant (ben)"));
