@@ -13,29 +13,30 @@ export interface Address extends Place {
 
 const efforts: Effort[] = ["payment", "root", "work", "miner"];
 
-/** The numbers of each action after its kind and its time. */
+/** The numbers of each action after its kind and its time. A duration may be left out. */
 const fieldsOf: Record<Action["kind"], string[]> = {
   pay: ["participant", "payee", "amount"],
   hand: ["participant", "payee", "amount", "owner"],
   mine: ["participant"],
-  crash: ["participant"],
+  crash: ["participant", "duration"],
   restart: ["participant"],
-  disconnect: ["participant", "neighbour"],
+  disconnect: ["participant", "neighbour", "duration"],
   reconnect: ["participant", "neighbour"],
-  partition: ["participants"],
+  partition: ["participants", "duration"],
   heal: [],
+  reconnect_all: [],
 };
 
 function textOf(action: Action): string {
   const values = new Map<string, unknown>(Object.entries(action));
-  return [action.kind, action.at, ...fieldsOf[action.kind].map((field) => String(values.get(field)))].join(":");
+  return [action.kind, action.at, ...fieldsOf[action.kind].filter((field) => values.has(field)).map((field) => String(values.get(field)))].join(":");
 }
 
 /** Null if the text is no action. Whether its numbers make sense is checked by the program. */
 function actionOf(text: string): Action | null {
   const [kind, at, ...values] = text.split(":");
   if (!Object.hasOwn(fieldsOf, kind)) return null;
-  const fields = fieldsOf[kind as Action["kind"]];
+  const fields = fieldsOf[kind as Action["kind"]].filter((field, index) => field !== "duration" || index < values.length);
   const numbers = values.map((value) => value.split(",").map(Number));
   if (fields.length !== values.length || ![Number(at), ...numbers.flat()].every(Number.isFinite)) return null;
   const entries = fields.map((field, index) => [field, field === "participants" ? numbers[index] : numbers[index][0]]);

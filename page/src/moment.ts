@@ -15,6 +15,7 @@ import type {
   ParticipantNumber,
   Payment,
   PaymentNumber,
+  PossibleOrders,
   World,
 } from "./protocol";
 
@@ -47,6 +48,9 @@ export interface Moment {
   pools: ByParticipant<Set<PaymentNumber>>;
   /** Connections, as "SMALLER-LARGER". */
   connected: Set<string>;
+  /** What the visitor can order. Only a simulation tells. */
+  possible: ByParticipant<PossibleOrders | undefined>;
+  hasCuts: boolean;
   /** Blocks found so far, and blocks that reached somebody. */
   known: Set<BlockNumber>;
   refusedBlocks: Map<BlockNumber, Refusal>;
@@ -75,6 +79,11 @@ export function longerRun(run: Run, part: Part): Run {
   };
 }
 
+const consequences = ["search", "result", "repaired", "possible", "cuts"] as const;
+/** An event that only adds to the one before it. It is no step and no story of its own. */
+export type Consequence = Extract<Event, { kind: (typeof consequences)[number] }>;
+export const isConsequence = (event: Event): event is Consequence => consequences.some((kind) => kind === event.kind);
+
 export function linkName(one: ParticipantNumber, other: ParticipantNumber): string {
   return one < other ? `${one}-${other}` : `${other}-${one}`;
 }
@@ -94,6 +103,8 @@ function beginning(world: World): Moment {
     tips: all.map(() => genesis),
     pools: all.map(() => new Set<PaymentNumber>()),
     connected: new Set(),
+    possible: all.map(() => undefined),
+    hasCuts: false,
     known: new Set([genesis]),
     refusedBlocks: new Map(),
     refusedPayments: new Map(),
@@ -110,6 +121,7 @@ function copyOf(moment: Moment): Moment {
     tips: moment.tips.slice(),
     pools: moment.pools.map((pool) => new Set(pool)),
     connected: new Set(moment.connected),
+    possible: moment.possible.slice(),
     known: new Set(moment.known),
     refusedBlocks: new Map(Array.from(moment.refusedBlocks, ([block, why]) => [block, { ...why, by: new Set(why.by) }])),
     refusedPayments: new Map(
@@ -146,6 +158,12 @@ function apply(moment: Moment, event: Event): void {
       break;
     case "disconnected":
       moment.connected.delete(linkName(event.who, event.other));
+      break;
+    case "possible":
+      moment.possible[event.who] = event.orders;
+      break;
+    case "cuts":
+      moment.hasCuts = event.hasCuts;
       break;
     case "round":
       moment.round = event.round;

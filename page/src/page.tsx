@@ -17,6 +17,7 @@ import { Mining } from "./mining/mining";
 import type { Run } from "./moment";
 import type { Navigation } from "./navigation";
 import { NetworkView } from "./network/view";
+import type { Choice, Failure } from "./protocol";
 import { Saving } from "./saving/saving";
 import type { Session, Shown } from "./session";
 import { Controls } from "./timeline/controls";
@@ -90,6 +91,14 @@ export function Page({ session, navigation, shown, header }: Props): ReactNode {
     if (at !== undefined) player.pause();
     void navigation.restart(other, at);
   };
+  const attempt = async (other: Choice): Promise<Failure | null> => {
+    await navigation.restart(other);
+    const { refused, failure } = session.state();
+    // If the visitor has closed the window meanwhile, the page itself shows the failure.
+    if (refused !== other || !document.querySelector("dialog[open]")) return null;
+    session.forgetFailure();
+    return failure;
+  };
   const props: ViewProps = {
     ...place,
     start,
@@ -132,7 +141,7 @@ export function Page({ session, navigation, shown, header }: Props): ReactNode {
         </footer>
       </div>
       <Boundary name="This window" shows={dialog} close={() => open(null)}>
-        {dialog === "attacks" && <Attacks {...props} close={() => open(null)} />}
+        {dialog === "attacks" && <Attacks {...props} attempt={attempt} close={() => open(null)} />}
         {dialog === "saving" && <Saving run={run} close={() => open(null)} />}
       </Boundary>
     </ClockContext.Provider>

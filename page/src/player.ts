@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Moves the play head through a run.
 import type { Clock } from "./clock";
-import { Replay, type Moment, type Run } from "./moment";
+import { isConsequence, Replay, type Moment, type Run } from "./moment";
 import type { Event } from "./protocol";
 import { firstNewsAt } from "./story/topics";
 import { TimeLaw } from "./timeline/law";
@@ -112,11 +112,11 @@ export class Player implements Clock {
     this.change({ isFollowing: true });
   }
 
-  /** Shows the moment after one event more, or less, and pauses. A new search belongs to the event that caused it. */
+  /** Shows the moment after one event more, or less, with its consequences, and pauses. */
   step(direction: 1 | -1): void {
     const { events } = this.run;
     let wanted = Math.max(0, Math.min(this.playing.moment.events + direction, events.length));
-    while (wanted > 0 && events.at(wanted)?.kind === "search") wanted += direction;
+    while (wanted > 0 && wanted < events.length && isConsequence(events[wanted])) wanted += direction;
     this.pause();
     this.at = wanted === 0 ? 0 : events[wanted - 1].at;
     this.change({ moment: { ...this.replay.after(wanted), at: this.at } });

@@ -66,11 +66,26 @@ export type Action =
   | { kind: "hand"; at: number; participant: ParticipantNumber; payee: ParticipantNumber; amount: number; owner: ParticipantNumber }
   /** The participant mines until it has found a block. */
   | { kind: "mine"; at: number; participant: ParticipantNumber }
-  | { kind: "crash" | "restart"; at: number; participant: ParticipantNumber }
-  | { kind: "disconnect" | "reconnect"; at: number; participant: ParticipantNumber; neighbour: ParticipantNumber }
+  /** A fault with a duration ends by itself, unless a repair comes first. */
+  | { kind: "crash"; at: number; participant: ParticipantNumber; duration?: number }
+  | { kind: "disconnect"; at: number; participant: ParticipantNumber; neighbour: ParticipantNumber; duration?: number }
   /** Cuts these participants off from the others. */
-  | { kind: "partition"; at: number; participants: ParticipantNumber[] }
-  | { kind: "heal"; at: number };
+  | { kind: "partition"; at: number; participants: ParticipantNumber[]; duration?: number }
+  | { kind: "restart"; at: number; participant: ParticipantNumber }
+  | { kind: "reconnect"; at: number; participant: ParticipantNumber; neighbour: ParticipantNumber }
+  /** The first ends all partitions, and the second all cuts of links, too. */
+  | { kind: "heal" | "reconnect_all"; at: number };
+
+/** The orders that a simulated participant would carry out now. */
+export interface PossibleOrders {
+  /** The largest payment. The fee comes on top. */
+  payable: number;
+  /** Says how much it can pay, and why no more. */
+  limit: string;
+  canMine: boolean;
+  /** Its first twelve links. One whose obstacle is empty can be cut. */
+  links: { neighbour: ParticipantNumber; obstacle: string; canBeMended: boolean }[];
+}
 
 export interface Named {
   name: string;
@@ -85,8 +100,12 @@ export interface Start {
   choice: Choice;
   scenarios: Named[];
   attacks: AttackRow[];
-  /** Keys of a scenario, such as "mining.hash_rate". */
-  keys: { name: string; type: string; meaning: string; value: string }[];
+}
+
+/** GET api/settings?run=R */
+export interface Settings {
+  /** All keys, such as "mining.hash_rate". `value` is the scenario's; the run has `used`, since an attack or a workload may need another. */
+  keys: { name: string; type: string; meaning: string; value: string; used: string }[];
 }
 
 /** GET api/start of a real node, which shows its own ledger. It answers no other path under api/, but those of docs/api.md. */
@@ -147,6 +166,8 @@ export interface World {
   signers: number;
   /** Name of the attack; empty if there is none. */
   attack: string;
+  /** The attacks that this scenario can have. Real nodes have none. */
+  possibleAttacks?: string[];
   /** Only of an eclipse: the participant whose connections the attacker wants. */
   victim?: ParticipantNumber;
 }
@@ -228,6 +249,13 @@ export type Event = { at: number } & (
   | { kind: "notPaid"; who: ParticipantNumber; detail: string }
   /** The participant disconnected a peer; `detail` names the misconduct. */
   | { kind: "peerDropped"; who: ParticipantNumber; detail: string }
+  /** What came of the action with this index in the choice. An order to mine has its result when the search ends. */
+  | { kind: "result"; action: number; isDone: boolean; detail: string }
+  /** The damage of that action, which is a fault with a duration, is over. */
+  | { kind: "repaired"; action: number }
+  | { kind: "possible"; who: ParticipantNumber; orders: PossibleOrders }
+  /** Whether there is any partition or cut link from now on. */
+  | { kind: "cuts"; hasCuts: boolean }
   /** Only in a class: a student tries to cheat, with this block or payment. `rival` is the first payment of a double spend. */
   | { kind: "cheat"; who: ParticipantNumber; cheat: "twice" | "forge" | "inflate" | "tamper"; block?: BlockNumber; payment?: PaymentNumber; rival?: PaymentNumber }
   /** A fault or a repair. A class that commit becb13a saved has only the sentence. A publication names its team, and the payment at stake. */
@@ -236,7 +264,7 @@ export type Event = { at: number } & (
 
 /** Only a class has the last two: the teacher splits it, and a student publishes secret blocks. */
 export type FaultKind =
-  | "partition" | "heal" | "crash" | "restart" | "disconnect" | "reconnect" | "clock_skew" | "leave" | "no_such_link" | "repair_all"
+  | "partition" | "heal" | "crash" | "restart" | "disconnect" | "reconnect" | "clock_skew" | "leave" | "no_such_link" | "repair_all" | "reconnect_all"
   | "split" | "publication";
 
 /** A step of an attack. */

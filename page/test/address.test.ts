@@ -14,6 +14,8 @@ const shown: Address = {
       { kind: "hand", at: 9, participant: bob, payee: carol, amount: 1, owner: alice },
       { kind: "partition", at: 10, participants: [alice, carol] },
       { kind: "heal", at: 12 },
+      { kind: "disconnect", at: 13, participant: alice, neighbour: bob, duration: 15 },
+      { kind: "reconnect_all", at: 14 },
     ],
   },
   view: "alter",

@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { choiceOf, withNeededFiles } from "../src/files/choices";
 import { type OwnFile, ownFile, refusalOf, withFiles } from "../src/files/own_file";
 import { attackChoice } from "../src/laboratory/settings";
-import type { Choice, Start } from "../src/protocol";
+import type { Choice } from "../src/protocol";
+import { sceneOf } from "./world";
 
 const file = (name: string, text: string | Buffer): OwnFile => ownFile(name, Buffer.from(text));
 const choice = (scenario: string, ...settings: string[]): Choice => ({ scenario, settings, actions: [] });
@@ -52,11 +53,14 @@ void test("files replace the settings that contradict them, and take their own w
   assert.deepEqual(choiceOf([], withNeededFiles(choice("a.toml"), [file("a.toml", "")]), first), first);
 });
 
-void test("an attack keeps the visitor's network, and its attacker is in it", () => {
-  const scenarios = [{ name: "classroom", meaning: "" }];
-  const attacks = [{ name: "race", meaning: "", group: "", usesHashShare: false, isStrategy: false }];
-  const start: Start = { kind: "simulation", version: "", choice: choice("classroom"), scenarios, attacks, keys: [] };
+void test("a new scenario does not get the names and the network of an earlier run", () => {
+  const own = withFiles(withFiles([], [names, network]), [file("mine.toml", "")]);
+  assert.deepEqual(choiceOf(own, choice("classroom"), choice("classroom")), choice("mine.toml"));
+});
+
+void test("an attack keeps the visitor's network, also if it needs another scenario", () => {
+  const world = { ...sceneOf({ events: [] }).run.world, possibleAttacks: ["race"] };
   const shown = withNeededFiles(choice("race", "workload.rounds=1", "topology=net.edges"), [network]);
-  const expected = choice("classroom", "topology=net.edges", "attack.kind=forge", "attack.attacker=1");
-  assert.deepEqual(attackChoice(start, shown, 2, "forge", ""), { ...expected, files: shown.files });
+  assert.deepEqual(attackChoice(world, shown, "forge"), { ...choice("forge", "topology=net.edges"), files: shown.files });
+  assert.deepEqual(attackChoice(world, shown, "race").settings, [...shown.settings, "attack.kind=race"]);
 });

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { search } from "../src/chain/search";
 import { commonRange, intervalText } from "../src/estimates";
-import { deedsIn, withFault } from "../src/laboratory/faults";
 import { keepEnglish, localAmount } from "../src/language/language";
 import { changeText } from "../src/moment";
 import { blockNumber, genesis } from "../src/numbers";
@@ -35,10 +34,6 @@ void test("two means differ only if their intervals are apart", () => {
   assert.equal(commonRange(low, { mean: 5, interval: [4, 6] }), null);
   assert.equal(commonRange({ mean: 5, interval: [4, 6] }, low), null);
   assert.deepEqual(commonRange(low, { mean: 9 }), {});
-});
-
-void test("a crash and its restart are one thing that the visitor has done", () => {
-  assert.equal(deedsIn(withFault([], { kind: "crash", at: 1, participant: alice }, { kind: "restart", at: 16, participant: alice })), 1);
 });
 
 void test("a search finds names without their accents, and hashes as the page shortens them", () => {

@@ -24,6 +24,7 @@ constexpr auto fault_kinds = std::to_array<std::pair<std::string_view, sim::Faul
     {"restart", sim::FaultKind::restart},
     {"disconnect", sim::FaultKind::disconnect},
     {"reconnect", sim::FaultKind::reconnect},
+    {"reconnect_all", sim::FaultKind::reconnect_all},
 });
 
 std::uint32_t participant(JsonReader& reader, std::string_view member) {
@@ -43,44 +44,48 @@ std::vector<std::uint32_t> participants(JsonReader& reader) {
     return list;
 }
 
-void read_fault(JsonReader& reader, sim::FaultKind kind, Duration at, Choice& choice) {
+Duration span(JsonReader& reader, std::string_view member) {
+    return Duration{std::llround(reader.seconds(member) * 1e6)};
+}
+
+sim::Fault fault_of(JsonReader& reader, sim::FaultKind kind, Duration at) {
+    using enum sim::FaultKind;
     sim::Fault fault{.kind = kind, .at = at, .participants = {}, .neighbour = {}};
-    if (kind == sim::FaultKind::partition) {
+    if (kind == partition) {
         fault.participants = participants(reader);
-    } else if (kind != sim::FaultKind::heal) {
+    } else if (!fault.is_for_whole_network()) {
         fault.participants = {participant(reader, "participant")};
     }
-    if (kind == sim::FaultKind::disconnect || kind == sim::FaultKind::reconnect)
-        fault.neighbour = participant(reader, "neighbour");
-    choice.faults.push_back(std::move(fault));
+    if (kind == disconnect || kind == reconnect) fault.neighbour = participant(reader, "neighbour");
+    if (reader.has("duration")) fault.duration = span(reader, "duration");
+    return fault;
+}
+
+sim::Action action_of(JsonReader& reader, std::string_view kind, Duration at) {
+    sim::Action action{
+        .kind = sim::ActionKind::mine, .at = at, .participant = participant(reader, "participant")};
+    if (kind == "mine") return action;
+    action.kind = kind == "pay" ? sim::ActionKind::pay : sim::ActionKind::hand;
+    action.payee = participant(reader, "payee");
+    action.amount = Amount{reader.whole_number("amount", exact_number_max)};
+    if (kind == "hand") action.owner = participant(reader, "owner");
+    return action;
 }
 
 Result<void> read_action(const boost::json::value& value, Choice& choice) {
     JsonReader reader{value, "an action"};
     const std::string kind = reader.text("kind");
-    const Duration at{std::llround(reader.seconds("at") * 1e6)};
-    if (kind == "pay" || kind == "hand") {
-        choice.actions.push_back(
-            {.kind = kind == "pay" ? sim::ActionKind::pay : sim::ActionKind::hand,
-             .at = at,
-             .participant = participant(reader, "participant"),
-             .payee = participant(reader, "payee"),
-             .amount = Amount{reader.whole_number("amount", exact_number_max)}});
-        if (kind == "hand") choice.actions.back().owner = participant(reader, "owner");
-    } else if (kind == "mine") {
-        choice.actions.push_back({.kind = sim::ActionKind::mine,
-                                  .at = at,
-                                  .participant = participant(reader, "participant")});
+    const Duration at = span(reader, "at");
+    const auto fault =
+        std::ranges::find(fault_kinds, kind, &std::pair<std::string_view, sim::FaultKind>::first);
+    if (fault != fault_kinds.end()) {
+        choice.orders.emplace_back(fault_of(reader, fault->second, at));
+    } else if (kind == "pay" || kind == "hand" || kind == "mine") {
+        choice.orders.emplace_back(action_of(reader, kind, at));
     } else {
-        const auto known = std::ranges::find(fault_kinds, kind,
-                                             &std::pair<std::string_view, sim::FaultKind>::first);
-        if (known == fault_kinds.end()) {
-            reader.fail("kind",
-                        "give pay, mine, hand, partition, heal, crash, restart, disconnect or "
-                        "reconnect");
-        } else {
-            read_fault(reader, known->second, at, choice);
-        }
+        reader.fail("kind",
+                    "give pay, mine, hand, partition, heal, crash, restart, disconnect, reconnect "
+                    "or reconnect_all");
     }
     return reader.outcome();
 }
@@ -112,7 +117,7 @@ Result<Choice> choice_from_json(std::string_view text) {
     const auto value = json_from_text(text);
     if (!value) return unexpected(value.error());
     JsonReader reader{*value, "the choice"};
-    Choice choice{.scenario = reader.text("scenario")};
+    Choice choice{.scenario = reader.text("scenario"), .is_from_page = true};
     for (const auto& setting : reader.list("settings")) {
         if (!setting.is_string()) reader.fail("settings", "give a list of texts KEY=VALUE");
         if (!reader.outcome()) break;

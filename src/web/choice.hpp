@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "core/base/bytes.hpp"
@@ -26,13 +27,14 @@ inline constexpr std::size_t choice_bytes_max = visitor_bytes_max / 3 * 4 + 1'04
 struct Choice {
     std::string scenario;
     std::vector<std::string> settings{};  ///< KEY=VALUE
-    std::vector<sim::Fault> faults{};     ///< in addition to the scenario's
-    std::vector<sim::Action> actions{};
+    /// The page's `actions`, which come in addition to the scenario's actions and faults.
+    std::vector<std::variant<sim::Action, sim::Fault>> orders{};
     VisitorFiles files{};
     /// If set, the attacker is honest, and the chain grows to this height at least.
     std::optional<Height> control{};
     /// If not 0, the choice is run with the seeds up to this one, for statistics alone.
     std::uint32_t seeds = 0;
+    bool is_from_page = false;  ///< the settings were not typed as flags
 };
 
 /// Reads a choice. The problem names the member that is wrong.

@@ -42,6 +42,10 @@ public:
                  const Notice& notice) override;
     void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
 
+    using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
+    /// Adds an event of this kind that happens now, to this participant if there is one.
+    void add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members = {});
+
     /// All rounds of a fleet's nodes are over. The nodes keep running.
     void rounds_over();
     /// Somebody wanted this participant to pay, and it could not.
@@ -64,10 +68,6 @@ private:
     struct Describe;
     void add_certificate(BlockIndex block);
 
-    using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
-
-    /// Adds an event of this kind that happens now, to this participant if there is one.
-    void add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members = {});
     [[nodiscard]] json::array payments_in_json(const std::vector<TransactionIndex>& payments);
 
     Recording& recording_;

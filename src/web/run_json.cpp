@@ -7,6 +7,7 @@
 #include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/mining/hash_rate.hpp"
+#include "sim/scenario_file.hpp"
 #include "study/report/drawing/network_shape.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "study/report/text_style.hpp"
@@ -99,6 +100,35 @@ json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& gr
     if (scenario.attack.kind == sim::AttackKind::eclipse)
         object["victim"] = sim::victim_of(scenario.attack, graph);
     return object;
+}
+
+json::array possible_attacks_in_json(sim::Scenario scenario) {
+    const bool is_made_for_one = scenario.attack.kind != sim::AttackKind::none &&
+                                 scenario.name == sim::to_text(scenario.attack.kind);
+    json::array names;
+    for (const sim::AttackHelp& attack : sim::attack_help()) {
+        if (is_made_for_one && attack.name != scenario.name) continue;
+        scenario.attack.kind = attack.kind;
+        scenario.attack.hash_share.reset();
+        if (sim::check_scenario(scenario)) names.emplace_back(attack.name);
+    }
+    return names;
+}
+
+json::object settings_in_json(const sim::Scenario& chosen, const sim::Scenario& run,
+                              const sim::ParticipantLookup& names) {
+    const std::vector<std::string> values = sim::key_values(chosen, names);
+    const std::vector<std::string> used = sim::key_values(run, names);
+    json::array keys;
+    for (std::size_t i = 0; const sim::ScenarioKey& key : sim::scenario_keys()) {
+        keys.push_back(json::object{{"name", key.path},
+                                    {"type", key.type},
+                                    {"meaning", key.meaning},
+                                    {"value", values[i]},
+                                    {"used", used[i]}});
+        ++i;
+    }
+    return {{"keys", std::move(keys)}};
 }
 
 json::object result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "core/version/version.hpp"
+#include "sim/attacks/support/tie_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "study/report/run_source.hpp"
 #include "study/report/text_style.hpp"
@@ -38,18 +39,34 @@ bool has_list_of_people(const Choice& choice, const sim::Scenario& scenario) {
                                [](const std::string& one) { return one.starts_with("names="); });
 }
 
-/// Gives each attacker a name that is not among the labels, and adds a warning that says so.
-void replace_attackers(RunSetup& setup) {
-    if (setup.labels.empty()) return;
-    for (const std::uint32_t who : sim::attackers_of(setup.scenario.attack)) {
+/// Gives each attacker a name that is not among the labels, and adds a doubt that says so.
+void replace_attackers(sim::LoadedScenario& loaded) {
+    std::vector<std::string>& labels = loaded.topology.labels;
+    if (labels.empty()) return;
+    for (const std::uint32_t who : sim::attackers_of(loaded.scenario.attack)) {
         std::string name = "Robot";
-        for (int number = 2; std::ranges::count(setup.labels, name) > 0; ++number)
+        for (int number = 2; std::ranges::count(labels, name) > 0; ++number)
             name = fmt::format("Robot {}", number);
-        setup.warnings.push_back(
+        loaded.doubts.push_back(
             fmt::format("Nobody on your list attacks: {} takes the place of {} in this run", name,
-                        setup.labels[who]));
-        setup.labels[who] = std::move(name);
+                        labels[who]));
+        labels[who] = std::move(name);
     }
+}
+
+/// Adds the visitor's orders to a scenario's tables, and returns their places there.
+std::vector<OrderPlace> add_orders(const Choice& choice, sim::Scenario& scenario) {
+    std::vector<OrderPlace> places;
+    for (const auto& order : choice.orders) {
+        if (const auto* fault = std::get_if<sim::Fault>(&order)) {
+            places.emplace_back(sim::OrderSource::fault, scenario.faults.size());
+            scenario.faults.push_back(*fault);
+        } else {
+            places.emplace_back(sim::OrderSource::action, scenario.actions.size());
+            scenario.actions.push_back(std::get<sim::Action>(order));
+        }
+    }
+    return places;
 }
 
 }  // namespace
@@ -100,6 +117,7 @@ Choice choice_of(const sim::ScenarioChoice& flags) {
 sim::ScenarioChoice flags_of(const Choice& choice) {
     sim::ScenarioChoice flags;
     flags.scenario = choice.scenario;
+    flags.are_flags = !choice.is_from_page;
     for (const std::string& setting : choice.settings) {
         const auto special = std::ranges::find_if(special_flags, [&](const SpecialFlag& flag) {
             return setting.starts_with(flag.prefix);
@@ -122,26 +140,29 @@ Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access)
     if (scenario.model == sim::Model::relay)
         return unexpected(input_error("participants that only relay blocks cannot be shown",
                                       "choose a scenario whose model is \"ledger\""));
-    scenario.faults.insert(scenario.faults.end(), choice.faults.begin(), choice.faults.end());
-    scenario.actions.insert(scenario.actions.end(), choice.actions.begin(), choice.actions.end());
+    std::vector<OrderPlace> orders = add_orders(choice, scenario);
     if (auto checked = sim::check_scenario(scenario); !checked)
         return unexpected(
             input_error(fmt::format("{}: {}", checked.error().key, checked.error().what),
                         checked.error().advice));
+    if (has_list_of_people(choice, scenario)) replace_attackers(*loaded);
     report::RunSource source = report::source_of(flags, *loaded, program_version());
-    // What visitors do is only in the scenario file, which the report contains.
-    source.needs_scenario_file = !choice.faults.empty() || !choice.actions.empty();
+    // The visitor's orders and files are only in the scenario file, which the report contains.
+    source.needs_scenario_file = !choice.orders.empty() || !choice.files.empty();
     if (source.needs_scenario_file) source.command = "bezant simulate scenario.toml";
     loaded->idle.clear();  // the page itself sets keys that change nothing, as in a comparison
+    if ((flags.topology || !scenario.topology.neighbours.empty()) &&
+        sim::does_attack_replace_network(scenario))
+        loaded->doubts.emplace_back(
+            "Your links are not in this run: the attack makes its own network");
     auto warnings = sim::warnings_of(*loaded);
-    RunSetup setup{.scenario = std::move(scenario),
-                   .graph = std::move(loaded->topology.graph),
-                   .labels = std::move(loaded->topology.labels),
-                   .source = std::move(source),
-                   .warnings = std::move(warnings),
-                   .control = choice.control};
-    if (has_list_of_people(choice, setup.scenario)) replace_attackers(setup);
-    return setup;
+    return RunSetup{.scenario = std::move(scenario),
+                    .graph = std::move(loaded->topology.graph),
+                    .labels = std::move(loaded->topology.labels),
+                    .source = std::move(source),
+                    .warnings = std::move(warnings),
+                    .control = choice.control,
+                    .orders = std::move(orders)};
 }
 
 Loader loader_of_requests(KeptFiles files, const RunLimits& limits) {

@@ -160,6 +160,7 @@ Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
 Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {
     const std::string_view path = path_of(target);
     if (path == "/api/run") return {.body = run.recording().part(seen_in(target))};
+    if (path == "/api/settings") return {.body = json_text(run.settings())};
     if (const auto calculated = calculation(run, path, body)) {
         if (!*calculated) return failure_reply(400, calculated->error());
         return {.body = json_text(**calculated)};
@@ -171,8 +172,10 @@ Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_
     if (path == "/api/figure") return figure_reply(run, target);
     if (path == "/api/report") return {.form = Reply::Form::report, .body = run.report()};
     if (path == "/api/ledger") return ledger_reply(run);
-    if (path == "/api/scenario")
+    if (path == "/api/scenario") {
+        if (run.source().unsaved) return failure_reply(400, *run.source().unsaved);
         return {.form = Reply::Form::scenario, .body = run.source().scenario};
+    }
     if (path == "/api/alter") return alteration_reply(run, body);
     return failure_reply(404, input_error("there is nothing at this path", "open /"));
 }

@@ -19,13 +19,18 @@ std::unique_ptr<sim::Attack> attack_of(const RunSetup& setup) {
 SimulatedRun::SimulatedRun(RunSetup setup)
     : source_(std::move(setup.source)),
       interruption_(std::move(setup.interruption)),
+      chosen_(setup.scenario),
+      labels_(sim::labels_of(chosen_.participants, setup.labels)),
       world_(setup.scenario, std::move(setup.graph), attack_of(setup)),
       people_(world_, setup.labels),
-      recorder_(recording_, people_) {
+      recorder_(recording_, people_),
+      orders_(recorder_, world_, people_, std::move(setup.orders)) {
     json::object world = world_in_json(world_, world_.graph(), people_);
     world["warnings"] = json::array(setup.warnings.begin(), setup.warnings.end());
+    world["possibleAttacks"] = possible_attacks_in_json(chosen_);
     recording_.set_world(std::move(world));
     world_.add_observer(recorder_);
+    world_.add_observer(orders_);
     world_.add_observer(payments_);
     world_.keep_history();
     world_.give_up_when([this] { return recording_.is_full(); });
@@ -37,6 +42,7 @@ bool SimulatedRun::advance() {
     for (int i = 0; i < events_at_once; ++i) {
         const std::uint64_t events = world_.events();
         const bool goes_on = world_.step();
+        orders_.update();
         if (const auto reason = interruption_ ? interruption_() : std::nullopt) {
             recording_.end(world_.elapsed(), failure_in_json(*reason));
             return false;
@@ -59,6 +65,10 @@ void SimulatedRun::finish() {
     auto charts = report::charts_of(world_, *summary, payments_);
     finished_.emplace(Finished{.summary = *std::move(summary), .charts = std::move(charts)});
     recording_.end(end, result_in_json(finished_->summary, finished_->charts, people_, source_));
+}
+
+json::object SimulatedRun::settings() const {
+    return settings_in_json(chosen_, world_.scenario(), sim::ParticipantLookup{labels_});
 }
 
 std::string SimulatedRun::report() const {

@@ -11,6 +11,7 @@
 #include "study/report/document/run_charts.hpp"
 #include "study/report/document/run_document.hpp"
 #include "study/report/people.hpp"
+#include "web/order_recorder.hpp"
 #include "web/recorder.hpp"
 #include "web/recording.hpp"
 
@@ -26,6 +27,7 @@ struct RunSetup {
         warnings{};  ///< about input that is not used, or may mean something else
     /// If set, this is the control of an attacked run whose chain reached this height.
     std::optional<Height> control{};
+    std::vector<OrderPlace> orders{};  ///< where the scenario has each of the page's `actions`
     /// If set, makes the attack that runs from the scenario's, which may be null. So the lab gives
     /// seats to a student's node.
     std::function<std::unique_ptr<sim::Attack>(std::unique_ptr<sim::Attack>)> around_attack{};
@@ -59,6 +61,8 @@ public:
     [[nodiscard]] const sim::World& world() const { return world_; }
     [[nodiscard]] const Recorder& recorder() const { return recorder_; }
     [[nodiscard]] const report::RunSource& source() const { return source_; }
+    /// The page's `Settings`.
+    [[nodiscard]] json::object settings() const;
     /// The report of a finished run as an HTML page.
     [[nodiscard]] std::string report() const;
 
@@ -67,10 +71,13 @@ private:
 
     report::RunSource source_;
     std::function<std::optional<Error>()> interruption_;
+    sim::Scenario chosen_;  ///< before the world has suited it to the attack and the workload
+    std::vector<std::string> labels_;
     sim::World world_;
     report::People people_;
     Recording recording_;
     Recorder recorder_;
+    OrderRecorder orders_;
     report::PaymentCount payments_;
     std::optional<Finished> finished_;
 };

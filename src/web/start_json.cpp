@@ -60,17 +60,6 @@ json::array attacks() {
     return list;
 }
 
-json::array keys() {
-    json::array list;
-    for (const sim::ScenarioKey& key : sim::scenario_keys()) {
-        list.push_back(json::object{{"name", key.path},
-                                    {"type", key.type},
-                                    {"meaning", key.meaning},
-                                    {"value", key.default_text}});
-    }
-    return list;
-}
-
 }  // namespace
 
 std::string start_in_json(const Choice& first, WorldKind kind) {
@@ -82,8 +71,7 @@ std::string start_in_json(const Choice& first, WorldKind kind) {
                        {"settings", json::array(first.settings.begin(), first.settings.end())},
                        {"actions", json::array{}}}},
                      {"scenarios", scenarios()},
-                     {"attacks", attacks()},
-                     {"keys", keys()}});
+                     {"attacks", attacks()}});
 }
 
 }  // namespace bezant::web

@@ -69,7 +69,8 @@ class SimulateViewTest(ProgramTest):
     def test_no_key_reads_a_file_or_tells_whether_it_exists(self):
         private = self.folder / "private"
         self.start()
-        keys = ["topology"] + [key["name"] for key in self.ask("/api/start")[1]["keys"]]
+        settings = self.ask(f"/api/settings?run={self.choose()[1]['run']}")[1]
+        keys = ["topology"] + [key["name"] for key in settings["keys"]]
         before = [], ["topology.generator=''"], ["topology=geographic"]
         choices = [(*others, f"{key}={private}") for key in keys for others in before
                    if not others or key.startswith("topology")]
@@ -103,7 +104,8 @@ class SimulateViewTest(ProgramTest):
 
     def test_a_refusal_names_the_setting(self):
         self.start()
-        self.assertIn("--set link.loss=2: ", self.refusal("link.loss=2"))
+        for setting in ("link.loss=2", "seed=x", "topology=regular:99", "loss"):
+            self.assertRegex(self.refusal(setting), f"^{setting}: (?!.*--)")
 
     def test_the_command_line_raises_the_limits(self):
         self.start("--participants", "700", "--topology", "complete")

@@ -4,7 +4,6 @@ import { type ReactNode, useMemo } from "react";
 import { Boundary } from "../boundary";
 import { blockNames } from "../branches";
 import { useTime } from "../clock";
-import { deedsIn } from "../laboratory/faults";
 import { attackChoice, titled } from "../laboratory/settings";
 import { Replay, type Run } from "../moment";
 import { NetworkPicture } from "../network/picture";
@@ -53,7 +52,7 @@ export function Compare(props: ViewProps): ReactNode {
       <section className="card half">
         <h2>{isAttack ? titled(run.world.attack) : "With what you have done"}</h2>
         <p>
-          {!isAttack && `${counted(deedsIn(choice.actions), "thing")} changed. `}
+          {!isAttack && `${counted(run.events.filter((event) => event.kind === "result" && event.isDone).length, "thing")} changed. `}
           {control?.result && run.result && <Parting {...props} control={control} />}
         </p>
         <NetworkPicture run={run} moment={moment} names={names} selection={selection} select={select} />
@@ -124,7 +123,7 @@ function Differences({ run, control, choice }: ViewProps & { control: Run }): Re
   );
 }
 
-function NothingToCompare({ start, run, choice, restart, move }: ViewProps): ReactNode {
+function NothingToCompare({ run, choice, restart, move }: ViewProps): ReactNode {
   return (
     <section className="card message">
       <h2>Nothing to compare yet</h2>
@@ -133,7 +132,7 @@ function NothingToCompare({ start, run, choice, restart, move }: ViewProps): Rea
         first, or do something with a participant.
       </p>
       <p className="buttons">
-        <button type="button" className="primary" onClick={() => restart(attackChoice(start, choice, run.world.participants.length, "majority", ""))}>
+        <button type="button" className="primary" onClick={() => restart(attackChoice(run.world, choice, "majority"))}>
           Try a majority attack
         </button>
         <button type="button" onClick={() => move({ view: "network" })}>

@@ -11,12 +11,13 @@ const mostSubjects = 3;
 
 /** The time of the first event that is not the same in both; null if there is none so far. */
 export function firstDifference(plain: Run, changed: Run): number | null {
-  const length = Math.min(plain.events.length, changed.events.length);
+  const [ones, others] = [plain, changed].map(({ events }) => events.filter(({ kind }) => kind !== "possible"));
+  const length = Math.min(ones.length, others.length);
   for (let index = 0; index < length; index += 1) {
-    const [one, other] = [plain.events[index], changed.events[index]];
+    const [one, other] = [ones[index], others[index]];
     if (JSON.stringify(one) !== JSON.stringify(other)) return Math.min(one.at, other.at);
   }
-  const next = (plain.events.length > length ? plain : changed).events.at(length);
+  const next = (ones.length > length ? ones : others).at(length);
   return next?.at ?? null;
 }
 

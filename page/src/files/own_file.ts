@@ -84,8 +84,14 @@ export function withRole(files: OwnFile[], name: string, role: Role): OwnFile[] 
   return files.map((file) => (file.name === name ? { ...file, role } : file.role === role ? { ...file, role: "spare" } : file));
 }
 
-/** A file replaces the one of its name, and keeps that one's role. What the scenario names comes with the scenario. */
+/**
+ * A file replaces the one of its name, and keeps that one's role. What the scenario names comes with the scenario. A new
+ * scenario has its own participants, so earlier files become spare.
+ */
 export function withFiles(files: OwnFile[], added: OwnFile[]): OwnFile[] {
+  const isOld = (file: OwnFile): boolean => !added.some(({ name }) => name === file.name);
+  if (added.some((file) => file.role === "scenario" && files.every(({ name }) => name !== file.name)))
+    files = files.map((file) => (isOld(file) ? { ...file, role: "spare" } : file));
   for (const file of added) {
     const index = files.findIndex(({ name }) => name === file.name);
     if (index === -1) files = withRole([...files, file], file.name, file.role);

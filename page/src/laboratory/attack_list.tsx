@@ -4,7 +4,8 @@ import type { AttackRow } from "../attack_row";
 import { sentence } from "../texts";
 import type { Choice } from "../protocol";
 import type { ViewProps } from "../view";
-import { attackChoice, settingOf, titled } from "./settings";
+import { OwnParts } from "./own_parts";
+import { attackChoice, otherSettings, scenarioChoice, titled } from "./settings";
 
 const shares = ["0.1", "0.2", "0.3", "0.4", "0.51", "0.6", "0.8"];
 
@@ -15,13 +16,14 @@ function grouped(attacks: AttackRow[]): { title: string; members: AttackRow[] }[
 }
 
 export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
-  const [chosen, setChosen] = useState(() => {
-    const current = settingOf(choice.settings, "attack.kind");
-    return start.attacks.some(({ name }) => name === current) ? (current ?? "") : "double-spend";
-  });
+  const [chosen, setChosen] = useState(run.world.attack || "double-spend");
   const [share, setShare] = useState("");
   const attack = start.attacks.find(({ name }) => name === chosen);
   const ownScenario = start.scenarios.find(({ name }) => name === chosen);
+  const [keepsOwn, setKeepsOwn] = useState(true);
+  const next = attackChoice(run.world, choice, chosen);
+  const beginWith = ({ settings, ...rest }: Choice): void =>
+    begin({ ...rest, settings: [...(keepsOwn ? settings : otherSettings(settings)), ...(share === "" ? [] : [`attack.hash_share=${share}`])] });
   const choose = (name: string): void => {
     setChosen(name);
     setShare("");
@@ -31,7 +33,7 @@ export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (
       className="choices"
       onSubmit={(event) => {
         event.preventDefault();
-        begin(attackChoice(start, choice, run.world.participants.length, chosen, share));
+        beginWith(next);
       }}
     >
       <div className="choice-groups">
@@ -49,6 +51,7 @@ export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (
         ))}
       </div>
       <footer>
+        <OwnParts start={start} choice={choice} next={next.scenario} keeps={keepsOwn} setKeeps={setKeepsOwn} />
         {attack?.usesHashShare && (
           <label>
             The attacker has
@@ -66,18 +69,8 @@ export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (
           </label>
         )}
         <span className="grow" />
-        {ownScenario && (
-          <button
-            type="button"
-            title={ownScenario.meaning}
-            onClick={() =>
-              begin({
-                scenario: chosen,
-                settings: share === "" ? [] : [`attack.hash_share=${share}`],
-                actions: [],
-              })
-            }
-          >
+        {ownScenario && next.scenario !== chosen && (
+          <button type="button" title={ownScenario.meaning} onClick={() => beginWith(scenarioChoice(choice, chosen))}>
             Run its own scenario
           </button>
         )}

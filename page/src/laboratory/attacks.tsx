@@ -3,7 +3,8 @@
 import { type ReactNode, useState } from "react";
 import { Dialog } from "../chain/dialog";
 import { FileList } from "../files/file_list";
-import type { Choice } from "../protocol";
+import type { Choice, Failure } from "../protocol";
+import { sentence } from "../texts";
 import type { ViewProps } from "../view";
 import { AttackList } from "./attack_list";
 import "./attacks.css";
@@ -12,12 +13,13 @@ import { ScenarioList } from "./scenario_list";
 
 const parts = ["Attacks", "Scenarios", "Settings", "Files"] as const;
 
-export function Attacks(props: ViewProps & { close: () => void }): ReactNode {
-  const { close, restart } = props;
+/** `attempt` starts a run, and gives the reason if that is refused. The window then stays, with all that was typed. */
+export function Attacks(props: ViewProps & { attempt: (choice: Choice) => Promise<Failure | null>; close: () => void }): ReactNode {
+  const { close, attempt, isLoading } = props;
   const [part, setPart] = useState<(typeof parts)[number]>("Attacks");
+  const [refusal, setRefusal] = useState<Failure | null>(null);
   const begin = (choice: Choice): void => {
-    restart(choice);
-    close();
+    if (!isLoading) void attempt(choice).then((failure) => (failure ? setRefusal(failure) : close()));
   };
   return (
     <Dialog title="Start another run" close={close}>
@@ -28,6 +30,11 @@ export function Attacks(props: ViewProps & { close: () => void }): ReactNode {
           </button>
         ))}
       </div>
+      {refusal && (
+        <p role="alert" className="refusal impossible">
+          {refusal.what}. {sentence(refusal.advice)}
+        </p>
+      )}
       {part === "Attacks" && <AttackList {...props} begin={begin} />}
       {part === "Scenarios" && <ScenarioList {...props} begin={begin} />}
       {part === "Settings" && <KeyList {...props} begin={begin} />}

@@ -1,41 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ReactNode } from "react";
-import { timeText } from "../texts";
+import { type ReactNode, useMemo } from "react";
+import type { Run } from "../moment";
+import type { Action, EventOf } from "../protocol";
+import { sentence, timeText } from "../texts";
 import type { ViewProps } from "../view";
-import { actionText } from "./actions";
-import { repairOf, withoutAction } from "./faults";
 
-/** What the visitor has done so far. Each action can be taken back: then the run is repeated without it. */
-export function DoneList({ start, run, choice, restart, now }: ViewProps): ReactNode {
+/** What the run reports of each action, in the order of time. */
+function rowsOf({ events, isOver }: Run, actions: Action[]): { index: number; at: number; text: string; isRefused: boolean }[] {
+  const [results, ends] = [new Map<number, EventOf<"result">>(), new Map<number, number>()];
+  for (const event of events) {
+    if (event.kind === "result") results.set(event.action, event);
+    if (event.kind === "repaired") ends.set(event.action, event.at);
+  }
+  const open = isOver ? "the run broke off before this order had a result" : "the result is being simulated";
+  const rows = actions.map(({ at }, index) => {
+    const [result, end] = [results.get(index), ends.get(index)];
+    const text = (result?.detail ?? open) + (end === undefined ? "" : `, until ${timeText(end)}`);
+    return { index, at, text: sentence(text), isRefused: result?.isDone === false };
+  });
+  return rows.sort((one, other) => one.at - other.at);
+}
+
+/** What came of the visitor's orders. Each can be taken back: then the run is repeated without it. */
+export function DoneList({ run, choice, restart, now }: ViewProps): ReactNode {
   const { actions } = choice;
-  if (actions.length === 0) return null;
-  const repairs = actions.map((_, index) => repairOf(actions, index));
-  const takeBack = (index: number): void => restart({ ...choice, actions: withoutAction(actions, index) }, now());
+  const rows = useMemo(() => rowsOf(run, actions), [run, actions]);
+  if (rows.length === 0) return null;
+  const takeBack = (index: number): void => restart({ ...choice, actions: actions.filter((_, other) => other !== index) }, now());
   return (
     <section className="done">
-      <h3>What you have done</h3>
+      <h3>What came of your orders</h3>
       <ol>
-        {actions.map((action, index) => {
-          if (repairs.includes(index)) return null;
-          const until = repairs[index] < 0 ? "" : `, until ${timeText(actions[repairs[index]].at)}`;
-          const text = actionText(run.world, action) + until;
-          return (
-            <li key={index}>
-              <span className="soft">{timeText(action.at)}</span>
-              <span>{text}</span>
-              {start.kind === "simulation" && (
-                <button
-                  type="button"
-                  className="plain"
-                  onClick={() => takeBack(index)}
-                  aria-label={`Take back: ${text}`}
-                >
-                  Take back
-                </button>
-              )}
-            </li>
-          );
-        })}
+        {rows.map(({ index, at, text, isRefused }) => (
+          <li key={index}>
+            <span className="soft">{timeText(at)}</span>
+            <span className={isRefused ? "impossible" : undefined}>{text}</span>
+            <button type="button" className="plain" onClick={() => takeBack(index)} aria-label={`Take back: ${text}`}>
+              Take back
+            </button>
+          </li>
+        ))}
       </ol>
     </section>
   );

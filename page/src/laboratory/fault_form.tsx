@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
-import { linkName } from "../moment";
-import type { Action, ParticipantNumber } from "../protocol";
+import type { ParticipantNumber, PossibleOrders } from "../protocol";
+import { sentence } from "../texts";
 import type { ViewProps } from "../view";
-import { neighboursOf } from "./actions";
-import { type Faults, withFault, withRepair } from "./faults";
 import { GroupForm } from "./group_form";
 
-const mostLinks = 12;
 const durations = [
   { seconds: 5, text: "5 seconds" },
   { seconds: 15, text: "15 seconds" },
@@ -19,18 +16,11 @@ const durations = [
 let lastDuration = 15;
 
 /** Crashes, cuts of links and of the whole network, and their repairs. */
-export function FaultForm(props: ViewProps & { who: ParticipantNumber }): ReactNode {
-  const { run, moment, choice, restart, now, who } = props;
+export function FaultForm(props: ViewProps & { who: ParticipantNumber; links: PossibleOrders["links"] }): ReactNode {
+  const { run, moment, act, now, who, links } = props;
   const [duration, setDuration] = useState(lastDuration);
   const { participants } = run.world;
-  const again = (change: (at: number) => Action[]): void => {
-    const at = now();
-    restart({ ...choice, actions: change(at) }, at);
-  };
-  const faults: Faults = {
-    fail: (fault, repair) => again((at) => withFault(choice.actions, { ...fault, at }, { ...repair, at: Math.round((at + duration) * 1000) / 1000 })),
-    repair: (repair) => again((at) => withRepair(choice.actions, { ...repair, at })),
-  };
+  const obstacles = new Set(links.map(({ obstacle }) => sentence(obstacle)).filter((text) => text !== ""));
   const choose = (seconds: number): void => {
     lastDuration = seconds;
     setDuration(seconds);
@@ -49,39 +39,32 @@ export function FaultForm(props: ViewProps & { who: ParticipantNumber }): ReactN
       </label>
       <div className="laboratory-buttons">
         {moment.running[who] ? (
-          <button
-            type="button"
-            onClick={() =>
-              faults.fail({ kind: "crash", participant: who }, { kind: "restart", participant: who })
-            }
-          >
+          <button type="button" onClick={() => act({ kind: "crash", at: now(), participant: who, duration })}>
             Crash {participants[who].name}
           </button>
         ) : (
-          <button type="button" onClick={() => faults.repair({ kind: "restart", participant: who })}>
+          <button type="button" onClick={() => act({ kind: "restart", at: now(), participant: who })}>
             Restart {participants[who].name}
           </button>
         )}
-        {neighboursOf(run.world, who)
-          .slice(0, mostLinks)
-          .map((neighbour) => {
-            const link = { participant: who, neighbour };
-            return moment.connected.has(linkName(who, neighbour)) ? (
-              <button
-                key={neighbour}
-                type="button"
-                onClick={() => faults.fail({ kind: "disconnect", ...link }, { kind: "reconnect", ...link })}
-              >
-                Cut the link to {participants[neighbour].name}
-              </button>
-            ) : (
-              <button key={neighbour} type="button" onClick={() => faults.repair({ kind: "reconnect", ...link })}>
-                Mend the link to {participants[neighbour].name}
-              </button>
-            );
-          })}
+        {links.map(({ neighbour, obstacle, canBeMended }) => {
+          if (obstacle && !canBeMended) return null;
+          const link = { participant: who, neighbour };
+          const give = (): void => act(obstacle ? { kind: "reconnect", at: now(), ...link } : { kind: "disconnect", at: now(), ...link, duration });
+          return (
+            <button key={neighbour} type="button" onClick={give}>
+              {obstacle ? "Mend" : "Cut"} the link to {participants[neighbour].name}
+            </button>
+          );
+        })}
+        {moment.hasCuts && (
+          <button type="button" onClick={() => act({ kind: "reconnect_all", at: now() })}>
+            Heal the network
+          </button>
+        )}
       </div>
-      <GroupForm key={who} {...props} {...faults} />
+      {obstacles.size > 0 && <p className="soft small">{Array.from(obstacles).join(" ")}</p>}
+      <GroupForm key={who} {...props} duration={duration} />
     </section>
   );
 }

@@ -2,15 +2,13 @@
 import { type ReactNode, useState } from "react";
 import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
-import { isCutSomewhere, nearest } from "./actions";
-import type { Faults } from "./faults";
+import { nearest } from "./nearest";
 
 /** Up to this many participants are listed one by one. */
 const smallWorld = 30;
 
-/** Cuts a group off from all others, and heals the network. */
-export function GroupForm(props: ViewProps & Faults & { who: ParticipantNumber }): ReactNode {
-  const { run, moment, fail, repair, who } = props;
+/** Cuts a group off from all others, for so many seconds. */
+export function GroupForm({ run, act, now, who, duration }: ViewProps & { who: ParticipantNumber; duration: number }): ReactNode {
   const { participants } = run.world;
   const all = participants.length;
   const [group, setGroup] = useState(() => new Set(nearest(run.world, who, Math.ceil(all / 3))));
@@ -48,21 +46,9 @@ export function GroupForm(props: ViewProps & Faults & { who: ParticipantNumber }
         <button
           type="button"
           disabled={!isSplit}
-          onClick={() =>
-            fail(
-              { kind: "partition", participants: Array.from(group).sort((one, other) => one - other) },
-              { kind: "heal" },
-            )
-          }
+          onClick={() => act({ kind: "partition", at: now(), participants: Array.from(group).sort((one, other) => one - other), duration })}
         >
           Cut off {group.size} of {all}
-        </button>
-        <button
-          type="button"
-          disabled={!isCutSomewhere(run.world, moment)}
-          onClick={() => repair({ kind: "heal" })}
-        >
-          Heal the network
         </button>
       </div>
     </details>

@@ -1,15 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-import { type ReactNode, useState } from "react";
-import type { Choice } from "../protocol";
+import { type ReactNode, useEffect, useState } from "react";
+import { ask, failureOf } from "../program";
+import type { Choice, Settings } from "../protocol";
 import type { ViewProps } from "../view";
 import { settingOf, without, withSetting } from "./settings";
 
-/** The seed, and every other key of the scenario. */
-export function KeyList({ start, run, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
+/** The seed, and every other key with the value that it has in this run. */
+export function KeyList({ run, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
   const [settings, setSettings] = useState(choice.settings);
   const [text, setText] = useState("");
+  /** A text stands in place of the keys until they have come. */
+  const [keys, setKeys] = useState<Settings["keys"] | string>("The settings are being fetched …");
+  useEffect(() => {
+    ask<Settings>(`api/settings?run=${run.number}`).then(
+      (answer) => setKeys(answer.keys),
+      (error: unknown) => setKeys(failureOf(error).what),
+    );
+  }, [run.number]);
   const words = text.toLowerCase().split(/\s+/);
-  const found = start.keys.filter(
+  const found = (typeof keys === "string" ? [] : keys).filter(
     ({ name, meaning }) => name !== "seed" && words.every((word) => `${name} ${meaning}`.toLowerCase().includes(word)),
   );
   const change = (key: string, value: string): void =>
@@ -46,7 +55,7 @@ export function KeyList({ start, run, choice, begin }: ViewProps & { begin: (cho
         </label>
       </div>
       <ul className="keys">
-        {found.map(({ name, type, meaning, value }) => (
+        {found.map(({ name, type, meaning, value, used }) => (
           <li key={name} className={settingOf(settings, name) === undefined ? "" : "chosen"}>
             <label>
               <code>{name}</code>
@@ -59,13 +68,14 @@ export function KeyList({ start, run, choice, begin }: ViewProps & { begin: (cho
             </label>
             <p id={`key-${name}`}>
               {meaning} <span className="soft">({type})</span>
+              {used !== value && <b> This run needs {used.replaceAll('"', "")}, and has that.</b>}
             </p>
           </li>
         ))}
-        {found.length === 0 && <li>No setting has these words. Try another one, such as “mining”.</li>}
+        {found.length === 0 && <li>{typeof keys === "string" ? keys : "No setting has these words. Try another one, such as “mining”."}</li>}
       </ul>
       <footer>
-        <span className="soft grow">An empty field keeps the value that it shows.</span>
+        <span className="soft grow">An empty field shows the value of this run.</span>
         <button type="submit" className="primary">
           Run it
         </button>

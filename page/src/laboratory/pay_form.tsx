@@ -1,23 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-import { type FormEvent, type ReactNode, useMemo, useState } from "react";
-import { readAmount } from "../texts";
-import { amountText } from "../moment";
+import { type FormEvent, type ReactNode, useState } from "react";
+import { readAmount, sentence } from "../texts";
 import { participantNumber } from "../numbers";
 import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
-import { neighboursOf, spendable } from "./actions";
+import { nearest } from "./nearest";
 
-/** A payment by the participant `who`, of no more than it has. */
+/** A payment by the participant `who`, of no more than the run allows. A real node tells no limit before it is asked. */
 export function PayForm({ run, moment, act, now, who }: ViewProps & { who: ParticipantNumber }): ReactNode {
   const { participants } = run.world;
-  const [payee, setPayee] = useState(() => neighboursOf(run.world, who)[0] ?? participantNumber(who === 0 ? 1 : 0));
+  const [payee, setPayee] = useState(() => nearest(run.world, who, 2).at(1) ?? participantNumber(who === 0 ? 1 : 0));
   const [text, setText] = useState("1.00");
-  const balance = useMemo(() => spendable(run, moment, who), [run, moment, who]);
+  const possible = moment.possible[who];
   const amount = readAmount(text);
-  const problem = problemOf(amount, balance, participants[who].name);
+  const isPossible = amount !== null && amount <= (possible?.payable ?? Infinity);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (amount !== null && problem === null) act({ kind: "pay", at: now(), participant: who, payee, amount });
+    if (isPossible) act({ kind: "pay", at: now(), participant: who, payee, amount });
   };
   return (
     <form className="laboratory-pay" onSubmit={submit}>
@@ -39,24 +38,17 @@ export function PayForm({ run, moment, act, now, who }: ViewProps & { who: Parti
           value={text}
           inputMode="decimal"
           size={6}
-          aria-invalid={problem !== null}
+          aria-invalid={!isPossible}
           aria-describedby="pay-limit"
           onChange={(event) => setText(event.target.value)}
         />
       </label>
-      <button type="submit" className="primary" disabled={problem !== null}>
+      <button type="submit" className="primary" disabled={!isPossible}>
         Pay
       </button>
-      <p id="pay-limit" className={problem === null ? "soft small" : "small impossible"} role="status">
-        {problem ?? `${participants[who].name} can spend up to ${amountText(balance)} BZT, fee included.`}
+      <p id="pay-limit" className={isPossible ? "soft small" : "small impossible"} role="status">
+        {amount === null ? "Enter an amount such as 1.50." : sentence(possible?.limit ?? "")}
       </p>
     </form>
   );
-}
-
-function problemOf(amount: number | null, balance: number, name: string): string | null {
-  if (amount === null) return "Enter an amount such as 1.50.";
-  if (balance <= 0) return `${name} has nothing to spend at this moment.`;
-  if (amount >= balance) return `${name} has only ${amountText(balance)} BZT to spend, and must pay a fee, too.`;
-  return null;
 }

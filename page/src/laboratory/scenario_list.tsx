@@ -3,16 +3,18 @@ import { type ReactNode, useState } from "react";
 import { sentence } from "../texts";
 import type { Choice } from "../protocol";
 import type { ViewProps } from "../view";
-import { titled } from "./settings";
+import { OwnParts } from "./own_parts";
+import { scenarioChoice, titled } from "./settings";
 
 export function ScenarioList({ start, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
   const [chosen, setChosen] = useState(choice.scenario);
+  const [keepsOwn, setKeepsOwn] = useState(true);
   return (
     <form
       className="choices"
       onSubmit={(event) => {
         event.preventDefault();
-        begin({ scenario: chosen, settings: [], actions: [] });
+        begin(keepsOwn ? scenarioChoice(choice, chosen) : { scenario: chosen, settings: [], actions: [] });
       }}
     >
       <fieldset className="choice-columns">
@@ -26,6 +28,7 @@ export function ScenarioList({ start, choice, begin }: ViewProps & { begin: (cho
         ))}
       </fieldset>
       <footer>
+        <OwnParts start={start} choice={choice} next={chosen} keeps={keepsOwn} setKeeps={setKeepsOwn} />
         <span className="grow" />
         <button type="submit" className="primary">
           Run it

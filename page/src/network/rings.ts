@@ -62,7 +62,7 @@ function drawRing(drawing: Drawing, who: ParticipantNumber): void {
   } else if (radius >= 11) {
     context.fillStyle = isAttacker ? palette.refused : palette.ink;
     context.font = `700 ${Math.round(Math.max(10, radius * 0.62))}px ${palette.font}`;
-    context.fillText(Array.from(name).slice(0, 2).join(""), x, y + 0.5);
+    context.fillText(/^#\d+$/.test(name) ? name.slice(1) : Array.from(name).slice(0, 2).join(""), x, y + 0.5);
   }
   const label = geometry.labelOf(who);
   const size = labelSizeOf(radius);

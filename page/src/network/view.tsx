@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Boundary } from "../boundary";
 import { Participants } from "../participants/participants";
-import { Laboratory } from "../laboratory/laboratory";
+import { Laboratory, RunEnding } from "../laboratory/laboratory";
 import { Panel } from "../participants/panel";
 import { NewestBlocks } from "../story/newest_blocks";
 import { StoryCard } from "../story/card";
@@ -26,6 +26,7 @@ export function NetworkView(props: ViewProps & { actions?: ReactNode }): ReactNo
         <Boundary name="The story">
           <StoryCard run={run} moment={moment} names={names} followed={followed} />
         </Boundary>
+        <RunEnding {...props} />
         <Boundary name="The newest blocks">
           <NewestBlocks {...props} />
         </Boundary>

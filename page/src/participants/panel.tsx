@@ -21,6 +21,7 @@ function peersOf({ run, moment }: ViewProps, who: ParticipantNumber): string {
 export function Panel(props: ViewProps & { who: ParticipantNumber; children: ReactNode }): ReactNode {
   const { run, moment, names, select, move, seek, who } = props;
   const { name, hashShare, isAttacker } = run.world.participants[who];
+  const { signers } = run.world;
   const heading = useRef<HTMLHeadingElement>(null);
   const tip = moment.tips[who];
   const balance = useMemo(() => balancesAt(run, tip).get(who) ?? 0, [run, tip, who]);
@@ -60,8 +61,8 @@ export function Panel(props: ViewProps & { who: ParticipantNumber; children: Rea
           <dd>{moment.pools[who].size}</dd>
         </div>
         <div>
-          <dt>hash rate</dt>
-          <dd>{shareText(hashShare)}</dd>
+          <dt>{signers > 0 ? "signs" : "hash rate"}</dt>
+          <dd>{signers === 0 ? shareText(hashShare) : who < signers ? "yes" : "no"}</dd>
         </div>
       </dl>
       <p className="small soft">{moment.running[who] ? `Connected to ${peersOf(props, who)}.` : "Not running."}</p>

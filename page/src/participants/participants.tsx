@@ -47,6 +47,7 @@ function Table({ run, moment, names, select }: ViewProps): ReactNode {
                   <i className={`mark ${looks[who]}`} />
                   <bdi>{name}</bdi>
                   {isAttacker && <span className="attacker"> attacker</span>}
+                  {who < run.world.signers && <span className="soft small"> signer</span>}
                   {who === run.world.victim && <span className="soft small"> victim</span>}
                 </button>
               </td>

@@ -3,7 +3,7 @@
 import { ownerName, partsOf, payerAndPayee, totalOf } from "../chain/owners";
 import { ruleOf } from "../chain/rules";
 import { shortAmount } from "../amounts";
-import type { Run } from "../moment";
+import { isConsequence, type Run } from "../moment";
 import type { ByBlock, Event, ParticipantNumber, PaymentNumber } from "../protocol";
 
 function sum(run: Run, payment: PaymentNumber): string {
@@ -22,7 +22,7 @@ function wordsFor(run: Run, names: ByBlock<string>, event: Event, who: Participa
     const other = ownerName(run.world, event.who === who ? event.other : event.who);
     return event.kind === "connected" ? `connected to ${other}` : `lost the connection to ${other}`;
   }
-  if (!("who" in event) || event.who !== who) return null;
+  if (isConsequence(event) || !("who" in event) || event.who !== who) return null;
   switch (event.kind) {
     case "started":
       return "started";
@@ -32,8 +32,6 @@ function wordsFor(run: Run, names: ByBlock<string>, event: Event, who: Participa
       return "began to mine";
     case "rests":
       return "stopped mining";
-    case "search":
-      return null;
     case "mined":
       return `${run.world.signers > 0 ? "proposed" : "found"} block ${names[event.block]}`;
     case "tip":

@@ -18,13 +18,13 @@ const offers = [
     title: "Ledger",
     path: "api/ledger",
     file: "ledger.bzt",
-    meaning: "The blocks of the main chain. The command “bezant verify” checks them against all rules.",
+    meaning: "The blocks of the main chain. The command “bezant verify” checks them, and says if their work was only sampled.",
   },
   {
     title: "Scenario",
     path: "api/scenario",
     file: "scenario.toml",
-    meaning: "All settings, and what you have done. The command “bezant simulate scenario.toml” repeats the run.",
+    meaning: "All settings, your files and your orders, in one file. The command “bezant simulate scenario.toml” repeats the run.",
   },
 ];
 

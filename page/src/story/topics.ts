@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import { genesis } from "../numbers";
 import type { BlockNumber, ByParticipant, Event, World } from "../protocol";
-import { isAncestor, type Run } from "../moment";
+import { type Consequence, isAncestor, isConsequence, type Run } from "../moment";
 
 /** Kinds of events that are worth a story. Tips only where a participant changes to another branch. */
-export type Topic = Exclude<Event, { kind: "held" | "stale" | "certified" | "search" | "connected" | "disconnected" | "peerDropped" | "cheat" }>;
+export type Topic = Exclude<Event, Consequence | { kind: "held" | "stale" | "certified" | "connected" | "disconnected" | "peerDropped" | "cheat" }>;
 
 interface Found {
   topic: Topic;
@@ -21,6 +21,7 @@ interface Search {
 const searches = new WeakMap<World, Search>();
 
 function topicOf(event: Event, search: Search, run: Run): Topic | null {
+  if (isConsequence(event)) return null;
   switch (event.kind) {
     case "tip": {
       const before = search.tips[event.who];
@@ -37,7 +38,6 @@ function topicOf(event: Event, search: Search, run: Run): Topic | null {
       // A participant that stops or starts has an event of its own.
       return event.fault === "crash" || event.fault === "leave" || event.fault === "restart" ? null : event;
     case "rests":
-    case "search":
     case "held":
     case "stale":
     case "certified":

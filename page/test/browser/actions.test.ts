@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What visitors do to a run.
 import assert from "node:assert/strict";
+import type { Locator } from "playwright-core";
 import { blockNames } from "../../src/branches";
 import { chainTo, type Run } from "../../src/moment";
 import { blockNumber, genesis } from "../../src/numbers";
@@ -68,7 +69,6 @@ visit("a group that was cut off changes to the chain of the others when the netw
   const fork = firstFork(await visitor.run());
   await visitor.seek(fork + 1);
   await page.getByText("so there are two ledgers now").waitFor();
-  await page.getByText("Cut off a group").click();
   await visitor.begin(() => visitor.press("Heal the network"));
 
   const run = await visitor.run();
@@ -157,4 +157,35 @@ visit("an action happens at the moment that is shown, also between two events of
   });
   await page.waitForURL(/do=pay/);
   assert.ok(Math.abs(Number(/do=pay:([\d.]+)/.exec(page.url())?.[1]) - shown) < 0.01);
+});
+
+visit("a payment at the end of a run waits for the miner that the page offers", async (visitor) => {
+  const { page } = visitor;
+  await visitor.open("#scenario=classroom&set=workload.rounds=1&at=0&participant=0");
+  await visitor.goToEnd();
+  await visitor.begin(() => visitor.press("Pay"));
+  const unconfirmed = await visitor.goToEnd();
+  assert.equal(unconfirmed.events.filter((event) => event.kind === "held" && event.payment === unconfirmed.payments.length - 1).length, 9);
+  await page.getByText("1 payment waits for a block. Somebody must mine.").waitFor();
+  await visitor.begin(() => visitor.press("Let Alice mine"));
+  assert.equal((await visitor.goToEnd()).result?.payments.pending, 0);
+  assert.equal(await page.locator(".run-ending").count(), 0);
+});
+
+visit("Settings shows the run's values, and keeps what was typed if one value is wrong", async (visitor) => {
+  const { page } = visitor;
+  await visitor.open("#scenario=majority&at=0");
+  await visitor.press("Try an attack");
+  await visitor.press("Settings");
+  const field = (name: string): Locator => page.getByRole("textbox", { name, exact: true });
+  const shown = ["participants", "network.proof_of_work", "attack.kind"].map((name) => field(name).getAttribute("placeholder"));
+  assert.deepEqual(await Promise.all(shown), ["3", "sampled", "majority"]);
+  await field("attack.confirmations").fill("2");
+  await field("link.loss").fill("much");
+  await visitor.press("Run it");
+  assert.match(await page.getByRole("dialog").getByRole("alert").innerText(), /^link\.loss=much: /);
+  visitor.forget("status of 400");
+  await field("link.loss").fill("0.01");
+  await visitor.begin(() => visitor.press("Run it"));
+  await page.waitForURL(/set=attack.confirmations=2&set=link.loss=0.01/);
 });

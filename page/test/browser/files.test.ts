@@ -74,6 +74,17 @@ visit("a network and names in UTF-16 are chosen by keys, and stay for an attack"
   await visitor.begin(() => visitor.press("Run it"));
   await page.getByRole("img", { name: /^Network of 4 participants/ }).waitFor();
   await page.locator(".participants").getByRole("button", { name: names[2] }).waitFor();
+
+  // They stay in another scenario, too, and the saved file has them inside.
+  await visitor.press("Try an attack");
+  await visitor.press("Scenarios");
+  await page.getByRole("radio", { name: /^Classroom/ }).check();
+  await visitor.begin(() => visitor.press("Run it"));
+  await expectNames(visitor, names);
+  const digest = await visitor.digest();
+  const saved = await visitor.save("Save scenario.toml");
+  assert.ok(readFileSync(saved.path, "utf8").includes(names[2]));
+  assert.equal((JSON.parse(command("simulate", saved.path, "--json")) as { digest: string }).digest, digest);
 });
 
 visit("no student of a class list becomes the attacker", async (visitor) => {

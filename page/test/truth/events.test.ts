@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import type { Choice, Part, Start, Started } from "../../src/protocol";
+import type { Choice, Part, Settings, Start, Started } from "../../src/protocol";
 import { Program } from "../browser/program";
+import { alice } from "../world";
 import { assertTypes } from "./shapes";
 
 const program = await Program.start();
@@ -22,14 +23,15 @@ async function partsOf(choice: Choice): Promise<Part[]> {
 
 void test("the program's answers have the members and kinds of protocol.ts, and no others", async () => {
   const start = await program.ask<Start>("api/start");
-  const parts = await partsOf({ scenario: "stormy", settings: ["participants=12", "workload.duration=3min"], actions: [] });
+  const parts = await partsOf({ scenario: "stormy", settings: ["participants=12", "workload.duration=3min"], actions: [{ kind: "crash", at: 1, participant: alice, duration: 1 }] });
+  const settings = await program.ask<Settings>("api/settings?run=1");
   for (const { name } of start.attacks) {
     const isLong = /selfish|stubborn|time-warp|empty|withholding/.test(name);
-    const settings = [`attack.kind=${name}`, ...(isLong ? ["workload.kind=stream", "workload.blocks=25"] : [])];
-    parts.push(...(await partsOf({ scenario: name === "eclipse" ? name : "classroom", settings, actions: [] })));
+    const keys = [`attack.kind=${name}`, ...(isLong ? ["workload.kind=stream", "workload.blocks=25"] : [])];
+    parts.push(...(await partsOf({ scenario: name === "eclipse" ? name : "classroom", settings: keys, actions: [] })));
     assert.doesNotMatch(JSON.stringify(parts.at(-1)?.result?.attack), /participants? \d/, `${name} has lost a name`);
   }
   for (const event of parts.flatMap(({ events }) => events))
     if (event.kind === "blockRefused") assert.ok(event.detail !== "" && !event.detail.includes(event.rule), `no plain finding: ${event.detail}`);
-  assertTypes("src/protocol", { Start: [start], Part: parts });
+  assertTypes("src/protocol", { Start: [start], Part: parts, Settings: [settings] });
 });

@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page offers, and what it compares.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import { firstDifference } from "../../src/compare/differences";
+import { attackChoice } from "../../src/laboratory/settings";
 import { experimentOf } from "../../src/mining/experiment";
-import type { Choice, Measure, Part, Start, Started, Sweep } from "../../src/protocol";
-import { Program } from "../browser/program";
+import type { Choice, Measure, Part, Settings, Start, Started, Sweep } from "../../src/protocol";
+import { command, Program, programPath, scratchFolder } from "../browser/program";
 
 const program = await Program.start();
 after(() => program.end());
 
 /** Runs a choice, and gives the last answer about it, without its events. */
-async function endOf<Answer extends { isOver: boolean }>(choice: Choice): Promise<Answer> {
+async function endOf<Answer extends { isOver: boolean }>(choice: Choice): Promise<Answer & Started> {
   const { run } = await program.ask<Started>("api/run", choice);
   const seen = ["events", "blocks", "payments", "transfers"].map((list) => `&${list}=4000000000`).join("");
   for (;;) {
     const answer = await program.ask<Answer>(`api/run?run=${run}${seen}`);
-    if (answer.isOver) return answer;
+    if (answer.isOver) return { ...answer, run };
     await setTimeout(50);
   }
 }
@@ -29,12 +34,54 @@ async function sweep(choice: Choice): Promise<(name: string) => Measure> {
 
 const covers = ({ interval = [NaN, NaN] }: Measure["shown"], value = NaN): boolean => interval[0] <= value && value <= interval[1];
 
-void test("each scenario of the list is shown to its end", async () => {
+/** Saves a file of a run, and gives its path and its text. */
+async function saved(what: string, run: number): Promise<[string, string]> {
+  const bytes = Buffer.from(await (await fetch(new URL(`api/${what}?run=${run}`, program.address))).arrayBuffer());
+  const path = join(scratchFolder(), what);
+  writeFileSync(path, bytes);
+  return [path, bytes.toString()];
+}
+
+void test("each scenario of the list is shown to its end, its saved files hold, and Settings has its values", async () => {
   const { scenarios } = await program.ask<Start>("api/start");
   assert.ok(scenarios.length >= 20);
   for (const { name } of scenarios) {
-    const { failure } = await endOf<Part>({ scenario: name, settings: [], actions: [] });
+    const { failure, result, run } = await endOf<Part>({ scenario: name, settings: [], actions: [] });
     assert.equal(failure, undefined, name);
+    const { keys } = await program.ask<Settings>(`api/settings?run=${run}`);
+    const [[ledger], [scenario, text]] = [await saved("ledger", run), await saved("scenario", run)];
+    for (const [, key, value] of text.split(/^\[/m)[0].matchAll(/^([a-z_.]+) = (.*)$/gm)) {
+      // A saved file has its network inside, and accepts the length that an attack needs.
+      if (!/^(topology\.|accept_deviations)/.test(key)) assert.equal(keys.find((each) => each.name === key)?.value, value, `${name}: ${key}`);
+    }
+    command("verify", ledger);
+    const again = spawnSync(programPath(), ["simulate", scenario, "--json"], { encoding: "utf8", maxBuffer: Infinity });
+    assert.equal((JSON.parse(again.stdout) as { digest: string }).digest, result?.digest, name);
+    if (result?.warnings?.length === 0) assert.doesNotMatch(again.stderr, /warning/i, name);
+    // Lets Node notice a connection that the program has closed meanwhile.
+    await setTimeout(1);
+  }
+});
+
+void test("each attack that is offered starts from each kind of scenario, also with the visitor's names", async () => {
+  const { attacks } = await program.ask<Start>("api/start");
+  const files = [{ name: "class.txt", base64: btoa(Array.from({ length: 30 }, (_, who) => `Pupil ${who + 1}\n`).join("")) }];
+  const worldOf = async (choice: Choice): Promise<Part["world"]> => {
+    const { run } = await program.ask<Started>("api/run", choice);
+    const { world } = await program.ask<Part>(`api/run?run=${run}`);
+    await program.ask(`api/cancel?run=${run}`, {});
+    return world;
+  };
+  for (const scenario of ["classroom", "signed", "discovery", "majority", "stormy"]) {
+    for (const settings of [[], ["names=class.txt"]]) {
+      const choice = { scenario, settings, actions: [], files };
+      const world = (await worldOf(choice)) ?? assert.fail();
+      for (const { name } of attacks) {
+        const attacked = await worldOf(attackChoice(world, choice, name)).catch(() => assert.fail(`${name} after ${scenario} ${settings.join()}`));
+        assert.equal(attacked?.attack, name);
+        assert.equal(attacked.participants.filter((who) => who.name.startsWith("Pupil")).length > 20, settings.length > 0);
+      }
+    }
   }
 });
 
@@ -48,6 +95,7 @@ void test("a control has the hash rates, links and length of its run, and no att
     assert.deepEqual(control.world, { ...run.world, participants: honest, attack: "" });
     assert.ok([0, 1, 2].includes((control.result?.height ?? NaN) - height), settings[0]);
     assert.equal(control.result?.attack, undefined);
+    if (settings[0].endsWith("majority")) assert.ok((firstDifference(control, run) ?? 0) > 0, "they begin alike");
   }
 });
 

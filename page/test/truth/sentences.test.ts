@@ -8,7 +8,7 @@ import { blockNames } from "../../src/branches";
 import { blockText, blockTitle, paymentState, paymentTitle } from "../../src/chain/sentences";
 import { aimText, movedText, verdictText } from "../../src/compare/differences";
 import { searchesIn } from "../../src/mining/searches";
-import { Replay, type Run } from "../../src/moment";
+import { isConsequence, Replay, type Run } from "../../src/moment";
 import { trailsAt } from "../../src/network/trails";
 import { genesis, participantNumber, paymentNumber } from "../../src/numbers";
 import type { Action, Choice, Start } from "../../src/protocol";
@@ -17,6 +17,7 @@ import type { Story } from "../../src/story/stories";
 import { tell } from "../../src/story/tell";
 import type { Traveller } from "../../src/view";
 import { Program } from "../browser/program";
+import { randomOf } from "../random";
 import { type Subject, untrue, unused } from "./claims";
 import { Witness } from "./witness";
 
@@ -24,11 +25,6 @@ const program = await Program.start();
 after(() => program.end());
 const start = await program.ask<Start>("api/start");
 const seeds = Array.from({ length: Math.ceil(Number(process.env.BEZANT_SEEDS ?? 100) / 10) }, (_, index) => index + 1);
-
-function randomOf(seed: number): (below: number) => number {
-  let state = seed;
-  return (below) => (state = (state * 48_271 + 11) % 2_147_483_647) % below;
-}
 
 /** What a visitor might do in the classroom. */
 function actionsOf(seed: number): Action[] {
@@ -61,7 +57,7 @@ function checkCards(run: Run, what: string): void {
   let retell: Story["retell"];
   for (const [index, event] of run.events.slice(0, eventsMax).entries()) {
     witness.see(event);
-    if (run.events.at(index + 1)?.kind === "search" || event.at === 0) continue;
+    if (run.events.slice(index + 1, index + 2).some(isConsequence) || event.at === 0) continue;
     // A visitor also pauses between two events.
     const at = event.at + (random(2) * ((run.events.at(index + 1)?.at ?? event.at) - event.at) * 3) / 4;
     const moment = { ...replay.after(index + 1), at };

@@ -94,6 +94,8 @@ export class Witness {
     return tips.filter((tip) => !tips.some((other) => other !== tip && this.chain(other).includes(tip)));
   }
 
+  isLinked = (one: ParticipantNumber, other: ParticipantNumber): boolean => this.links.some((link) => link.includes(one) && link.includes(other));
+
   reachable(from: ParticipantNumber): ParticipantNumber[] {
     const found = new Set(this.tips.has(from) ? [from] : []);
     for (const who of found) for (const link of this.links) if (link.includes(who)) for (const end of link) found.add(end);

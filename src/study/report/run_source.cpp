@@ -31,8 +31,9 @@ RunSource source_of(const sim::ScenarioChoice& choice, const sim::LoadedScenario
     auto saved = sim::saved_scenario(loaded);
     return {.command = command_of(choice),
             .version = std::string{version},
-            .scenario = saved ? *std::move(saved) : sim::scenario_to_toml(loaded.scenario),
-            .sources = to_hex(loaded.source.view())};
+            .scenario = saved ? *saved : sim::scenario_to_toml(loaded.scenario),
+            .sources = to_hex(loaded.source.view()),
+            .unsaved = saved ? std::nullopt : std::optional{saved.error()}};
 }
 
 }  // namespace bezant::report

@@ -19,27 +19,29 @@ TEST(Choice, HasAScenarioSettingsAndActions) {
             {"kind": "mine", "at": 3, "participant": 4},
             {"kind": "partition", "at": 4, "participants": [0, 6]},
             {"kind": "heal", "at": 5},
-            {"kind": "disconnect", "at": 6, "participant": 3, "neighbour": 4}]})");
+            {"kind": "disconnect", "at": 6, "participant": 3, "neighbour": 4, "duration": 15}]})");
     ASSERT_TRUE(choice) << choice.error().what;
     EXPECT_EQ(choice->scenario, "classroom");
     EXPECT_THAT(choice->settings, ElementsAre("seed=7", "link.loss=0.01"));
-    ASSERT_EQ(choice->actions.size(), 2U);
-    EXPECT_EQ(choice->actions[0].at, milliseconds(2'500));
-    EXPECT_EQ(choice->actions[0].payee, 2U);
-    EXPECT_EQ(choice->actions[0].amount, Amount{150'000'000});
-    EXPECT_EQ(choice->actions[1].kind, sim::ActionKind::mine);
-    ASSERT_EQ(choice->faults.size(), 3U);
-    EXPECT_THAT(choice->faults[0].participants, ElementsAre(0, 6));
-    EXPECT_EQ(choice->faults[1].kind, sim::FaultKind::heal);
-    EXPECT_THAT(choice->faults[2].participants, ElementsAre(3));
-    EXPECT_EQ(choice->faults[2].neighbour, 4U);
+    ASSERT_EQ(choice->orders.size(), 5U);
+    const auto action = [&](std::size_t i) { return std::get<sim::Action>(choice->orders[i]); };
+    const auto fault = [&](std::size_t i) { return std::get<sim::Fault>(choice->orders[i]); };
+    EXPECT_EQ(action(0).at, milliseconds(2'500));
+    EXPECT_EQ(action(0).payee, 2U);
+    EXPECT_EQ(action(0).amount, Amount{150'000'000});
+    EXPECT_EQ(action(1).kind, sim::ActionKind::mine);
+    EXPECT_THAT(fault(2).participants, ElementsAre(0, 6));
+    EXPECT_EQ(fault(3).kind, sim::FaultKind::heal);
+    EXPECT_THAT(fault(4).participants, ElementsAre(3));
+    EXPECT_EQ(fault(4).neighbour, 4U);
+    EXPECT_EQ(fault(4).duration, seconds(15));
 }
 
 TEST(Choice, TakesWholeNumbersThatAreWrittenWithAFraction) {
     const auto choice = choice_from_json(R"({"scenario": "classroom", "actions": [
         {"kind": "pay", "at": 1, "participant": 1.0, "payee": 2, "amount": 1e3}]})");
     ASSERT_TRUE(choice) << choice.error().what;
-    EXPECT_EQ(choice->actions[0].amount, Amount{1'000});
+    EXPECT_EQ(std::get<sim::Action>(choice->orders[0]).amount, Amount{1'000});
 }
 
 std::string error_of(std::string_view text) {

@@ -17,7 +17,7 @@ import type { WallProps } from "./fields";
 import { Links } from "./links";
 
 const choice = { scenario: "class", settings: [], actions: [] };
-const start: ViewProps["start"] = { kind: "nodes", version: "", choice, scenarios: [], attacks: [], keys: [] };
+const start: ViewProps["start"] = { kind: "nodes", version: "", choice, scenarios: [], attacks: [] };
 /** The views offer these only for a simulation, or in the laboratory, which a class does not have. */
 const nothing = (): void => undefined;
 

@@ -58,8 +58,7 @@ system::HttpResponse NodesSite::read(std::string_view target) const {
     const std::string_view path = web::path_of(target);
     if (auto file = system::page_file(path)) return *std::move(file);
     if (path == "/api/start") {
-        const web::Choice choice{
-            .scenario = nodes_.scenario, .settings = {}, .faults = {}, .actions = {}};
+        const web::Choice choice{.scenario = nodes_.scenario};
         return cli::json_response(web::start_in_json(choice, web::WorldKind::nodes));
     }
     if (path != "/api/run")
@@ -73,14 +72,16 @@ system::HttpResponse NodesSite::read(std::string_view target) const {
 system::HttpResponse NodesSite::act(std::string_view text) const {
     const auto choice = web::choice_from_json(text);
     if (!choice) return cli::failure_response(400, choice.error());
-    if (!choice->faults.empty())
-        return cli::failure_response(
-            400,
-            input_error("real nodes cannot be crashed or cut off from here", "use a simulation"));
-    for (const sim::Action& action : choice->actions)
-        if (auto checked = check_payment(action, nodes_.participants); !checked)
+    for (const auto& order : choice->orders) {
+        const auto* action = std::get_if<sim::Action>(&order);
+        if (action == nullptr)
+            return cli::failure_response(
+                400, input_error("real nodes cannot be crashed or cut off from here",
+                                 "use a simulation"));
+        if (auto checked = check_payment(*action, nodes_.participants); !checked)
             return cli::failure_response(400, checked.error());
-    std::ranges::for_each(choice->actions, nodes_.pay);
+    }
+    for (const auto& order : choice->orders) nodes_.pay(std::get<sim::Action>(order));
     return cli::run_response(only_run);
 }
 

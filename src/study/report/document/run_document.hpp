@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 
@@ -18,6 +19,8 @@ struct RunSource {
     std::string scenario;              ///< all settings, as a scenario file
     std::string sources;               ///< SHA-256 over the files that the run was read from
     bool needs_scenario_file = false;  ///< whether the command reads `scenario` from a file
+    /// If set, `scenario` only names its other files, for this reason.
+    std::optional<Error> unsaved{};
 };
 
 /// A run on one HTML page: what happened, the key figures with their intervals, charts, settings,

@@ -22,8 +22,11 @@ Result<web::RunSetup> load(const web::Choice& choice) {
             sim::set_scenario_key(scenario, setting.substr(0, sign), setting.substr(sign + 1));
         if (!set) return unexpected(set.error());
     }
-    scenario.faults = choice.faults;
-    scenario.actions = choice.actions;
+    for (const auto& order : choice.orders) {
+        if (const auto* fault = std::get_if<sim::Fault>(&order)) scenario.faults.push_back(*fault);
+        if (const auto* action = std::get_if<sim::Action>(&order))
+            scenario.actions.push_back(*action);
+    }
     return web::RunSetup{.scenario = std::move(scenario),
                          .graph = sim::test::ten_participants(),
                          .labels = {},
