@@ -99,10 +99,13 @@ claim("rounds", "payments none")(lambda at: at.listed["payments"] == "0")
 
 @claim("rounds", r"Fork <P> found another block <N>, and <N>(?: participants?)? followed it")
 def fork(at, name, height, followers):
-    [at.rival] = [row for row in at.run.blocks.values() if row != at.block and row["height"] == height
-                  and at.has(name, "block_mined", block=row["hash"])]
-    moved = {event["participant"] for event in at.events("tip_moved") if at.rival["hash"] in at.run.chain(event["block"])}
-    return at.block["height"] == height and len(moved) == number(followers)
+    # An attacker may find several blocks of one height.
+    for at.rival in (row for row in at.run.blocks.values() if row != at.block and row["height"] == height
+                     and at.has(name, "block_mined", block=row["hash"])):
+        moved = {event["participant"] for event in at.events("tip_moved") if at.rival["hash"] in at.run.chain(event["block"])}
+        if len(moved) == number(followers):
+            return at.block["height"] == height
+    return False
 
 
 @claim("rounds", r"Stale <N> hash <H>, hash pointer <H>, nonce <N>")

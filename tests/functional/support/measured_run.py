@@ -74,7 +74,8 @@ class MeasuredRun:
         if not self.is_relay and get("network.schedule", schedule) != "fixed":
             asked = self.span / get("network.block_interval_seconds", interval)
             return verdict(sorted([len(self.chain), asked, len(self.blocks)])[1], asked)
-        interval = get("network.block_interval_seconds") or get("network.hashes_per_block") / get("mining.hash_rate", 1_000)
+        hashes = 16 ** get("difficulty") if "difficulty" in self.settings else get("network.hashes_per_block")
+        interval = get("network.block_interval_seconds") or hashes / get("mining.hash_rate", 1_000)
         return verdict(len(self.blocks), self.span / interval)
 
     def asked_shares(self):
