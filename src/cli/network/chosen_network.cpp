@@ -47,11 +47,12 @@ Result<Parameters> network_of_ledger(const std::string& name) {
     }
     if (contradicts_genesis(ledger->parameters()))
         return refused("it states other rules or signers than those of its genesis block");
-    if (!commits_to_rules(ledger->parameters()))
+    if (!commits_to_rules(ledger->parameters())) {
         print_warning(
             fmt::format("--network {}: its rules are not proved, because its genesis block does "
                         "not commit to them",
                         name));
+    }
     return ledger->parameters();
 }
 

@@ -147,7 +147,7 @@ public:
 bool is_carried_out(Scenario scenario, const Action& action) {
     scenario.actions = {action};
     ActionResults result;
-    World world{std::move(scenario), four_linked().topology.graph};
+    World world{scenario, four_linked().topology.graph};
     world.add_observer(result);
     while (world.elapsed() <= action.at + milliseconds(100) && world.step()) {
     }
