@@ -9,7 +9,10 @@ import type { ViewProps } from "../view";
 import { blocks, difficultiesOf, experimentOf, key, seeds } from "./experiment";
 import "./mining.css";
 
-export function Difficulty({ run, choice, restart }: ViewProps): ReactNode {
+export function Difficulty({ run, choice: shown, restart }: ViewProps): ReactNode {
+  // An easier target would otherwise lower the hash rate, and the run would not have the times of its line.
+  const { hashRate } = run.world;
+  const choice = useMemo(() => ({ ...shown, settings: withSetting(shown.settings, "mining.hash_rate", `${Math.round(hashRate)}`) }), [shown, hashRate]);
   const { all, own } = useMemo(() => difficultiesOf(run.world), [run.world]);
   const { sweeps, failure } = useSweeps(useMemo(() => all.map((hashes) => experimentOf(choice, hashes)), [all, choice]));
   const done = all.map((_, index) => (sweeps.at(index)?.isOver ? sweeps[index] : undefined));
