@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
+import { isConsequence } from "../../src/moment";
 import { participantNumber } from "../../src/numbers";
 import { nativeDigest, scratchFolder } from "./program";
 import { eventually, visits, type Visitor } from "./visit";
@@ -18,7 +19,7 @@ visit("steps lead back and forth, and a run that starts again has the same diges
   const atEnd = await participants(visitor);
   const steps = 40;
   for (let step = 0; step < steps; step += 1) await page.keyboard.press("ArrowLeft");
-  const { at } = run.events.filter(({ kind }) => kind !== "search").at(-steps - 1) ?? { at: NaN };
+  const { at } = run.events.filter((event) => !isConsequence(event)).at(-steps - 1) ?? { at: NaN };
   await eventually(async () => assert.equal(await visitor.time(), Number(at.toFixed(2))));
   assert.notEqual(await participants(visitor), atEnd);
   for (let step = 0; step < steps; step += 1) await page.keyboard.press("ArrowRight");

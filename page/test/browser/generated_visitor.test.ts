@@ -72,7 +72,7 @@ function checkDone(run: Run, action: Action, row: string, repairs: number[]): vo
 function checkNewest(run: Run, action: Action, row: string): void {
   // A miner may crash before it finds its block.
   assert.doesNotMatch(row, action.kind === "mine" ? /cannot(?!.*is offline)/ : /cannot/);
-  if (action.kind !== "reconnect" && action.kind !== "reconnect_all") return;
+  if (!/reconnect|heal/.test(action.kind)) return;
   const witness = new Witness(run, blockNames(run)).at(action.at);
   const links = action.kind === "reconnect" ? [[action.participant, action.neighbour]] : run.world.links.filter((link) => link.every((who) => witness.tips.has(who)));
   for (const [one, other] of links) assert.ok(witness.isLinked(one, other), `${one} and ${other} stay apart: ${row}`);
@@ -81,7 +81,7 @@ function checkNewest(run: Run, action: Action, row: string): void {
 async function checkList(visitor: Visitor, run: Run, actions: Action[], newest: Action | undefined): Promise<void> {
   const rows = await visitor.page.locator(".done li > span:nth-child(2)").allInnerTexts();
   assert.equal(rows.length, actions.length);
-  const repairs = actions.filter(({ kind }) => kind.startsWith("re")).map(({ at }) => at);
+  const repairs = actions.filter(({ kind }) => /^re|heal/.test(kind)).map(({ at }) => at);
   for (const [index, action] of [...actions].sort((one, other) => one.at - other.at).entries()) {
     if (action === newest) checkNewest(run, action, rows[index]);
     if (!rows[index].includes("cannot")) checkDone(run, action, rows[index], repairs);
@@ -101,18 +101,31 @@ async function checkHeadingAndBalances(visitor: Visitor, run: Run, at: number): 
 async function offersOf({ page }: Visitor, random: (below: number) => number): Promise<Locator[]> {
   await page.getByRole("combobox", { name: "Break something for" }).selectOption({ index: random(3) });
   if (await page.locator(".laboratory-pay").isVisible()) {
-    // All that the page shows of her money: the limit, the balance, and rewards that are too new.
+    // She often pays as much as the page lets her, and tries all that it shows of her money, and a little less.
     const shown = (await page.locator(".panel .facts dd, #pay-limit").allInnerTexts()).join(" ").match(/\d+\.\d+/g) ?? [];
-    await page.getByRole("textbox", { name: "BZT", exact: true }).fill(["1.00", ...shown][random(shown.length + 1)]);
+    const amounts = random(3) === 0 ? [1] : shown.map(Number).flatMap((amount) => [amount, amount - 0.0005]);
+    for (const amount of amounts.sort((one, other) => other - one)) {
+      await page.getByRole("textbox", { name: "BZT", exact: true }).fill(amount.toFixed(8));
+      if (await page.getByRole("button", { name: "Pay", exact: true }).isEnabled()) break;
+    }
   }
   await page.locator(".laboratory-group").evaluate((group: HTMLDetailsElement) => (group.open = true));
   const buttons = page.locator(".laboratory button:enabled, .run-ending button");
   const names = await buttons.allInnerTexts();
-  // Each kind of button is as likely as any other.
+  // Each kind of button is as likely as any other, except that she likes to cut links and to heal.
   const kindOf = (name: string): string => name.split(" ", 2).join(" ").replace(/ [A-Z].*/, "");
-  const kinds = Array.from(new Set(names.map(kindOf))).filter((kind) => kind !== "See its");
+  const kinds = Array.from(new Set(names.map(kindOf))).flatMap((kind) => (kind === "See its" ? [] : /^(Cut|Heal) the/.test(kind) ? [kind, kind] : [kind]));
   const kind = kinds[random(kinds.length)];
   return names.flatMap((name, index) => (kindOf(name) === kind ? [buttons.nth(index)] : []));
+}
+
+/** Only a link that she has cut can be mended, and only while both ends run. */
+async function checkMending({ page }: Visitor, witness: Witness, who: ParticipantNumber): Promise<void> {
+  for (const name of await page.getByRole("button", { name: /^Mend/, disabled: false }).allInnerTexts()) {
+    const link = [who, witness.who(name.replace("Mend the link to ", ""))];
+    const isCut = witness.all("fault").some(({ fault, participants }) => fault === "disconnect" && link.every((end) => participants?.includes(end)));
+    assert.ok(isCut && link.every((end) => witness.tips.has(end)), `${name} is offered at ${page.url()}`);
+  }
 }
 
 async function wander(visitor: Visitor, seed: number): Promise<void> {
@@ -125,6 +138,7 @@ async function wander(visitor: Visitor, seed: number): Promise<void> {
     at = Math.min(Math.max(0.001, Number(next.toFixed(3))), run.now);
     if (random(3) === 0) who = participantNumber(random(run.world.participants.length));
     await show(visitor, at, who);
+    await checkMending(visitor, new Witness(run, blockNames(run)).at(at), who);
     const before = (await choiceShown(visitor)).actions;
     const offers = await offersOf(visitor, random);
     const button = offers[random(offers.length)];
