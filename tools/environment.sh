@@ -299,8 +299,10 @@ build_locked_preset() {
         (cd_root && cmake --preset "$preset" ${1+"$@"}) >>"$log" 2>&1 || status=$?
     fi
     if ((status == 0)); then
+        # With huge pages for its heap, Clang takes about 7 % less processor time.
         # shellcheck disable=SC2086  # one word per target
-        NINJA_STATUS='[%f/%t] ' ninja -C "$folder" $targets 2>&1 | log_with_progress "$log" building
+        GLIBC_TUNABLES=glibc.malloc.hugetlb=1 NINJA_STATUS='[%f/%t] ' ninja -C "$folder" $targets 2>&1 |
+            log_with_progress "$log" building
         status=${PIPESTATUS[0]}
     fi
     show_progress
