@@ -1,52 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tells whether functions are those with which a sweep began."""
+"""Tells whether functions are those with which a stored run was done."""
 from __future__ import annotations
 
 import functools
 import hashlib
-import json
 import os
 import re
 import sys
 import sysconfig
 import types
-from collections.abc import Iterator, Mapping
-from pathlib import Path
+from collections.abc import Iterator
 from typing import Any
-
-from .errors import InputError, ResourceError
 
 _LIBRARIES = (*(sysconfig.get_path(name) for name in ("stdlib", "purelib", "platlib")), os.path.dirname(__file__), "<frozen")
 _HOLDERS = {types.CellType: ("cell_contents",), types.MethodType: ("__func__", "__self__"), property: ("fget",),
             staticmethod: ("__func__",), classmethod: ("__func__",), functools.cached_property: ("func",),
             types.CodeType: ("co_code", "co_consts", "co_names", "co_varnames", "co_argcount", "co_kwonlyargcount")}
-
-
-class KeptFingerprints:
-    """The file in which the folder of a sweep remembers the user's functions."""
-
-    def __init__(self, folder: str, functions: Mapping[str, object]) -> None:
-        self._file = Path(folder, "functions.json")
-        self._now = {name: fingerprint_of(function) for name, function in functions.items()}
-
-    def check(self) -> None:
-        try:
-            kept = dict(json.loads(self._file.read_bytes()))
-        except (FileNotFoundError, NotADirectoryError):
-            return
-        except (OSError, ValueError, TypeError) as error:
-            raise InputError(f"cannot read {self._file}: {error}; delete it if your functions are the same") from None
-        for name, now in self._now.items():
-            if kept.get(name, now) != now:
-                raise InputError(f"{name}, or something that it names, has changed since this sweep began; choose another "
-                                 f"folder, or delete {self._file} if the change cannot alter the results")
-
-    def keep(self) -> None:
-        try:
-            self._file.with_suffix(".new").write_text(json.dumps(self._now, indent=2))
-            self._file.with_suffix(".new").replace(self._file)
-        except OSError as error:
-            raise ResourceError(f"cannot write {self._file}: {error.strerror}; choose another folder") from None
 
 
 def fingerprint_of(value: object) -> str:

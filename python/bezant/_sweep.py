@@ -14,11 +14,11 @@ from typing import TYPE_CHECKING, Any, Literal, Optional, Union
 
 from . import _core
 from ._behaviour import ForkChoice, Strategy, Workload
-from ._fingerprint import KeptFingerprints
+from ._fingerprint import fingerprint_of
 from ._run import Run, Running
 from ._setup import Prepared
 from ._values import Settings, flattened, is_list, measure_of, toml_of, whole_number, wrong
-from ._variants import Label, Labelled, Variants, is_own, with_labelled
+from ._variants import Label, Labelled, Variants, functions_of, is_own, with_labelled
 from ._waiting import ProgressBar, in_background
 from .errors import InputError, warn
 
@@ -46,18 +46,22 @@ class Runner:
         self._is_stopped = False
         self.progress = (0, 0)
         self.first_warning = ""
-        self._unwritten: KeptFingerprints | None = None
-        self._writing = threading.Lock()
+        self._is_kept = False
+        self._fingerprints: dict[str, str] = {}
 
     def sweep(self, plan: str, folder: str, threads: int | None, is_kept: bool) -> list[str]:
         """Returns the warnings."""
-        functions = self._variants.functions() | {f"the measure {name}": measure for name, measure in self._measures.items()}
-        beyond_plan = "\n".join([*self._variants.networks(), *sorted(functions)])
+        self._is_kept = is_kept
         with _turns.setdefault(folder, threading.Lock()) if is_kept else threading.Lock():
-            if is_kept and functions:
-                self._unwritten = KeptFingerprints(folder, functions)
-                self._unwritten.check()
-            return _core.sweep(plan, list(self._measures), os.fsencode(folder), threads, self, beyond_plan)
+            return _core.sweep(plan, list(self._measures), os.fsencode(folder), threads, self)
+
+    def fingerprint(self, labels: dict[str, Label]) -> str:
+        """Returns a hash of a cell's functions, as they were before the first run; empty if it has none or is not kept."""
+        cell = repr(labels)
+        if cell not in self._fingerprints:
+            functions = functions_of(self._variants.of_cell(labels)[1]) | self._measures
+            self._fingerprints[cell] = fingerprint_of(sorted(functions.items())) if functions and self._is_kept else ""
+        return self._fingerprints[cell]
 
     def stop(self) -> None:
         self._is_stopped = True
@@ -79,10 +83,6 @@ class Runner:
             return str(error)
 
     def run(self, prepared: Prepared) -> tuple[_core.Simulation, list[tuple[str, float]]]:
-        with self._writing:
-            if self._unwritten is not None:
-                self._unwritten.keep()
-                self._unwritten = None
         try:
             running = Running(prepared, tables=bool(self._measures), messages=False)
             running.simulation.finish(self._check_stop)
@@ -201,12 +201,11 @@ def sweep(scenario: str | os.PathLike[str] = "classroom", *, grid: Settings | No
             each of these functions that has a parameter NAME.
         cells: A list of settings, each of which is combined with each cell of the grid.
         seeds: How many runs each cell has, with the seeds from 1 on; or a list, an array or a range of seeds.
-        measures: What is kept: names such as "stale_share", and functions that get a Run and return a number. The column
-            of a function f is "own.f". By default all built-in measures are kept.
+        measures: The columns: names such as "stale_share", and functions that get a Run and return a number. The column
+            of a function f is "own.f". By default they are all built-in measures.
         table: "runs" has a row for each run. "cells" has the mean, the 95 % interval and the theory of each measure in each cell.
             "differences" has those of each cell's difference from the first.
-        out: A folder for the results. The same call then goes on where an earlier one stopped, and one with more seeds
-            does only the missing runs.
+        out: A folder for the results. It keeps all runs, so a later call does only those that are missing.
         threads: How many runs are done at a time. It does not change the results.
 
     The other arguments are those of `simulate`. Several threads call your functions, so these must keep no state.

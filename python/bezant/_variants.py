@@ -6,7 +6,7 @@ import functools
 import inspect
 import math
 import numbers
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Union
 
@@ -68,7 +68,7 @@ def _takes(function: Callable[..., Any], name: str) -> bool:
     return any(each.kind is each.VAR_KEYWORD or each.name == name for each in parameters)
 
 
-def _functions_of(behaviour: Behaviour) -> dict[str, Callable[..., Any]]:
+def functions_of(behaviour: Behaviour) -> dict[str, Callable[..., Any]]:
     every: dict[str, Any] = {"fork_choice": behaviour.fork_choice, "workload": behaviour.workload}
     every.update((f"the strategy of {who}", strategy) for who, strategy in behaviour.strategies.items())
     return {name: function for name, function in every.items() if function is not None}
@@ -104,7 +104,7 @@ class Variants:
             except InputError as error:
                 raise InputError(f"the network {label!r}: {error}") from None
         behaviours = [self._behaviour_with({key: value}) for key in _FUNCTIONS for value in self._values.get(key, {}).values()]
-        functions = [function for each in (self._common, *behaviours) for function in _functions_of(each).values()]
+        functions = [function for each in (self._common, *behaviours) for function in functions_of(each).values()]
         for key in self._values:
             name = key.removeprefix(_PARAMETER)
             if name != key and not any(_takes(function, name) for function in functions):
@@ -123,14 +123,3 @@ class Variants:
         plain = self._behaviour_with(values)
         strategies = {who: bound(strategy) for who, strategy in plain.strategies.items()}
         return self._requests[labels.get("network")], Behaviour(strategies, bound(plain.fork_choice), bound(plain.workload))
-
-    def functions(self) -> dict[str, object]:
-        """Returns the functions and their parameters, by the names that messages give them."""
-        varied = {f"{key} {label!r}": value for key, values in self._values.items() if key != "network"
-                  for label, value in values.items()}
-        return {**_functions_of(self._common), **varied}
-
-    def networks(self) -> Iterator[str]:
-        """Yields lines that differ if a network does. The compiled module hashes the files that a cell reads."""
-        for label, request in self._requests.items():
-            yield from (setting if label is None else f"{label!r}: {setting}" for setting in request.settings)

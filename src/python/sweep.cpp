@@ -38,8 +38,7 @@ py::dict take_own_keys(const sweep::Plan& plan, std::uint32_t cell,
 /// sweep.
 class Runs {
 public:
-    Runs(py::object runner, std::string fingerprint)
-        : runner_(std::move(runner)), fingerprint_(std::move(fingerprint)) {}
+    explicit Runs(py::object runner) : runner_(std::move(runner)) {}
 
     Result<sweep::PreparedRun> prepare(const sweep::Plan& plan, std::uint32_t cell,
                                        std::int64_t seed) {
@@ -53,11 +52,13 @@ public:
                 return;
             }
             run = sweep::prepared_run_of(loaded.attr("setup").cast<const Setup&>().loaded);
+            const auto fingerprint = call(runner_.attr("fingerprint"), labels).cast<std::string>();
+            if (!fingerprint.empty()) {
+                run->source =
+                    Sha256{}.update(run->source.view()).update(as_bytes(fingerprint)).finish();
+            }
             run->runner = [this, shared = share(std::move(loaded))] { return result_of(*shared); };
         });
-        if (run && !fingerprint_.empty())
-            run->source =
-                Sha256{}.update(run->source.view()).update(as_bytes(fingerprint_)).finish();
         return run;
     }
 
@@ -93,28 +94,22 @@ private:
     }
 
     py::object runner_;
-    std::string fingerprint_;    ///< of what the plan lacks; may be empty
     std::exception_ptr thrown_;  ///< guarded by the interpreter's lock
 };
 
 /// Returns the warnings.
 py::list carry_out(const std::string& plan, const std::vector<std::string>& own_measures,
-                   std::string folder, std::optional<unsigned> threads, py::object runner,
-                   std::string fingerprint) {
-    const char* other_inputs =
-        fingerprint.empty() ? "" : "the network, or which functions you give";
-    Runs runs{std::move(runner), std::move(fingerprint)};
+                   std::string folder, std::optional<unsigned> threads, py::object runner) {
+    Runs runs{std::move(runner)};
     std::vector<std::string> warnings;
-    sweep::Task task{
-        .plan = or_raise(sweep::plan_from_toml(plan, "the sweep")),
-        .prepare = std::bind_front(&Runs::prepare, &runs),
-        .folder = std::move(folder),
-        .version = std::string{program_version()},
-        .threads = threads.value_or(sweep::default_threads()),
-        .report = std::bind_front(&Runs::report, &runs),
-        .warn = [&](const std::string& warning) { warnings.push_back(warning); },
-        .source = {
-            .command = "bezant.sweep in Python", .plan = plan, .other_inputs = other_inputs}};
+    sweep::Task task{.plan = or_raise(sweep::plan_from_toml(plan, "the sweep")),
+                     .prepare = std::bind_front(&Runs::prepare, &runs),
+                     .folder = std::move(folder),
+                     .version = std::string{program_version()},
+                     .threads = threads.value_or(sweep::default_threads()),
+                     .report = std::bind_front(&Runs::report, &runs),
+                     .warn = [&](const std::string& warning) { warnings.push_back(warning); },
+                     .source = {.command = "bezant.sweep in Python", .plan = plan}};
     task.plan.measures.insert(task.plan.measures.end(), own_measures.begin(), own_measures.end());
     auto outcome = [&] {
         const Unlocked unlocked;

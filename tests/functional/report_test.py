@@ -132,9 +132,9 @@ class ReportTest(ProgramTest):
         self.assertFalse((self.folder / "latency.sweep").exists())
 
     def test_a_chart_that_a_sweep_cannot_have_is_refused_before_the_runs(self):
-        self.assert_refused(USAGE, "one of: propagation.p50_ms.svg blocks.stale.svg", "sweep", "--plot", "events.svg")
+        self.assert_refused(USAGE, "name the file after a measure", "sweep", "--plot", "figure.svg")
         for plan, name, message in (("seeds = 1", "events.svg", "only one cell"),
-                                    ("grid.participants = [3, 4]", "event.svg", "one of: events.svg"),
+                                    ("grid.participants = [3, 4]", "event.svg", "as in events.svg"),
                                     ("[grid]\nlink.loss = [0, 0.1]\nparticipants = { from = 3, to = 11, step = 1 }", "events.svg",
                                      "more than 8 series")):
             (self.folder / "p.toml").write_text(plan)

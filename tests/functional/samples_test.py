@@ -163,12 +163,12 @@ class Samples:
             for name, measure in old["measures"].items():
                 self.assertAlmostEqual(cell["measures"][name]["mean"], measure["mean"])
 
-    def test_a_sweep_that_cannot_go_on_says_what_differs(self):
-        for message in ("seeds of the plan: 2 in the file, 20 now", "version of Bezant: 0.1.0 in the file, ",
-                        "bezant sweep --show latency.sweep"):
-            self.assert_refused(INPUT, message, "sweep", "latency")
-        self.assert_refused(INPUT, "the text of the scenario classroom, or the plan's set, measures or stop",
-                            "sweep", "latency", "--seeds", 2, "--set", "workload.rounds=1")
+    def test_another_plan_uses_no_run_of_a_sweep_and_keeps_its_results(self):
+        before = self.run_good("sweep", "--show", "latency.sweep", "--json")
+        result = bezant("sweep", "latency", "--seeds", 1, "--json", folder=self.folder)
+        self.assertNotIn("already", result.stderr)
+        self.assertNotEqual(json.loads(result.stdout)["version"], "0.1.0")
+        self.assertEqual(self.run_good(*result.stderr.partition("are kept: bezant ")[2].split()[:3], "--json"), before)
 
 
 class Samples2439818(Samples, ProgramTest):

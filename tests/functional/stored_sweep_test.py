@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Results that a sweep has stored: `bezant sweep --show`, and what a sweep says if it cannot continue them."""
+"""Results that a sweep has stored: `bezant sweep --show`, figures, and other plans in the same folder."""
 import json
 import os
+import re
 import shutil
 import signal
 import unittest
 
 from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, bezant
-from sweep_test import PLAN, SCENARIO, STOP, SweepCase
+from sweep_test import PLAN, SCENARIO, SweepCase
 
 SHORT_PLAN = PLAN.replace("seeds = 8", "seeds = 4")
-ONLY_MORE = "seeds can only be added: after those of the file, to the same plan, by the same version"
 # In the second cell payers have too little money. In the third, blocks spread too slowly for the theory.
 DEVIATING_PLAN = """
 scenario = "selfish"
@@ -36,17 +36,6 @@ class StoredSweepTest(SweepCase):
     def change(self, out, statements):
         with self.database(out) as database:
             database.executescript(statements)
-
-    def reasons(self, *arguments):
-        """The lines in which a sweep says why it does not continue the one in `out`."""
-        before = (self.folder / "out/results.sqlite").read_bytes()
-        result = bezant("sweep", "small.sweep.toml", "--out", "out", *arguments, folder=self.folder)
-        self.assertEqual(result.returncode, INPUT, result.stderr)
-        self.assertEqual((self.folder / "out/results.sqlite").read_bytes(), before, "a refused file is not changed")
-        first, *reasons, advice = (line.strip() for line in result.stderr.splitlines())
-        self.assertIn("holds the results of another sweep", first)
-        self.assertIn("bezant sweep --show out", advice)
-        return reasons
 
     def test_results_are_shown_as_their_sweep_showed_them(self):
         self.write_plan('description = "Of all kinds."\n' + SHORT_PLAN.replace("step = 1", "step = 2") + """
@@ -87,52 +76,70 @@ participants = 6
         bezant("sweep", "small.sweep.toml", "--out", "out", "--set", "virtual_time_max=2s", folder=self.folder)
         self.assert_refused(CHECK_FAILED, "24 runs failed; the first: cell 0, seed 1: ", "sweep", "--show", "out")
 
-    def test_a_refusal_names_exactly_what_differs(self):
-        self.sweep("out")
-        shutil.copy(self.folder / "small.toml", self.folder / "other.toml")
-        for old, new, reason in (
-                ("seeds = 4", "seeds = 4\nmeasures = ['blocks.stale']",
-                 "measures of the plan: not set in the file, blocks.stale now"),
-                ("rounds = 1", "rounds = 2", "set.workload.rounds of the plan: 1 in the file, 2 now"),
-                ("workload.rounds = 1", "", "set.workload.rounds of the plan: 1 in the file, not set now"),
-                ('"1 s"', '"2 s"', "link.latency_max in the plan's cell 3: 1 s in the file, 2 s now"),
-                ("to = 6", "to = 5", "number of the plan's cells: 6 in the file, 4 now"),
-                ('link.latency_max = ["80 ms", "1 s"]', "",
-                 "keys of the plan's cells: link.latency_max, participants in the file, participants now"),
-                ("small.toml", "other.toml", "scenario: small.toml in the file, other.toml now")):
-            self.write_plan(SHORT_PLAN.replace(old, new))
-            self.assertEqual(self.reasons(), [reason])
-        for new, *reasons in (("seeds = 3", "seeds of the plan: 4 in the file, 3 now"),
-                              ("seeds = 4\nfirst_seed = 7", "first_seed of the plan: 1 in the file, 7 now"),
-                              ("seeds = [1, 2, 3, 5]", "listed_seeds of the plan: not set in the file, 1, 2, 3, 5 now")):
-            self.write_plan(SHORT_PLAN.replace("seeds = 4", new))
-            self.assertEqual(self.reasons(), [*reasons, ONLY_MORE])
-        self.write_plan(SHORT_PLAN.replace("rounds = 1", "rounds = 2"))
-        self.assertIn("set.workload.rounds of the plan: 1 in the file, 2 now", self.reasons("--seeds", 5))
-        self.write_plan(SHORT_PLAN + STOP)
-        self.assertIn("stop.relative_half_width of the plan: not set in the file, 0.2 now", self.reasons())
-        self.write_plan(SHORT_PLAN)
-        (self.folder / "small.toml").write_text(SCENARIO + "# changed\n")
-        self.assertEqual(self.reasons(), ["scenario: small.toml or a file that it names has changed"])
-
-    def test_runs_of_two_versions_are_never_mixed(self):
-        version = json.loads(self.sweep("out", "--json"))["version"]
-        self.change("out", "UPDATE sweep SET version = '0.0.9'; DELETE FROM runs WHERE number = 3;"
-                           "DELETE FROM measures WHERE number = 3")
-        printed = json.loads(self.sweep("out", "--json"))
-        self.assertEqual((printed["version"], printed["runs"]), ("0.0.9", 18), "a finished sweep gets no runs")
-        self.assertEqual(self.reasons("--seeds", 5), ["seeds of the plan: 4 in the file, 5 now", ONLY_MORE,
-                                                      f"version of Bezant: 0.0.9 in the file, {version} now"])
-        self.change("out", "UPDATE sweep SET finished = 0")
-        self.assertEqual(self.reasons(), [f"version of Bezant: 0.0.9 in the file, {version} now"])
-
-    def test_more_seeds_give_the_files_of_a_fresh_sweep(self):
-        self.sweep("out", "--seeds", 2)
-        clock = "SELECT cell, number, wall_seconds FROM runs WHERE number < 2"
-        before = self.asked("out", clock)
-        self.assertEqual(self.sweep("out", "--json"), self.sweep("fresh", "--json"))
-        self.assertEqual(self.asked("out", clock), before, "stored runs are not repeated")
+    def reused(self, *arguments):
+        """How many runs a sweep takes from the folder `out`. Its results must be those of a fresh sweep."""
+        done = bezant("sweep", "small.toml", "--seeds", 2, "--json", *arguments, "--out", "out", folder=self.folder)
+        self.assertEqual(done.stdout, self.run_good("sweep", "small.toml", "--seeds", 2, "--json", *arguments, "--out", "fresh"))
         self.assertEqual(self.content("out"), self.content("fresh"))
+        shutil.rmtree(self.folder / "fresh")
+        found = re.search(r"(\d+) runs were in the folder already", done.stderr)
+        return int(found[1]) if found else 0
+
+    def test_a_study_grows_without_repeating_a_run_or_leaving_copies(self):
+        one = ("--set", "workload.rounds=1")
+        self.assertEqual(self.reused(*one, "--grid", "participants=3,4", "--set", "link.latency_max=1000ms"), 0)
+        self.assertEqual(self.reused(*one, "--grid", "participants=3,4", "--grid", "link.latency_max=1s,2s"), 4)
+        self.assertEqual(self.reused(*one, "--grid", "link.latency_max=2s,1s", "--grid", "participants=4,3,5",
+                                     "--measure", "events"), 8)
+        self.assertFalse((self.folder / "out/earlier").exists())
+
+    def test_a_run_is_not_reused_after_a_change_of_any_file_and_its_results_stay(self):
+        words = ("--set", "workload.rounds=1", "--set", "names=names.txt")
+        for name, text in (("names.txt", "Ann\nBo\nCy\n"), ("names.txt", "Ann\nBo\nDi\n"),
+                           ("small.toml", SCENARIO + "# changed\n")):
+            (self.folder / name).write_text(text)
+            self.assertEqual(self.reused(*words), 0, text)
+        hashes = {json.loads(self.run_good("sweep", "--show", path, "--json"))["plan_hash"]
+                  for path in ("out", *(self.folder / "out/earlier").iterdir())}
+        self.assertEqual(len(hashes), 3)
+
+    def test_any_measure_is_shown_and_drawn_as_if_the_plan_had_named_it(self):
+        self.sweep("named", "--measure", "message_bytes", "--plot", "message_bytes.csv")
+        self.sweep("out", "--measure", "events", "--y", "message_bytes", "--plot", "drawn.csv")
+        self.assertEqual(self.rows("drawn.csv"), self.rows("message_bytes.csv"))
+        shown = [json.loads(self.run_good("sweep", "--show", out, "--measure", "message_bytes", "--json"))["cells"]
+                 for out in ("out", "named")]
+        self.assertEqual(*shown)
+
+    def test_each_figure_has_the_means_of_the_cells_where_it_says(self):
+        self.write_plan(SHORT_PLAN + '[figure]\nx = "events"\ny = "message_bytes"\nseries = "link.latency_max"\n')
+        cells = json.loads(self.sweep("out", "--json"))["cells"]
+        latency = {0.08: "80 ms", 1: "1 s"}
+
+        def expected(series, x, y):
+            def value(cell, name):
+                return cell["keys"][name] if name in cell["keys"] else cell["measures"][name]["mean"]
+            return {(str(latency.get(value(cell, series), value(cell, series))), value(cell, x), value(cell, y)) for cell in cells}
+
+        def drawn(name, *flags):
+            self.run_good("sweep", "--show", "out", "--plot", f"{name}.csv", "--plot", f"{name}.svg", *flags)
+            return {(row["series"].partition(": ")[2], float(row["x"]), float(row["y"])) for row in self.rows(f"{name}.csv")}
+
+        self.assertEqual(drawn("of-the-plan"), expected("link.latency_max", "events", "message_bytes"))
+        self.assertEqual(drawn("blocks.mined"), expected("link.latency_max", "events", "blocks.mined"))
+        self.assertEqual(drawn("events"), expected("link.latency_max", "participants", "events"))
+        self.assertEqual(drawn("swapped", "--x", "link.latency_max", "--log", "xy"),
+                         expected("participants", "link.latency_max", "message_bytes"))
+        self.assertEqual((self.folder / "swapped.svg").read_text().count("scale<"), 2)
+        self.assertEqual(drawn("map", "--y", "link.latency_max", "--z", "events"),
+                         expected("link.latency_max", "participants", "events"))
+        self.assertIn('class="tile"', (self.folder / "map.svg").read_text())
+        for flags, message in (("--y evnts", "did you mean events?"), ("--series loss", "it varies link.latency_max, participants"),
+                               ("--y blocks.invalid --log y", "cannot be logarithmic"), ("--z events", "only a heat map has a z"),
+                               ("--y participants", "choose one with --z"), ("--log q", "write x, y, xy or none")):
+            self.assert_refused(USAGE, message, "sweep", "--show", "out", "--plot", "a.svg", *flags.split())
+        self.assert_refused(USAGE, "a heat map shows two keys, and link.loss varies too", "sweep", "small.sweep.toml",
+                            "--grid", "link.loss=0,0.1", "--y", "participants", "--plot", "events.svg")
 
     def test_no_output_is_silent_about_deviations_and_missing_theory(self):
         self.write_plan(DEVIATING_PLAN)

@@ -219,8 +219,8 @@ class SweepTest(SweepCase):
         copy = self.folder / "latency.sweep/plan.sweep.toml"
         self.assertTrue(copy.read_text().endswith(": bezant sweep latency --seeds 2\n"))
         self.assertEqual(self.run_good("sweep", copy, "--seeds", 2, "--json", "--out", "again"), first)
-        self.assert_refused(INPUT, "another sweep", "sweep", "latency", "--seeds", 1)
-        self.assertTrue(copy.read_text().endswith("--seeds 2\n"))
+        self.run_good("sweep", "latency", "--seeds", 1)
+        self.assertTrue(copy.read_text().endswith("--seeds 1\n"))
 
     def test_the_copy_of_the_plan_replaces_no_file_of_the_user(self):
         self.write_plan("# mine\n", "plan.sweep.toml")

@@ -40,11 +40,6 @@ class Sweeps(TestCase):
         shared["settings"] |= {"attack.gamma": 0, "attack.hash_share": 0.4}
         self.assertEqual(table["digest"].iloc[-1], bezant.simulate("selfish", seed=6, **shared).digest)
 
-    def test_the_refusal_of_a_folder_names_the_network_as_a_cause(self):
-        bezant.sweep(network=[(0, 1), (1, 2)], settings=QUICK, seeds=1, out=self.folder)
-        with self.assertRaisesRegex(bezant.InputError, "has changed, or the network"):
-            bezant.sweep(network=[(0, 1), (0, 2)], settings=QUICK, seeds=1, out=self.folder)
-
     def test_runs_are_done_at_the_same_time(self):
         both = threading.Barrier(2, timeout=600)
         self.assertEqual(set(bezant.sweep(seeds=2, threads=2, measures={"place": lambda run: both.wait()})["own.place"]), {0, 1})
@@ -65,20 +60,15 @@ class Sweeps(TestCase):
         self.assertEqual(list(bezant.sweep(**arguments)["own.seed"]), [1, 2, 3, 4])
         self.assertEqual(log.read_text().split(), list("12334"))
 
-    def test_a_folder_refuses_other_functions_and_networks(self):
-        arguments = {"settings": {"workload.blocks": 20, "attack.gamma": None}, "seeds": 1, "out": self.folder}
-        for _ in range(2):
-            bezant.sweep("selfish", strategies={9: selfish}, network="ring", **arguments)
-        with self.refuses("(?s)another sweep.*the network"):
-            bezant.sweep("selfish", strategies={9: selfish}, network="line", **arguments)
-        with self.refuses("(?s)another sweep.*which functions you give"):
-            bezant.sweep("selfish", network="ring", strategies={9: selfish}, fork_choice=bool, **arguments)
-        with self.refuses("the strategy of 9, or something that it names, has changed.*functions.json"):
-            bezant.sweep("selfish", strategies={9: honest}, network="ring", **arguments)
-        (self.folder / "functions.json").unlink()
-        bezant.sweep("selfish", strategies={9: honest}, network="ring", **arguments)
+    def test_a_folder_reuses_no_run_of_other_functions_or_networks(self):
+        arguments = {"settings": {"workload.blocks": 20, "attack.gamma": None}, "seeds": 1}
+        usual = {"strategies": {9: selfish}, "network": "ring"}
+        for change in ({}, {"network": "line"}, {"network": networkx.cycle_graph(10)}, {"network": networkx.path_graph(10)},
+                       {"strategies": {9: honest}}, {"measures": {"one": lambda run: 1}}, {"measures": {"one": lambda run: 2}}):
+            kept, fresh = (bezant.sweep("selfish", out=out, **arguments, **usual | change) for out in (self.folder, None))
+            pandas.testing.assert_frame_equal(kept, fresh)
 
-    def test_more_seeds_repeat_no_run(self):
+    def test_other_seeds_and_cells_repeat_no_run(self):
         log = self.folder / "log"
 
         def seed(run):
@@ -91,9 +81,10 @@ class Sweeps(TestCase):
         self.assertEqual(log.read_text().split(), list("1294"))
         pandas.testing.assert_frame_equal(table, bezant.sweep(seeds=iter([1, 2, 9, 4]), **arguments))
         self.assertEqual(table["digest"][2], bezant.simulate(seed=9, settings=QUICK).digest)
-        for seeds in (2, [1, 2, 4, 9, 5]):
-            with self.refuses("seeds can only be added"):
-                bezant.sweep(seeds=seeds, out=self.folder, **arguments)
+        log.unlink()
+        for grid in ({}, {"network": ["ring"]}, {"network": ["line", "ring"]}):
+            bezant.sweep(seeds=[4], grid=grid, out=self.folder, **arguments)
+        self.assertEqual(log.read_text().split(), list("44"))
 
     def test_none_is_a_value_of_a_grid_and_its_numbers_stay_numbers(self):
         short = {"workload.blocks": 20, "attack.trail": None}
@@ -111,8 +102,8 @@ class Sweeps(TestCase):
                          {label: bezant.simulate(seed=1, network=graph, settings=QUICK | {"network.subsidy": 50}).digest
                           for label, graph in graphs.items()})
         for change in ({"star": networkx.star_graph(4)}, {"made": "complete"}):
-            with self.refuses("(?s)another sweep.*the network"):
-                bezant.sweep(grid={"network": graphs | change, "network.subsidy": [50]}, **arguments)
+            changed = bezant.sweep(grid={"network": graphs | change, "network.subsidy": [50]}, **arguments)
+            self.assertEqual(list(changed["digest"] != table["digest"]), [label in change for label in graphs])
 
     def test_nested_keys_are_not_taken_for_labels(self):
         table = bezant.sweep(grid={"network": {"subsidy": [1, 2]}, "workload": {"rounds": [1]}}, seeds=1)
@@ -133,8 +124,7 @@ class Sweeps(TestCase):
         self.assertEqual(list(table["digest"]),
                          [digest(selfish), digest(lambda race: sometimes(race, 1 / 3)), *[digest(honest)] * 2])
         grid["strategies"]["honest"] = {9: selfish}
-        with self.refuses("strategies 'honest', or something that it names, has changed"):
-            bezant.sweep("selfish", grid=grid, **arguments)
+        self.assertEqual(list(bezant.sweep("selfish", grid=grid, **arguments)["digest"][2:]), [digest(selfish)] * 2)
 
     def test_a_deviation_is_one_warning_and_a_column_also_when_nothing_is_run(self):
         arguments = {"cells": [{}, POOR], "settings": QUICK, "seeds": 2, "out": self.folder, "measures": "events"}

@@ -6,20 +6,19 @@
 
 #include "cli/common/command.hpp"
 #include "cli/common/failure.hpp"
+#include "cli/common/fitted_text.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
-#include "cli/common/run_figures.hpp"
 #include "cli/common/scenario_flags.hpp"
 #include "cli/common/status_line.hpp"
 #include "cli/common/terminal.hpp"
+#include "cli/sweep/sweep_figures.hpp"
 #include "cli/sweep/sweep_source.hpp"
 #include "core/text/shell_word.hpp"
 #include "core/version/version.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
-#include "study/sweep/results/result_charts.hpp"
-#include "study/sweep/results/result_document.hpp"
 #include "study/sweep/results/result_text.hpp"
 #include "study/sweep/results/stored_results.hpp"
 #include "study/sweep/several_processes.hpp"
@@ -36,7 +35,7 @@ struct SweepOptions {
     SweepChoice choice;
     std::string out;
     std::string show;  ///< a folder with results; if set, nothing is run
-    FigureChoice figures;
+    SweepFigures figures;
     unsigned threads = 0;  ///< 0: one per processor
     bool json = false;
     bool list = false;
@@ -87,34 +86,6 @@ std::string folder_of(const SweepOptions& options) {
     return plan_name(options.choice.source()) + ".sweep";
 }
 
-/// Checks that the sweep can have the charts that are asked for. Without `measures`, any measure
-/// may have one.
-Result<void> check_sweep_figures(const FigureChoice& figures, const sweep::Plan& plan,
-                                 std::vector<std::string> measures) {
-    const auto drawable = figures.plots.empty() ? Result<void>{} : sweep::check_drawable(plan);
-    if (!drawable) {
-        return unexpected(
-            usage_error(fmt::format("--plot {}: {}", figures.plots.front(), drawable.error().what),
-                        drawable.error().advice));
-    }
-    if (measures.empty()) {
-        for (const std::string& plot : figures.plots) {
-            const report::MeasureName known = report::look_up_measure(chart_name(plot));
-            const std::string name = known.can_be ? chart_name(plot) : known.suggestion;
-            measures.push_back(name.empty() ? "blocks.stale" : name);
-        }
-    }
-    return check_figures(figures, std::vector<std::string_view>{measures.begin(), measures.end()});
-}
-
-Result<void> write_figures(const SweepOptions& options, const sweep::Plan& plan,
-                           const sweep::SweepResult& result, const sweep::SweepSource& source) {
-    if (options.figures.is_empty()) return {};
-    const auto charts = sweep::charts_of(plan, result.results);
-    if (auto done = write_plots(options.figures, charts); !done) return done;
-    return write_report(options.figures, sweep::sweep_document(plan, result, charts, source));
-}
-
 /// Says where the results are, and whose they are.
 std::string closing_line(const SweepOptions& options, const sweep::SweepResult& result) {
     if (!options.show.empty())
@@ -132,18 +103,18 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
     for (const std::string& warning : sweep::measure_warnings(plan, result.results))
         print_warning(warning);
     const auto outcome = options.show.empty() ? measured : Result<void>{};
-    if (auto done = write_figures(options, plan, result, source); !done)
+    const std::string location = options.show.empty() ? folder_of(options) : options.show;
+    if (auto done = options.figures.write({plan, result, source}, location); !done)
         return print_failure(outcome ? done.error() : outcome.error());
     if (options.json) {
         fmt::print("{}\n", sweep::result_json(plan, result));
     } else {
-        fmt::print("{}\n{}\n",
-                   sweep::result_text(
-                       output_style(options.colour), plan, result,
-                       shell_word(options.show.empty() ? folder_of(options) : options.show)),
-                   closing_line(options, result));
-        if (!options.figures.report.empty())
-            fmt::print("report written to {}\n", options.figures.report);
+        fmt::print(
+            "{}\n{}\n",
+            sweep::result_text(output_style(options.colour), plan, result, shell_word(location)),
+            closing_line(options, result));
+        if (!options.figures.files.report.empty())
+            fmt::print("report written to {}\n", options.figures.files.report);
     }
     for (const std::string& warning : sweep::deviation_warnings(plan, result.results.remarks))
         print_warning(warning);
@@ -155,6 +126,18 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
                             first.job.cell, first.seed, first.error),
                 "the results do not include failed runs");
     return ExitCode::check_failed;
+}
+
+/// Says what the folder had before. The results do not depend on that, so it goes to standard
+/// error.
+void tell_of_folder(const sweep::SweepResult& result) {
+    if (result.runs_reused > 0) {
+        say_aside(fmt::format("bezant: {} in the folder already\n",
+                              report::counted(result.runs_reused, "run was", "runs were")));
+    }
+    if (result.earlier.empty()) return;
+    say_aside(fmt::format("bezant: the previous results are kept: bezant sweep --show {}\n",
+                          shell_word(result.earlier)));
 }
 
 /// What all processes but the first do: they run jobs for it and print nothing.
@@ -170,10 +153,7 @@ ExitCode assist_first(sweep::MessagePort& port, const Result<sweep::Task>& task)
 ExitCode show_sweep(const SweepOptions& options) {
     const auto stored = sweep::read_results(options.show, options.choice.changes.measures);
     if (!stored) return print_failure(stored.error());
-    std::vector<std::string> measures;
-    for (const auto& measure : stored->result.results.measures) measures.push_back(measure.name);
-    if (auto good = check_sweep_figures(options.figures, stored->plan, measures); !good)
-        return print_failure(good.error());
+    if (auto good = options.figures.check(stored->plan); !good) return print_failure(good.error());
     return present(options, stored->plan, stored->result, stored->source);
 }
 
@@ -200,7 +180,7 @@ ExitCode run_sweep(const SweepOptions& options) {
         if (*port) sweep::dismiss_helpers(**port);
         return print_failure(task.error());
     }
-    if (auto good = check_sweep_figures(options.figures, task->plan, task->plan.measures); !good) {
+    if (auto good = options.figures.check(task->plan); !good) {
         if (*port) sweep::dismiss_helpers(**port);
         return print_failure(good.error());
     }
@@ -212,6 +192,7 @@ ExitCode run_sweep(const SweepOptions& options) {
                         "for new runs, choose another folder with --out",
                         task->folder, result->version, task->version));
     }
+    tell_of_folder(*result);
     return present(options, task->plan, *result, task->source);
 }
 
@@ -232,7 +213,7 @@ Command add_sweep(CLI::App& program) {
            "combinations")
         ->allow_extra_args(false);
     option("--measure", options->choice.changes.measures, "NAME",
-           "Keep and print only this measure, such as finality.p50_seconds; may be repeated")
+           "Print and tabulate only this measure, such as finality.p50_seconds; may be repeated")
         ->delimiter(',')
         ->allow_extra_args(false);
     option("--threads", options->threads, "NUMBER",
@@ -253,13 +234,13 @@ Command add_sweep(CLI::App& program) {
            "folder")
         ->check(allow_name_of("folder"))
         ->excludes("plan", "--threads", "--out", "--seeds", "--set", "--grid");
-    add_figure_flags(*app, options->figures);
+    options->figures.add_flags(*app);
     app->add_flag("--json", options->json, "Print only the results, as JSON");
     app->add_flag("--list", options->list, "List the built-in plans");
     add_colour_flag(*app, options->colour);
     app->footer(
-        "The same command continues an interrupted sweep, and with more seeds it adds "
-        "runs to a finished one. Under mpirun it uses several machines.\n"
+        "A folder keeps all its runs, so a sweep does only those that are missing there. Under "
+        "mpirun it uses several machines.\n"
         "Example: bezant sweep selfish --grid attack.hash_share=0.2,0.3,0.4 --seeds 20");
     return {app, [options] { return run_sweep(*options); }};
 }

@@ -400,6 +400,9 @@ Result<LoadedScenario> load_with(const ScenarioChoice& choice, const LoaderAcces
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
+    if (!scenario.names.file.empty()) {
+        for (const std::string& name : names) texts.update(as_bytes(name + '\n'));
+    }
     choose_topology(scenario, choice, choice.participants || *changes_number, loaded.remarks);
     const auto wrong = [&](const Error& error) {
         const Error problem = located(error, *source, *settings);

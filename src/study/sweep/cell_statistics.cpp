@@ -184,7 +184,6 @@ private:
 
 void make_statistics(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures) {
-    database.run("DELETE FROM statistics; DELETE FROM differences;");
     StatisticsTables{database, plan, measures}.fill();
 }
 

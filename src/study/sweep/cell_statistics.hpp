@@ -17,7 +17,8 @@ struct KnownMeasure {
     report::MeasureKind kind{};
 };
 
-/// Fills the tables `statistics` and `differences` (docs/sweeps.md) from the stored runs.
+/// Adds these measures to the tables `statistics` and `differences` (docs/sweeps.md), from the
+/// stored runs.
 void make_statistics(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures);
 

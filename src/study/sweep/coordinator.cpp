@@ -2,20 +2,31 @@
 #include "study/sweep/coordinator.hpp"
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace bezant::sweep {
 
-Coordinator::Coordinator(const Plan& plan, const std::vector<Hash256>& sources, ResultFile& file,
-                         const ProgressReport& report)
+Coordinator::Coordinator(const Plan& plan, const CellInputs& inputs, RunStore& store,
+                         ResultFile& file, const ProgressReport& report)
     : plan_(plan),
-      sources_(sources),
+      inputs_(inputs),
+      store_(store),
       file_(file),
       report_(report),
       schedule_(plan),
       watched_(plan.stop ? plan.stop->measure : "") {
-    file_.for_each_run(watched_, [&](Job job, const RunResult& result) {
-        schedule_.finish(job, watched_of(result));
-    });
+    std::unordered_map<std::int64_t, std::uint32_t> numbers;
+    for (std::uint32_t number = 0; number < plan.seeds; ++number)
+        numbers[plan.seed_of(number)] = number;
+    file_.database().run("BEGIN");
+    for (std::uint32_t cell = 0; cell < plan.cells.size(); ++cell) {
+        store_.for_each_run(inputs.keys[cell], [&](std::int64_t seed, const RunResult& result) {
+            if (const auto found = numbers.find(seed); found != numbers.end())
+                count({cell, found->second}, result);
+        });
+    }
+    file_.database().run("COMMIT");
+    runs_reused_ = schedule_.done();
 }
 
 /// The measure that decides when a cell ends, if the run has it. A count that is missing is 0.
@@ -37,22 +48,31 @@ Schedule::Watched Coordinator::watched_of(const RunResult& result) const {
 std::optional<Job> Coordinator::exchange(unsigned /*worker*/, std::optional<FinishedJob> finished) {
     const std::scoped_lock lock{mutex_};
     if (finished) take(*finished);
-    if (is_ended_ || !file_.error().empty()) return std::nullopt;
+    if (is_ended_ || !file_.error().empty() || !store_.state()) return std::nullopt;
     return schedule_.next();
 }
 
 void Coordinator::take(const FinishedJob& finished) {
     const auto& [job, result] = finished;
-    if (!result.source.is_zero() && result.source != sources_[job.cell]) {
+    if (!result.source.is_zero() && result.source != inputs_.sources[job.cell]) {
         has_seen_changes_ = true;
         is_ended_ = true;
         return;
     }
-    const auto [counts, closed_at] = schedule_.finish(job, watched_of(result));
-    if (!counts && !closed_at) return;
-    file_.add(job, result, closed_at);
+    // A run that could not be prepared is tried again by the next sweep: a file may be back.
+    if (!result.source.is_zero())
+        store_.add(inputs_.keys[job.cell], plan_.seed_of(job.number), result);
+    if (!count(job, result)) return;
     ++runs_here_;
     if (report_) report_({schedule_.done(), schedule_.total(), runs_here_});
+}
+
+/// Adds a run to the results. Returns false if its cell has ended before it.
+bool Coordinator::count(Job job, const RunResult& result) {
+    const auto [counts, closed_at] = schedule_.finish(job, watched_of(result));
+    if (!counts && !closed_at) return false;
+    file_.add(job, result, closed_at);
+    return true;
 }
 
 void Coordinator::end() {

@@ -81,6 +81,13 @@ void check_end(Decoder& in) {
 
 }  // namespace
 
+Bytes to_bytes(const RunResult& result) {
+    Bytes bytes;
+    Encoder out{bytes};
+    encode(out, result);
+    return bytes;
+}
+
 Bytes to_bytes(const Hello& hello) {
     Bytes bytes;
     Encoder out{bytes};
@@ -109,6 +116,13 @@ Bytes to_bytes(const WorkReply& reply) {
     out.u8(reply.job ? 1 : 0);
     if (reply.job) encode(out, *reply.job);
     return bytes;
+}
+
+RunResult run_result_from(ByteView bytes) {
+    Decoder in{bytes};
+    RunResult result = decode_result(in);
+    check_end(in);
+    return result;
 }
 
 Hello hello_from(ByteView bytes) {

@@ -31,11 +31,13 @@ struct WorkReply {
     std::optional<Job> job;
 };
 
+[[nodiscard]] Bytes to_bytes(const RunResult& result);
 [[nodiscard]] Bytes to_bytes(const Hello& hello);
 [[nodiscard]] Bytes to_bytes(const WorkRequest& request);
 [[nodiscard]] Bytes to_bytes(const WorkReply& reply);
 
 /// Reads a message. Malformed bytes are a bug, because the sender is the same program.
+[[nodiscard]] RunResult run_result_from(ByteView bytes);
 [[nodiscard]] Hello hello_from(ByteView bytes);
 [[nodiscard]] WorkRequest request_from(ByteView bytes);
 [[nodiscard]] WorkReply reply_from(ByteView bytes);

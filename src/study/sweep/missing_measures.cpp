@@ -86,10 +86,10 @@ std::vector<std::string> idle_axes(const Plan& plan, const Results& results,
             }
         }
         if (!is_compared || differs) continue;
-        warnings.push_back(
-            fmt::format("{} changed no measure of this sweep: all means are exactly equal; check "
-                        "that the runs reach what it sets",
-                        fmt::join(keys, " with ")));
+        warnings.push_back(fmt::format(
+            "{} changed no measure {}: all means are exactly equal; check that the "
+            "runs reach what it sets",
+            fmt::join(keys, " with "), plan.measures.empty() ? "of this sweep" : "that is named"));
     }
     return warnings;
 }

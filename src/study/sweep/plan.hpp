@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -52,14 +54,33 @@ struct StopRule {
     std::uint32_t seeds_min = 5;
 };
 
-/// A sweep: which runs it has, and which results are kept (docs/sweeps.md).
+/// How the results are drawn (docs/sweeps.md). What is empty is chosen from the plan's cells.
+struct Figure {
+    std::string x;       ///< a key of the plan, or a measure
+    std::string y;       ///< a measure; or a key, which makes a heat map
+    std::string z;       ///< the measure that gives a heat map its colours
+    std::string series;  ///< a key
+    std::string log;     ///< the letters of the logarithmic axes, or "none"
+
+    friend bool operator==(const Figure&, const Figure&) = default;
+};
+
+/// The parts of a figure by their names in plans, result files and flags.
+inline constexpr std::array<std::pair<std::string_view, std::string Figure::*>, 5> figure_parts{
+    {{"x", &Figure::x},
+     {"y", &Figure::y},
+     {"z", &Figure::z},
+     {"series", &Figure::series},
+     {"log", &Figure::log}}};
+
+/// A sweep: which runs it has, and which results it reports (docs/sweeps.md).
 struct Plan {
     std::string name;
     std::string description;
     std::string scenario = "classroom";
     std::uint32_t seeds = 10;  ///< maximum number of runs of each cell
     std::int64_t first_seed = 1;
-    std::vector<std::string> measures;         ///< the measures that are kept; empty: all
+    std::vector<std::string> measures;         ///< the measures that are reported; empty: all
     std::vector<Setting> settings;             ///< the same for all runs
     std::vector<std::string> keys;             ///< the keys that differ between cells
     std::vector<std::vector<KeyValue>> cells;  ///< for each cell, its values in the order of `keys`
@@ -68,6 +89,7 @@ struct Plan {
     std::vector<std::uint32_t> baselines{};
     /// All seeds, unless they follow each other from `first_seed` on.
     std::vector<std::int64_t> listed_seeds{};
+    Figure figure{};
 
     /// The maximum number of runs.
     [[nodiscard]] std::uint64_t runs() const { return std::uint64_t{seeds} * cells.size(); }
@@ -103,8 +125,8 @@ struct Job {
 };
 
 /// A hash over everything that the runs depend on, except the program: the plan without its name,
-/// description and baselines, and `sources`, which has for each cell a hash of the texts that were
-/// read.
+/// description, baselines and figure, and `sources`, which has for each cell a hash of the texts
+/// that were read.
 [[nodiscard]] Hash256 hash_of(const Plan& plan, const std::vector<Hash256>& sources);
 
 }  // namespace bezant::sweep

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/text/toml_reader.hpp"
+#include "core/text/toml_value.hpp"
 #include "study/sweep/latin_hypercube.hpp"
 #include "study/sweep/quantity.hpp"
 
@@ -104,12 +105,6 @@ Result<KeyValue> value_of(const Item& item, const toml::node& node) {
     return KeyValue{written, node.value<std::string>().value_or(written)};
 }
 
-Result<KeyValue> value_of(const Item& item, const Quantity& quantity, std::int64_t units) {
-    std::string written = quantity.write(units);
-    if (auto good = item.accepts(written); !good) return unexpected(good.error());
-    return KeyValue{std::move(written), quantity.store(units)};
-}
-
 Result<std::vector<KeyValue>> values_of_list(const Item& item, const toml::array& list) {
     std::vector<KeyValue> values;
     for (const toml::node& node : list) {
@@ -121,45 +116,102 @@ Result<std::vector<KeyValue>> values_of_list(const Item& item, const toml::array
     return values;
 }
 
+constexpr std::string_view range_advice =
+    "write { from = LOWEST, to = HIGHEST, step = STEP }, or factor = FACTOR in place of the step";
+
+/// In the smallest units of a quantity.
 struct Range {
     std::int64_t from = 0;
     std::int64_t to = 0;
-    std::int64_t step = 0;
 };
 
-Result<Range> range_of(const Item& item, const Quantity& quantity, const toml::table& table) {
-    const std::string advice = "write { from = LOWEST, to = HIGHEST, step = STEP }";
-    Range range;
-    for (const auto& [name, field] :
-         {std::pair{"from", &range.from}, {"to", &range.to}, {"step", &range.step}}) {
-        const toml::node* node = table.get(name);
-        if (node == nullptr) return item.error(fmt::format("the range has no '{}'", name), advice);
-        const auto units = quantity.read(*node);
-        if (!units) return item.bad_value(units.error().advice);
-        *field = *units;
+Result<Range> range_of(const Item& item, const Quantity& quantity, const toml::node* from,
+                       const toml::node* to, bool is_logarithmic) {
+    if (from == nullptr || to == nullptr) return item.error("the range has no 'to'", range_advice);
+    const auto low = quantity.read(*from);
+    const auto high = quantity.read(*to);
+    if (!low || !high) return item.bad_value(low ? high.error().advice : low.error().advice);
+    if (*low > *high)
+        return item.error("the range is not ascending", "write the lower value first");
+    if (is_logarithmic && *low == 0)
+        return item.error("a logarithmic range cannot begin at 0", "begin above 0, or list values");
+    return Range{*low, *high};
+}
+
+/// Rounds a number to units within the range.
+std::int64_t nearest_in(Range range, double number) {
+    if (number >= static_cast<double>(range.to)) return range.to;
+    return std::clamp<std::int64_t>(std::llround(number), range.from, range.to);
+}
+
+/// Returns the units from one end of a range to the other, but at most one more than `cells_max`.
+Result<std::vector<std::int64_t>> equal_steps(const Item& item, const Quantity& quantity,
+                                              Range range, const toml::node& node) {
+    const auto step = quantity.read(node);
+    if (!step) return item.bad_value(step.error().advice);
+    if (*step <= 0) return item.error("the range is not ascending", range_advice);
+    std::vector<std::int64_t> units{range.from};
+    while (units.size() <= cells_max && range.to - units.back() >= *step)
+        units.push_back(units.back() + *step);
+    return units;
+}
+
+/// Rounds a positive number to three significant digits, or to a whole number.
+double three_digits_of(double number) {
+    double unit = 1;
+    while (number >= 1'000 * unit) unit *= 10;
+    return std::round(number / unit) * unit;
+}
+
+/// Does the same for a logarithmic range. With a factor that is no whole number, values have three
+/// significant digits, and those that become equal count once.
+Result<std::vector<std::int64_t>> equal_ratios(const Item& item, Range range,
+                                               const toml::node& node) {
+    const double factor = node.value<double>().value_or(0);
+    if (!(factor >= 1.001 && factor <= 1e9))
+        return item.bad_value("write a factor of at least 1.001, and at most 1e9");
+    const bool is_whole = factor == std::floor(factor);
+    std::vector<std::int64_t> units{range.from};
+    for (auto exact = static_cast<double>(range.from);;) {
+        exact *= factor;
+        const double number = is_whole ? exact : three_digits_of(exact);
+        if (!(number <= static_cast<double>(range.to))) break;
+        const std::int64_t next = nearest_in(range, number);
+        if (next > units.back()) units.push_back(next);
     }
-    if (table.size() != 3) return item.error("the range has an unknown key", advice);
-    if (range.from > range.to || range.step <= 0)
-        return item.error("the range is not ascending", advice);
-    if (static_cast<std::uint64_t>((range.to - range.from) / range.step) >= cells_max) {
-        return item.error(fmt::format("the range has more than {} values", cells_max),
-                          "make the step larger");
+    return units;
+}
+
+Result<std::vector<KeyValue>> values_of_units(const Item& item, const Quantity& quantity,
+                                              const std::vector<std::int64_t>& all) {
+    std::vector<KeyValue> values;
+    for (const std::int64_t units : all) {
+        std::string written = quantity.write(units);
+        if (auto good = item.accepts(written); !good) return unexpected(good.error());
+        values.push_back({std::move(written), quantity.store(units)});
     }
-    return range;
+    return values;
 }
 
 Result<std::vector<KeyValue>> values_of_range(const Item& item, const toml::table& table) {
     const auto quantity = item.quantity();
     if (!quantity) return unexpected(quantity.error());
-    const auto range = range_of(item, *quantity, table);
+    const toml::node* step = table.get("step");
+    const toml::node* factor = table.get("factor");
+    const auto range =
+        range_of(item, *quantity, table.get("from"), table.get("to"), factor != nullptr);
     if (!range) return unexpected(range.error());
-    std::vector<KeyValue> values;
-    for (std::int64_t i = 0; i <= (range->to - range->from) / range->step; ++i) {
-        auto value = value_of(item, *quantity, range->from + i * range->step);
-        if (!value) return unexpected(value.error());
-        values.push_back(*std::move(value));
+    if (step == nullptr && factor == nullptr)
+        return item.error("the range has no 'step'", range_advice);
+    if (table.size() != 3) return item.error("the range has an unknown key", range_advice);
+    const auto units = step != nullptr ? equal_steps(item, *quantity, *range, *step)
+                                       : equal_ratios(item, *range, *factor);
+    if (!units) return unexpected(units.error());
+    if (units->size() > cells_max) {
+        return item.error(fmt::format("the range has more than {} values", cells_max),
+                          "make the step larger");
     }
-    return values;
+    return values_of_units(item, *quantity, *units);
 }
 
 void gather_keys(const toml::table& table, const std::string& prefix, std::vector<KeyNode>& keys) {
@@ -208,21 +260,42 @@ Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node, std::uin
     const auto quantity = item.quantity();
     if (!quantity) return unexpected(quantity.error());
     const toml::array* ends = item.node().as_array();
-    if (ends == nullptr || ends->size() != 2)
-        return item.error(fmt::format("'{}' is not a range", node.key), "write [LOWEST, HIGHEST]");
-    const auto low = quantity->read((*ends)[0]);
-    const auto high = quantity->read((*ends)[1]);
-    if (!low || !high) return item.bad_value(low ? high.error().advice : low.error().advice);
-    if (*low > *high)
-        return item.error("the range is not ascending", "write the lower value first");
-    std::vector<KeyValue> values;
-    for (const std::int64_t units :
-         stratified_values(*low, *high, samples, Random{seed}.stream(node.key))) {
-        auto value = value_of(item, *quantity, units);
-        if (!value) return unexpected(value.error());
-        values.push_back(*std::move(value));
+    const toml::table* table = item.node().as_table();
+    const bool is_logarithmic = table != nullptr && table->size() == 3 && (*table)["log"] == true;
+    if (!is_logarithmic && (ends == nullptr || ends->size() != 2)) {
+        return item.error(
+            fmt::format("'{}' is not a range", node.key),
+            "write [LOWEST, HIGHEST], or { from = LOWEST, to = HIGHEST, log = true }");
     }
-    return values;
+    const auto range = is_logarithmic
+                           ? range_of(item, *quantity, table->get("from"), table->get("to"), true)
+                           : range_of(item, *quantity, ends->get(0), ends->get(1), false);
+    if (!range) return unexpected(range.error());
+    constexpr std::int64_t exponents = 1'000'000'000;
+    const Range drawn = is_logarithmic ? Range{0, exponents} : *range;
+    auto units = stratified_values(drawn.from, drawn.to, samples, Random{seed}.stream(node.key));
+    if (is_logarithmic) {
+        const auto low = static_cast<double>(range->from);
+        const double ratio = static_cast<double>(range->to) / low;
+        for (std::int64_t& each : units)
+            each = nearest_in(*range, low * std::pow(ratio, static_cast<double>(each) / exponents));
+    }
+    return values_of_units(item, *quantity, units);
+}
+
+Result<void> read_figure(const toml::table& table, Figure& figure) {
+    std::vector<std::string> names;
+    for (const auto& part : figure_parts) names.emplace_back(part.first);
+    for (const auto& [key, node] : table) {
+        const auto part = std::ranges::find(names, key.str());
+        if (part == names.end())
+            return unknown_key_at(node, key.str(), names, "docs/sweeps.md lists them", "figure.");
+        const auto member = figure_parts.at(static_cast<std::size_t>(part - names.begin())).second;
+        if (auto done = toml_value::text().read_into(figure.*member, "figure." + *part, node);
+            !done)
+            return done;
+    }
+    return {};
 }
 
 Result<Setting> setting_of(const KeyNode& node) {

@@ -29,10 +29,13 @@ struct KeyNode {
 [[nodiscard]] Result<KeyValue> cell_value_of(const KeyNode& node);
 
 /// Draws the values of a key in the points of a Latin hypercube. The node gives the lowest and the
-/// highest value.
+/// highest value: as a list, or as a range that may be logarithmic.
 [[nodiscard]] Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node,
                                                                  std::uint32_t samples,
                                                                  std::uint64_t seed);
+
+/// Reads the table [figure]. Whether its names exist is checked when it is drawn.
+[[nodiscard]] Result<void> read_figure(const toml::table& table, Figure& figure);
 
 /// Reads a single value of a key, for all runs.
 [[nodiscard]] Result<Setting> setting_of(const KeyNode& node);

@@ -77,6 +77,7 @@ private:
                                             Entry{"cell", &Reader::listed},
                                             Entry{"latin_hypercube", &Reader::hypercube},
                                             Entry{"stop", &Reader::stop},
+                                            Entry{"figure", &Reader::figure},
                                             Entry{"baseline", &Reader::baseline}};
         return dispatch(entries, {}, key, node);
     }
@@ -262,6 +263,11 @@ private:
     Outcome stop_seeds(std::string_view /*key*/, const toml::node& node) {
         return toml_value::whole_number(2, seeds_max)
             .read_into(plan_.stop->seeds_min, "stop.seeds_min", node);
+    }
+
+    Outcome figure(std::string_view key, const toml::node& node) {
+        if (!node.is_table()) return wrong_value_at(node, key, "write [figure] above the keys");
+        return read_figure(*node.as_table(), plan_.figure);
     }
 
     /// The grid may come later in the plan, so the values are looked up at the end.

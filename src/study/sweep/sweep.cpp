@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 
+#include "core/base/hex.hpp"
 #include "core/base/result.hpp"
 #include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
@@ -77,12 +78,12 @@ void warn_of_idle_keys(const Task& task, const std::vector<IdleKeys>& idle) {
 }
 
 /// Checks that the first run of each cell can be prepared, and that runs can have the measures.
-/// Returns for each cell a hash of the texts that it is read from.
-Result<std::vector<Hash256>> check_cells(const Task& task) {
+Result<CellInputs> check_cells(const Task& task) {
     const Plan& plan = task.plan;
     std::vector<IdleKeys> idle(plan.cells.size());
     std::vector<std::vector<std::string>> doubts(plan.cells.size());
     std::vector<RunKind> kinds(plan.cells.size());
+    CellInputs inputs{.sources = {}, .keys = std::vector<Hash256>(plan.cells.size())};
     const auto prepared =
         parallel_map(plan.cells.size(), task.threads, [&](std::size_t i) -> Result<Hash256> {
             const auto run = task.prepare(plan, static_cast<std::uint32_t>(i), plan.first_seed);
@@ -90,31 +91,23 @@ Result<std::vector<Hash256>> check_cells(const Task& task) {
             idle[i] = run->idle;
             doubts[i] = run->doubts;
             kinds[i] = run_kind_of(run->scenario);
+            inputs.keys[i] = key_of_cell(*run, task.version);
             return run->source;
         });
-    std::vector<Hash256> sources;
     for (std::uint32_t cell = 0; cell < prepared.size(); ++cell) {
         if (!prepared[cell]) {
             const Error& error = prepared[cell].error();
             return unexpected(input_error(
                 fmt::format("{}: {}", cell_text(plan, cell), error.message()), error.advice));
         }
-        sources.push_back(*prepared[cell]);
+        inputs.sources.push_back(*prepared[cell]);
     }
     if (const auto good = check_measures(plan, kinds); !good) return unexpected(good.error());
     std::set<std::string_view> told;
     for (const std::string& doubt : doubts | std::views::join)
         if (task.warn && told.insert(doubt).second) task.warn(doubt);
     warn_of_idle_keys(task, idle);
-    return sources;
-}
-
-/// Hashes what all processes of a sweep must have in common.
-Hash256 common_hash(const SweepIdentity& identity) {
-    Sha256 hasher = tagged_hasher("bezant/sweep/processes");
-    hasher.update(identity.plan_hash.view());
-    hasher.update(as_bytes(identity.version));
-    return hasher.finish();
+    return inputs;
 }
 
 /// Does the runs on the threads of this process, while it also serves the other processes, if there
@@ -127,23 +120,99 @@ Result<void> work(const Task& task, const SweepIdentity& identity, Coordinator& 
     }
     [[maybe_unused]] const auto here =  // its end waits for the jobs
         in_background([&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); });
-    return serve(*port, coordinator, common_hash(identity));
+    return serve(*port, coordinator, hash_with_version(identity.plan_hash, identity.version));
 }
 
-Result<ResultFile> open_file(const Task& task, const SweepIdentity& identity) {
+Result<void> make_folder(const std::string& folder) {
     std::error_code error;
-    std::filesystem::create_directories(system::path_from_utf8(task.folder), error);
-    if (error) {
-        return unexpected(environment_error(
-            fmt::format("cannot make the folder {}: {}", task.folder, error.message()),
-            "choose another folder with --out"));
-    }
-    return ResultFile::open(task.folder + "/results.sqlite", task.plan, identity);
+    std::filesystem::create_directories(system::path_from_utf8(folder), error);
+    if (!error) return {};
+    return unexpected(
+        environment_error(fmt::format("cannot make the folder {}: {}", folder, error.message()),
+                          "choose another folder with --out"));
 }
 
-SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file) {
+unexpected<Error> unusable(const std::string& path, const std::string& why) {
+    return unexpected(environment_error(fmt::format("cannot use {}: {}", path, why),
+                                        "if another program uses this file, wait for its end; "
+                                        "otherwise choose another folder with --out"));
+}
+
+/// Returns the sweep of a result file, if it has one, and closes the file so that it can be moved.
+/// A file that is refused is not changed.
+Result<std::optional<StoredSweep>> previous_sweep(const std::string& path) {
+    auto database = sqlite::Database::open(path);
+    if (!database) return unusable(path, database.error().what);
+    const bool is_empty = !database->prepare("SELECT 1 FROM sqlite_schema").step();
+    if (is_empty && !database->failed()) return std::nullopt;
+    auto stored = read_stored_sweep(*database, path);
+    if (stored) database->run("PRAGMA journal_mode = DELETE");
+    if (database->failed()) return unusable(path, database->error());
+    if (!stored) return unexpected(stored.error());
+    return *std::move(stored);
+}
+
+/// Moves a result file to the subfolder `earlier`, and returns its new path. Only a file of the
+/// same plan and version can have that name already.
+Result<std::string> set_aside(const std::string& path, const std::string& folder,
+                              const StoredSweep& stored) {
+    if (auto made = make_folder(folder + "/earlier"); !made) return unexpected(made.error());
+    const Hash256 name = hash_with_version(stored.plan_hash, stored.version);
+    std::string moved =
+        fmt::format("{}/earlier/{}{}.sqlite", folder, to_hex(name.view()).substr(0, 12),
+                    stored.is_finished ? "" : "-unfinished");
+    std::error_code error;
+    std::filesystem::rename(system::path_from_utf8(path), system::path_from_utf8(moved), error);
+    if (error) return unusable(path, error.message());
+    return moved;
+}
+
+/// The files that a sweep writes.
+struct Folder {
+    RunStore store;
+    ResultFile file;
+    SweepResult result;  ///< without `results`
+};
+
+Result<Folder> open_folder(const Task& task, const SweepIdentity& identity) {
+    if (auto made = make_folder(task.folder); !made) return unexpected(made.error());
+    auto store = RunStore::open(task.folder + "/all-runs.sqlite");
+    if (!store) return unexpected(store.error());
+    const std::string path = task.folder + "/results.sqlite";
+    const auto previous = previous_sweep(path);
+    if (!previous) return unexpected(previous.error());
+    SweepResult result{.plan_hash = identity.plan_hash, .results = {}, .version = task.version};
+    if (const auto& stored = *previous) {
+        if (stored->is_finished && stored->plan_hash == identity.plan_hash &&
+            stored->plan.keys == task.plan.keys)
+            result.version = stored->version;
+        if (result.version == task.version) {
+            auto moved = set_aside(path, task.folder, *stored);
+            if (!moved) return unexpected(moved.error());
+            result.earlier = *std::move(moved);
+        }
+    }
+    auto database = sqlite::Database::open(path);
+    if (!database) return unusable(path, database.error().what);
+    ResultFile file{*std::move(database), task.plan, identity};
+    if (!file.error().empty()) return unusable(path, file.error());
+    if (const auto done = write_plan_copy(task.source, task.folder); !done)
+        return unexpected(done.error());
+    return Folder{*std::move(store), std::move(file), std::move(result)};
+}
+
+/// Removes the previous results if the new ones include them, and their subfolder if it is empty.
+void drop_included_results(Folder& folder) {
+    std::string& earlier = folder.result.earlier;
+    if (earlier.empty() || !folder.file.has_all_runs_of(earlier)) return;
+    const std::filesystem::path path = system::path_from_utf8(std::exchange(earlier, {}));
+    std::error_code ignored;
+    std::filesystem::remove(path, ignored);
+    std::filesystem::remove(path.parent_path(), ignored);
+}
+
+SweepOutcome finish(const Task& task, ResultFile& file, SweepResult result) {
     if (file.error().empty()) file.finish();
-    SweepResult result{.plan_hash = plan_hash, .results = {}, .version = file.version()};
     if (file.error().empty())
         result.results = results_of(file.database(), task.plan, file.measures());
     const auto written = write_tables(file, task.plan, result.results, task.folder);
@@ -163,34 +232,37 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
         if (port != nullptr) dismiss_helpers(*port);
         return unexpected(std::move(failure));
     };
-    const auto sources = check_cells(task);
-    if (!sources) return give_up(sources.error());
-    const SweepIdentity identity = identity_of(task.plan, *sources, task.version, task.source);
-    auto file = open_file(task, identity);
-    if (!file) return give_up(file.error());
-    if (const auto done = write_plan_copy(task.source, task.folder); !done)
-        return give_up(done.error());
-    if (file->version() != task.version) {
+    const auto inputs = check_cells(task);
+    if (!inputs) return give_up(inputs.error());
+    const SweepIdentity identity =
+        identity_of(task.plan, inputs->sources, task.version, task.source);
+    auto folder = open_folder(task, identity);
+    if (!folder) return give_up(folder.error());
+    auto& [store, file, result] = *folder;
+    if (result.version != task.version) {
         if (port != nullptr) dismiss_helpers(*port);
-        return finish(task, identity.plan_hash, *file);
+        return finish(task, file, result);
     }
-    Coordinator coordinator{task.plan, *sources, *file, task.report};
+    Coordinator coordinator{task.plan, *inputs, store, file, task.report};
+    result.runs_reused = coordinator.runs_reused();
+    drop_included_results(*folder);
     if (const auto done = work(task, identity, coordinator, port); !done)
         return unexpected(done.error());
+    if (const auto good = store.state(); !good) return unexpected(good.error());
     if (coordinator.has_seen_changes()) {
         return unexpected(
             environment_error("the scenario or its network was changed during the sweep",
-                              "restore the files to continue with the same command, or choose "
-                              "another folder with --out for the new ones"));
+                              "run the same command again: it does the runs that are missing for "
+                              "the files as they are then"));
     }
-    return finish(task, identity.plan_hash, *file);
+    return finish(task, file, result);
 }
 
 void help_first_process(const Task& task, MessagePort& port) {
-    const auto sources = check_cells(task);
-    if (!sources) return decline_to_help(port, sources.error().message());
+    const auto inputs = check_cells(task);
+    if (!inputs) return decline_to_help(port, inputs.error().message());
     Hello hello;
-    hello.plan_hash = common_hash(identity_of(task.plan, *sources, task.version, task.source));
+    hello.plan_hash = hash_with_version(hash_of(task.plan, inputs->sources), task.version);
     hello.workers = task.threads;
     run_remote_jobs(port, hello, task.plan, task.prepare);
 }

@@ -36,11 +36,16 @@ struct SweepResult {
     Results results;
     std::string version;  ///< of the program that did the runs
     bool is_finished = true;
+    std::uint64_t runs_reused = 0;  ///< that the folder had already
+    /// The file that now has the folder's previous results; empty if the new ones include them.
+    std::string earlier{};
 };
 
-/// Does all runs that are missing in the result file, and writes the result files. It uses the
-/// threads of this process and, if `port` is not null, those of the other processes. This process
-/// must be the first. To a finished sweep of another version it adds no runs.
+/// Does the runs that the folder's store lacks, and writes the result files of a fresh sweep. It
+/// uses the threads of this process and, if `port` is not null, those of the other processes. This
+/// process must be the first. No result is lost: previous ones move to the subfolder `earlier`,
+/// unless the new ones include them. If another version has finished this very plan here, its
+/// results stay, and nothing is run.
 [[nodiscard]] Result<SweepResult> carry_out(const Task& task, MessagePort* port);
 
 /// In the other processes: does runs for the first process until there are no more. The folder and

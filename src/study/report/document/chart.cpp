@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "core/base/text_encoding.hpp"
@@ -11,6 +12,7 @@
 #include "study/report/document/chart_pen.hpp"
 #include "study/report/document/chart_scale.hpp"
 #include "study/report/document/markup.hpp"
+#include "study/report/document/rounded.hpp"
 
 namespace bezant::report {
 
@@ -63,25 +65,18 @@ std::string svg_text(const TextLines& lines, std::string_view kind, double x, do
     return svg;
 }
 
-ChartScale x_scale_of(const Chart& chart) {
-    std::vector<double> values;
-    for (const ChartSeries& series : chart.series) {
-        for (const ChartPoint& point : series.points) values.push_back(point.x);
-    }
-    return scale_for(chart.x, std::move(values));
-}
-
-ChartScale y_scale_of(const Chart& chart) {
+ChartScale scale_of(const Chart& chart, const ChartAxis& axis, double ChartPoint::* value,
+                    std::optional<statistics::Interval> ChartPoint::* interval) {
     std::vector<double> values;
     std::vector<double> ends;
     for (const ChartSeries& series : chart.series) {
         for (const ChartPoint& point : series.points) {
-            values.push_back(point.y);
-            if (point.interval)
-                ends.insert(ends.end(), {point.interval->low, point.interval->high});
+            values.push_back(point.*value);
+            if (const auto& range = point.*interval; range && !chart.rows)
+                ends.insert(ends.end(), {range->low, range->high});
         }
     }
-    return scale_for(chart.y, std::move(values), ends);
+    return scale_for(axis, std::move(values), ends);
 }
 
 std::string axis_label(const ChartAxis& axis, const ChartScale& scale) {
@@ -99,14 +94,18 @@ bool has_markers(const ChartSeries& series) {
 class ChartPicture {
 public:
     explicit ChartPicture(const Chart& chart)
-        : chart_(chart), x_(x_scale_of(chart)), y_(y_scale_of(chart)) {
+        : chart_(chart),
+          x_(scale_of(chart, chart.x, &ChartPoint::x, &ChartPoint::x_interval)),
+          values_(scale_of(chart, chart.y, &ChartPoint::y, &ChartPoint::interval)),
+          y_(chart.rows ? scale_for(*chart.rows, {}) : values_) {
         add_title();
         add_warning();
-        add_legend();
-        add_y_axis();
+        chart.rows ? add_colour_scale() : add_legend();
+        add_y_axis(chart.rows.value_or(chart.y));
         add_x_axis();
         for (const std::string& note : chart.notes) add_note(note);
-        for (const ChartSeries& series : chart.series) add_series(series);
+        for (const ChartSeries& series : chart.series)
+            chart.rows ? add_tiles(series) : add_series(series);
     }
 
     [[nodiscard]] const std::string& elements() const { return svg_; }
@@ -114,8 +113,8 @@ public:
 
 private:
     [[nodiscard]] double x(double value) const {
-        const double start = left_ + plot_inset;
-        return start + x_.position(value) * (plot_right - plot_inset - start);
+        const double inset = chart_.rows ? 0 : plot_inset;
+        return std::lerp(left_ + inset, plot_right - inset, x_.position(value));
     }
     [[nodiscard]] double y(double value) const {
         return bottom_ - y_.position(value) * plot_height;
@@ -175,16 +174,33 @@ private:
         return sample;
     }
 
-    void add_y_axis() {
+    /// Draws the legend of a heat map.
+    void add_colour_scale() {
+        constexpr int shades = 40;
+        constexpr double left = 40;
+        constexpr double width = 520;
+        add_note(axis_label(chart_.y, values_) + ":");
+        for (int i = 0; i < shades; ++i) {
+            svg_ += ChartPen::tile(left + width * i / shades, height_ + 2, width / shades, 12,
+                                   (i + 0.5) / shades);
+        }
+        height_ += 14 + text_height;
+        for (const auto& [value, text] : values_.ticks)
+            svg_ += svg_text({text}, "middle", left + width * values_.position(value), height_ - 2);
+    }
+
+    void add_y_axis(const ChartAxis& axis) {
         bottom_ = height_ + 20 + plot_height;
-        const TextLines label = lines_within(axis_label(chart_.y, y_), plot_height + 30);
+        const TextLines label = lines_within(axis_label(axis, y_), plot_height + 30);
         svg_ += fmt::format(R"svg(<g transform="translate(16,{:.1f})rotate(-90)">{}</g>)svg",
                             bottom_ - plot_height / 2, svg_text(label, "middle", 0, 0));
         for (const auto& tick : y_.ticks) left_ = std::max(left_, width_of_text(tick.label));
         left_ += 24 + height_of_lines(label);
         for (const auto& [value, text] : y_.ticks) {
-            svg_ += fmt::format(R"(<path class="grid" d="M{:.1f} {:.1f}H{:.1f}"/>)", left_,
-                                y(value), plot_right);
+            if (!chart_.rows) {
+                svg_ += fmt::format(R"(<path class="grid" d="M{:.1f} {:.1f}H{:.1f}"/>)", left_,
+                                    y(value), plot_right);
+            }
             svg_ +=
                 fmt::format(R"(<path class="axis" d="M{:.1f} {:.1f}h4"/>)", left_ - 4, y(value));
             svg_ += svg_text({text}, "end", left_ - 8, y(value) + 4);
@@ -238,6 +254,8 @@ private:
             const double across = x(point.x);
             if (point.interval)
                 svg_ += pen.bar(across, y(point.interval->low), y(point.interval->high));
+            if (const auto& range = point.x_interval)
+                svg_ += pen.level_bar(y(point.y), x(range->low), x(range->high));
             svg_ += pen.marker(across, y(point.y));
             if (point.is_ringed)
                 svg_ += fmt::format(R"(<circle class="mark" cx="{:.1f}" cy="{:.1f}" r="9"/>)",
@@ -248,8 +266,33 @@ private:
         }
     }
 
+    /// Draws a row of a heat map. A tile shows its value if that fits, and at least its marks.
+    void add_tiles(const ChartSeries& series) {
+        const auto row = static_cast<double>(series.look);
+        const double width = x(0.5) - x(-0.5);
+        const double height = y(-0.5) - y(0.5);
+        const double factor = chart_.y.is_share ? 100 : 1;
+        for (const ChartPoint& point : series.points) {
+            const double depth = values_.position(point.y);
+            svg_ += ChartPen::tile(x(point.x - 0.5), y(row + 0.5), width, height, depth);
+            const auto interval = point.interval.transform([&](const statistics::Interval& range) {
+                return statistics::Interval{factor * range.low, factor * range.high};
+            });
+            const std::string bound = point.is_lower_bound ? ">" : "";
+            const std::string deviation = point.is_ringed ? "!" : "";
+            const std::string text =
+                fmt::format("{}{}{}{}", bound, rounded_text(factor * point.y, interval),
+                            chart_.y.is_share ? " %" : "", deviation);
+            const bool fits = width_of_text(text) < width && text_height <= height;
+            if (!fits && bound.empty() && deviation.empty()) continue;
+            svg_ += svg_text({fits ? text : bound + deviation},
+                             depth > 0.55 ? "middle light" : "middle", x(point.x), y(row) + 4);
+        }
+    }
+
     const Chart& chart_;
     ChartScale x_;
+    ChartScale values_;  ///< of the points' y, which a heat map shows as colours
     ChartScale y_;
     std::string svg_;
     double height_ = 0;                   ///< of what is drawn so far
@@ -293,6 +336,8 @@ std::string_view chart_style() {
            ".chart .mark{fill:none;stroke:#b3261e;stroke-width:1.5}"
            ".chart .end{text-anchor:end}"
            ".chart .middle{text-anchor:middle}"
+           ".chart .light{fill:#fff}"
+           ".chart .tile{shape-rendering:crispEdges}"
            ".chart .paper{fill:#fff}"
            ".chart .grid{stroke:#e3e8ec}"
            ".chart .axis{fill:none;stroke:#55626f}"
@@ -304,15 +349,27 @@ std::string_view chart_style() {
 }
 
 std::string chart_csv(const Chart& chart) {
-    std::string csv = csv_line_of("series", "x", "y", "low", "high");
+    const bool has_x_intervals = std::ranges::any_of(chart.series, [](const ChartSeries& series) {
+        return std::ranges::any_of(series.points,
+                                   [](const auto& point) { return point.x_interval.has_value(); });
+    });
+    std::vector<std::string> fields{"series", "x", "y", "low", "high"};
+    if (has_x_intervals) fields.insert(fields.end(), {"x_low", "x_high"});
+    std::string csv = csv_line(fields);
+    const auto add = [&](const std::optional<statistics::Interval>& range) {
+        fields.push_back(range ? fmt::to_string(range->low) : "");
+        fields.push_back(range ? fmt::to_string(range->high) : "");
+    };
     const auto& categories = chart.x.categories;
     for (const ChartSeries& series : chart.series) {
         for (const ChartPoint& point : series.points) {
-            const auto [at, y, range] = std::tie(point.x, point.y, point.interval);
-            const std::string x = categories.empty() ? fmt::to_string(at)
-                                                     : categories.at(static_cast<std::size_t>(at));
-            csv += range ? csv_line_of(series.name, x, y, range->low, range->high)
-                         : csv_line_of(series.name, x, y, "", "");
+            fields = {series.name,
+                      categories.empty() ? fmt::to_string(point.x)
+                                         : categories.at(static_cast<std::size_t>(point.x)),
+                      fmt::to_string(point.y)};
+            add(point.interval);
+            if (has_x_intervals) add(point.x_interval);
+            csv += csv_line(fields);
         }
     }
     return csv;

@@ -14,6 +14,8 @@ namespace bezant::report {
 
 /// How many series of a chart can be told apart.
 inline constexpr std::size_t chart_looks = 8;
+/// How many categories of an axis can have a label.
+inline constexpr std::size_t chart_categories = 12;
 
 /// A point of a chart, with the interval in which its true value is taken to lie, if one is known.
 struct ChartPoint {
@@ -23,6 +25,7 @@ struct ChartPoint {
     bool is_ringed = false;       ///< some of its runs were not as asked
     bool is_lower_bound = false;  ///< drawn with an arrow that points up
     bool follows_gap = false;     ///< no line leads to it
+    std::optional<statistics::Interval> x_interval{};
 };
 
 /// Points that belong together, in order of x.
@@ -43,6 +46,8 @@ struct ChartAxis {
     bool is_share = false;  ///< values from 0 to 1 are shown as 0 % to 100 %
     /// Names for the values 0, 1, 2 …, if the x axis has no numbers.
     std::vector<std::string> categories{};
+    /// Unless it is set, the values decide. A scale with a value of 0 or less is always linear.
+    std::optional<bool> is_logarithmic{};
 };
 
 /// A figure of a report. It names its file, so the name has only letters, digits, dots and dashes.
@@ -58,6 +63,9 @@ struct Chart {
     std::string legend_title{};  ///< what the labels of the series are values of; may be empty
     std::vector<std::string>
         notes{};  ///< drawn below the plot: what marks mean, and what is left out
+    /// If set, the chart is a heat map. `x` must have categories then. The look of a series is its
+    /// row, which is one of these categories, and y is shown as a colour.
+    std::optional<ChartAxis> rows{};
 };
 
 /// The chart as an element of an HTML page that has `chart_style` among its styles.
@@ -69,7 +77,8 @@ struct Chart {
 /// CSS for what `svg_element` draws, for light paper.
 [[nodiscard]] std::string_view chart_style();
 
-/// The points as a table (RFC 4180), with the columns series, x, y, low and high.
+/// The points as a table (RFC 4180), with the columns series, x, y, low and high; then x_low and
+/// x_high, if any x has an interval.
 [[nodiscard]] std::string chart_csv(const Chart& chart);
 
 }  // namespace bezant::report

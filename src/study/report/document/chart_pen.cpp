@@ -66,6 +66,21 @@ std::string ChartPen::bar(double x, double bottom, double top) const {
         pen_looks[look_].colour, x, bottom, top, x - 3);
 }
 
+std::string ChartPen::level_bar(double y, double left, double right) const {
+    return fmt::format(
+        R"(<path class="line thin {0}" d="M{2:.1f} {1:.1f}H{3:.1f}M{2:.1f} {4:.1f}v6M{3:.1f} {4:.1f}v6"/>)",
+        pen_looks[look_].colour, y, left, right, y - 3);
+}
+
+std::string ChartPen::tile(double left, double top, double width, double height, double depth) {
+    const auto part = [&](double light, double dark) {
+        return std::lround(std::lerp(light, dark, depth));
+    };
+    return fmt::format(
+        R"(<rect class="tile" x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" fill="#{:02x}{:02x}{:02x}"/>)",
+        left, top, width, height, part(232, 0), part(243, 52), part(250, 110));
+}
+
 std::string ChartPen::theory_sample(double x, double y, double width) {
     return fmt::format(R"(<path class="axis" stroke-dasharray="{0}" d="M{1:.1f} {2:.1f}h{3}"/>)"
                        R"(<circle class="axis" cx="{4:.1f}" cy="{2:.1f}" r="3.8"/>)",

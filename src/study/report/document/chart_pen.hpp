@@ -21,6 +21,11 @@ public:
     [[nodiscard]] std::string marker(double x, double y) const;
     /// A vertical bar with a cap at each end.
     [[nodiscard]] std::string bar(double x, double bottom, double top) const;
+    /// The same, but horizontal.
+    [[nodiscard]] std::string level_bar(double y, double left, double right) const;
+    /// A rectangle of a heat map. Its colour goes from light to dark as `depth` goes from 0 to 1.
+    [[nodiscard]] static std::string tile(double left, double top, double width, double height,
+                                          double depth);
     /// What stands in a legend for the theory of all series: a line from `x` on, with a marker.
     [[nodiscard]] static std::string theory_sample(double x, double y, double width);
 

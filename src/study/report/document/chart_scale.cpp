@@ -92,16 +92,17 @@ ChartScale logarithmic_scale(double low, double high) {
 
 ChartScale category_scale(const std::vector<std::string>& categories) {
     ChartScale scale{.from = -0.5, .to = static_cast<double>(categories.size()) - 0.5};
-    for (const std::string& name : categories)
-        scale.ticks.push_back({static_cast<double>(scale.ticks.size()), name});
+    const std::size_t stride = (categories.size() + chart_categories - 1) / chart_categories;
+    for (std::size_t i = 0; i < categories.size(); i += stride)
+        scale.ticks.push_back({static_cast<double>(i), categories[i]});
     return scale;
 }
 
 /// The values must be ascending and distinct.
-bool needs_logarithm(const std::vector<double>& values) {
+bool needs_logarithm(const ChartAxis& axis, const std::vector<double>& values) {
     if (values.empty() || values.front() <= 0) return false;
-    return values.back() >= 20 * values.front() &&
-           values[(values.size() - 1) / 2] <= values.back() / 4;
+    return axis.is_logarithmic.value_or(values.back() >= 20 * values.front() &&
+                                        values[(values.size() - 1) / 2] <= values.back() / 4);
 }
 
 }  // namespace
@@ -119,7 +120,7 @@ ChartScale scale_for(const ChartAxis& axis, std::vector<double> values,
     std::erase_if(values, [](double value) { return !is_drawable(value); });
     std::ranges::sort(values);
     values.erase(std::unique(values.begin(), values.end()), values.end());
-    const bool is_logarithmic = needs_logarithm(values);
+    const bool is_logarithmic = needs_logarithm(axis, values);
     double low = is_logarithmic ? values.front() : 0;
     double high = low;
     // An interval that reaches nearly down to 0 must not stretch a logarithmic scale.

@@ -25,9 +25,9 @@ struct ChartScale {
 };
 
 /// Returns a scale between round numbers for the `values` of points and the `ends` of their
-/// intervals. It is logarithmic if all values are positive, the largest is at least 20 times the
-/// smallest, and half of them would be in the lowest quarter of a linear scale. A linear scale
-/// includes 0.
+/// intervals. Unless the axis says otherwise, it is logarithmic if all values are positive, the
+/// largest is at least 20 times the smallest, and half of them would be in the lowest quarter of a
+/// linear scale. A linear scale includes 0.
 [[nodiscard]] ChartScale scale_for(const ChartAxis& axis, std::vector<double> values,
                                    const std::vector<double>& ends = {});
 

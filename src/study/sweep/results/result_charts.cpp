@@ -6,11 +6,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
-#include <cmath>
 #include <map>
 #include <optional>
-#include <set>
+
+#include "core/base/suggestion.hpp"
+#include "study/sweep/results/cell_layout.hpp"
 
 namespace bezant::sweep {
 
@@ -18,264 +18,246 @@ namespace {
 
 using report::ChartSeries;
 
-constexpr std::size_t categories_max = 12;  ///< more labels do not fit below a chart
-
-std::optional<double> number_of(const KeyValue& value) {
-    if (const auto* whole = std::get_if<std::int64_t>(&value.stored))
-        return static_cast<double>(*whole);
-    if (const auto* number = std::get_if<double>(&value.stored)) return *number;
-    return std::nullopt;
-}
-
-/// Returns where a value is on an axis of numbers. Numbers of some keys are stored as texts.
-std::optional<double> position_of(const KeyValue& value) {
-    const auto* text = std::get_if<std::string>(&value.stored);
-    if (text == nullptr) return number_of(value);
-    double number = 0;
-    const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), number);
-    const bool is_number = error == std::errc{} && end == text->data() + text->size();
-    return is_number && std::isfinite(number) ? std::optional{number} : std::nullopt;
-}
-
-/// Whether a key has more than two numbers, whose distances equal steps would misstate.
-bool has_distances(const Plan& plan, std::size_t key) {
-    std::set<double> numbers;
-    for (const auto& cell : plan.cells)
-        if (const auto number = position_of(cell[key])) numbers.insert(*number);
-    return numbers.size() > 2;
-}
-
-bool has_numbers(const Plan& plan, std::size_t key) {
-    return std::ranges::all_of(
-        plan.cells, [&](const auto& cell) { return position_of(cell[key]).has_value(); });
-}
-
-bool varies(const Plan& plan, std::size_t key) {
-    return std::ranges::any_of(plan.cells,
-                               [&](const auto& cell) { return cell[key] != plan.cells[0][key]; });
-}
-
-/// Whether all cells that have the same value of `leader` have the same value of `key`.
-bool follows(const Plan& plan, std::size_t key, std::size_t leader) {
-    std::map<std::string_view, std::string_view> values;
-    return std::ranges::all_of(plan.cells, [&](const auto& cell) {
-        return values.emplace(cell[leader].written, cell[key].written).first->second ==
-               cell[key].written;
-    });
-}
-
-/// Returns the first key whose values are numbers and differ; else the first whose values differ.
-std::optional<std::size_t> x_key_of(const Plan& plan) {
-    std::optional<std::size_t> first;
-    for (std::size_t key = 0; key < plan.keys.size(); ++key) {
-        if (!varies(plan, key)) continue;
-        if (has_numbers(plan, key)) return key;
-        if (!first) first = key;
+/// Draws the measures of one sweep with one layout.
+class SweepCharts {
+public:
+    SweepCharts(const Plan& plan, const Figure& figure, CellLayout layout, const Results& results)
+        : log_(figure.log), layout_(std::move(layout)), results_(results) {
+        if (names_measure(plan, figure.x)) x_measure_ = index_of(figure.x);
     }
-    return first;
-}
 
-/// Returns the index of a name, which is added if it is new.
-std::size_t index_in(std::vector<std::string>& names, const std::string& name) {
-    const auto index = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
-    if (index == names.size()) names.push_back(name);
-    return index;
-}
+    [[nodiscard]] std::size_t index_of(const std::string& measure) const {
+        const auto& all = results_.measures;
+        return static_cast<std::size_t>(std::ranges::find(all, measure, &KnownMeasure::name) -
+                                        all.begin());
+    }
 
-/// Where the cells are in each chart of a sweep.
-struct CellLayout {
-    report::ChartAxis axis;
-    std::string keys;      ///< the key of the axis, and those that change with it
-    bool is_curve = true;  ///< whether a line between neighbouring points has a meaning
-    std::vector<std::string> series{};  ///< names; one empty name if no key makes series
-    std::vector<std::string> labels{};  ///< of the series: their values without the keys
-    std::string legend_title{};
-    struct Place {
-        std::size_t series = 0;
-        double x = 0;
-    };
-    std::vector<std::optional<Place>> places{};  ///< by cell; nothing if its x is no number
+    [[nodiscard]] report::Chart chart(std::size_t measure) const {
+        const std::string& name = results_.measures.at(measure).name;
+        report::Chart chart{.name = name,
+                            .title = words_of_measure(name).text,
+                            .caption = caption_of(name),
+                            .x = x_measure_ ? axis_of(*x_measure_) : layout_.axis,
+                            .y = axis_of(measure),
+                            .series = {},
+                            .legend_title = layout_.legend_title};
+        if (!log_.empty()) {
+            chart.x.is_logarithmic = log_.contains('x');
+            chart.y.is_logarithmic = log_.contains(layout_.is_heat_map ? 'z' : 'y');
+        }
+        if (layout_.is_heat_map) {
+            const std::string& title = layout_.legend_title;
+            chart.rows = {.label = title.substr(0, title.size() - 1), .categories = layout_.labels};
+        }
+        add_notes(chart, measure);
+        for (std::size_t series = 0; series < layout_.series.size(); ++series) {
+            for (ChartSeries& drawn : series_of(series, measure)) {
+                if (!drawn.points.empty()) chart.series.push_back(std::move(drawn));
+            }
+        }
+        return chart;
+    }
+
+private:
+    [[nodiscard]] report::ChartAxis axis_of(std::size_t measure) const {
+        const Words words = words_of_measure(results_.measures.at(measure).name);
+        return {.label = words.is_share() ? words.text : words.with_unit(),
+                .is_share = words.is_share()};
+    }
+
+    [[nodiscard]] std::string caption_of(const std::string& measure) const {
+        std::string caption = fmt::format(
+            "Means of {}{} over the runs of each cell{}{}{}.", measure,
+            x_measure_ ? " against those of " + results_.measures.at(*x_measure_).name : "",
+            layout_.is_heat_map ? "" : ", with 95 % intervals", layout_.keys.empty() ? "" : ", by ",
+            layout_.keys);
+        if (std::ranges::any_of(layout_.places, [](const auto& place) { return !place; }))
+            caption += " Cells in which that is no number are not drawn.";
+        return caption;
+    }
+
+    void add_notes(report::Chart& chart, std::size_t measure) const {
+        const bool has_tiles = layout_.is_heat_map;
+        if (const std::string line = deviations_line(results_.remarks); !line.empty())
+            chart.notes.push_back(fmt::format("{}. {} marks their cells.", line,
+                                              has_tiles ? "The sign !" : "A ring"));
+        const Population& population = results_.populations[measure];
+        if (population.sum().more_than > 0) {
+            chart.notes.push_back(
+                fmt::format("{} marks a lower bound.", has_tiles ? "The sign >" : "An arrow"));
+        }
+        if (x_measure_ && results_.populations.at(*x_measure_).sum().more_than > 0)
+            chart.notes.emplace_back("Some values of x are only lower bounds.");
+        if (population.is_partial())
+            chart.notes.push_back(population_note(population, chart.name));
+        else if (!population.cells.empty())
+            chart.caption += ' ' + population_note(population, chart.name);
+    }
+
+    /// Returns the results and the theory of one series, either of which may have no points.
+    [[nodiscard]] std::array<ChartSeries, 2> series_of(std::size_t series,
+                                                       std::size_t measure) const {
+        using Mark = ChartSeries::Mark;
+        const std::string& name = layout_.series[series];
+        const bool is_joined = (layout_.is_curve || x_measure_) && !results_.has_theory(measure);
+        ChartSeries measured{.name = name.empty() ? "Simulated" : name,
+                             .mark = is_joined ? Mark::joined_points : Mark::points,
+                             .look = series,
+                             .points = {},
+                             .label = layout_.labels[series]};
+        ChartSeries theory{
+            .name = name.empty() ? "Theory" : name + " (theory)",
+            .mark = layout_.axis.categories.empty() ? Mark::joined_points : Mark::points,
+            .look = series,
+            .is_theory = true,
+            .points = {},
+            .label = "Theory"};
+        bool follows_gap = false;  // a line would claim a value for a cell that has no theory
+        for (const auto& [place, cell] : cells_of(series)) {
+            const Estimate x =
+                x_measure_ ? results_.estimates.at(*x_measure_)[cell] : Estimate{.mean = place};
+            if (!x.mean) continue;
+            if (const Estimate& estimate = results_.estimates[measure][cell]; estimate.mean) {
+                measured.points.push_back(
+                    {.x = *x.mean,
+                     .y = *estimate.mean,
+                     .interval = estimate.interval,
+                     .is_ringed = !results_.remarks[cell].deviations.empty(),
+                     .is_lower_bound = results_.populations[measure].is_bound(cell),
+                     .x_interval = x.interval});
+            }
+            const auto& expected = results_.theory[measure][cell];
+            if (expected && !layout_.is_heat_map)
+                theory.points.push_back({.x = *x.mean, .y = *expected, .follows_gap = follows_gap});
+            follows_gap = !expected;
+        }
+        return {std::move(measured), std::move(theory)};
+    }
+
+    /// Returns the cells of a series by their places.
+    [[nodiscard]] std::multimap<double, std::size_t> cells_of(std::size_t series) const {
+        std::multimap<double, std::size_t> cells;
+        for (std::size_t cell = 0; cell < layout_.places.size(); ++cell) {
+            if (const auto& place = layout_.places[cell]; place && place->series == series)
+                cells.emplace(place->x, cell);
+        }
+        return cells;
+    }
+
+    std::string log_;
+    CellLayout layout_;
+    const Results& results_;
+    std::optional<std::size_t> x_measure_;
 };
 
-/// Returns the words for a key, with the unit unless its values are shown with it.
-std::string key_words(const KeyValue& value, const Words& words) {
-    return std::holds_alternative<std::int64_t>(value.stored) && !words.is_share()
-               ? words.with_unit()
-               : words.text;
+Result<SweepCharts> charts_with(const Plan& plan, const Figure& figure, const Results& results) {
+    auto layout = layout_of(plan, figure);
+    if (!layout) return unexpected(layout.error());
+    return SweepCharts{plan, figure, *std::move(layout), results};
 }
 
-/// Returns the series of a cell, which is added if it is new. `keys` make the series, and `words`
-/// has those of all keys.
-std::size_t series_in(CellLayout& layout, const std::vector<KeyValue>& cell,
-                      const std::vector<std::size_t>& keys, const std::vector<Words>& words) {
-    std::vector<std::string> named;
-    std::vector<std::string> values;
-    for (const std::size_t key : keys) {
-        values.push_back(shown_value(cell[key], words[key]));
-        if (cell[key].is_set)
-            named.push_back(key_words(cell[key], words[key]) + ": " + values.back());
-    }
-    if (named.empty() && !keys.empty()) named.emplace_back("As in the scenario");
-    const std::size_t series = index_in(layout.series, fmt::format("{}", fmt::join(named, "; ")));
-    if (series == layout.labels.size())
-        layout.labels.push_back(fmt::format("{}", fmt::join(values, "; ")));
-    return series;
+/// A measure is not drawn against itself, but over a key.
+Figure over_key(Figure figure) {
+    figure.x.clear();
+    return figure;
 }
 
-std::string legend_title_of(const Plan& plan, const std::vector<std::size_t>& keys,
-                            const std::vector<Words>& words) {
-    std::vector<std::string> titles;
-    for (const std::size_t key : keys) {
-        const auto cell = std::ranges::find_if(
-            plan.cells, [&](const auto& each) { return number_of(each[key]).has_value(); });
-        titles.push_back(cell == plan.cells.end() ? words[key].text
-                                                  : key_words((*cell)[key], words[key]));
-    }
-    return keys.empty() ? "" : fmt::format("{}:", fmt::join(titles, "; "));
+Result<void> check_scale(const report::Chart& chart, const report::ChartAxis& axis,
+                         double report::ChartPoint::* value) {
+    if (axis.is_logarithmic != true) return {};
+    const auto has_zero = [&](const ChartSeries& series) {
+        return std::ranges::any_of(series.points, [&](const auto& at) { return at.*value <= 0; });
+    };
+    if (axis.categories.empty() && std::ranges::none_of(chart.series, has_zero)) return {};
+    return unexpected(
+        input_error(fmt::format("the axis '{}' cannot be logarithmic: it has {}", axis.label,
+                                axis.categories.empty() ? "a value of 0 or less" : "equal steps"),
+                    "leave its letter out of --log"));
 }
 
-Result<CellLayout> layout_of(const Plan& plan) {
-    const auto x = x_key_of(plan);
-    if (!x)
-        return unexpected(input_error("the sweep has only one cell", "give a key several values"));
-    std::vector<Words> words;
-    for (const std::string& key : plan.keys) words.push_back(words_of_key(key));
-    const bool is_number = has_numbers(plan, *x) || has_distances(plan, *x);
-    const bool is_share = is_number && words[*x].is_share();
-    CellLayout layout{
-        .axis = {.label = is_number && !is_share ? words[*x].with_unit() : words[*x].text,
-                 .is_share = is_share},
-        .keys = plan.keys[*x],
-        .is_curve = is_number};
-    std::vector<std::size_t> series_keys;
-    for (std::size_t key = 0; key < plan.keys.size(); ++key) {
-        if (key == *x || !varies(plan, key)) continue;
-        if (follows(plan, key, *x) && (has_numbers(plan, key) || !is_number)) {
-            layout.keys += " with " + plan.keys[key];
-            layout.is_curve = false;
-        } else {
-            series_keys.push_back(key);
-        }
-    }
-    if (const auto both = words_of_tied_keys(layout.keys)) layout.axis.label = both->text;
-    layout.legend_title = legend_title_of(plan, series_keys, words);
-    for (const auto& cell : plan.cells) {
-        auto& categories = layout.axis.categories;
-        auto& place = layout.places.emplace_back();
-        const auto at =
-            is_number ? position_of(cell[*x])
-                      : static_cast<double>(index_in(categories, shown_value(cell[*x], words[*x])));
-        if (at) place = CellLayout::Place{series_in(layout, cell, series_keys, words), *at};
-        if (layout.series.size() > report::chart_looks || categories.size() > categories_max) {
-            return unexpected(input_error(
-                fmt::format("a chart over {} would have more than {} series, or more than {} names "
-                            "on its axis",
-                            plan.keys[*x], report::chart_looks, categories_max),
-                "vary fewer keys, or draw cells.csv with another program"));
-        }
-    }
-    return layout;
-}
-
-/// Returns the results and the theory of one series, either of which may have no points.
-std::array<ChartSeries, 2> series_of(const CellLayout& layout, std::size_t series,
-                                     const Results& results, std::size_t measure) {
-    using Mark = ChartSeries::Mark;
-    const std::string& name = layout.series[series];
-    const bool is_joined = layout.is_curve && !results.has_theory(measure);
-    ChartSeries measured{.name = name.empty() ? "Simulated" : name,
-                         .mark = is_joined ? Mark::joined_points : Mark::points,
-                         .look = series,
-                         .points = {},
-                         .label = layout.labels[series]};
-    ChartSeries theory{.name = name.empty() ? "Theory" : name + " (theory)",
-                       .mark = layout.axis.categories.empty() ? Mark::joined_points : Mark::points,
-                       .look = series,
-                       .is_theory = true,
-                       .points = {},
-                       .label = "Theory"};
-    std::multimap<double, std::size_t> cells;
-    for (std::size_t cell = 0; cell < layout.places.size(); ++cell) {
-        if (const auto& place = layout.places[cell]; place && place->series == series)
-            cells.emplace(place->x, cell);
-    }
-    bool follows_gap = false;  // a line would claim a value for a cell that has no theory
-    for (const auto& [x, cell] : cells) {
-        if (const Estimate& estimate = results.estimates[measure][cell]; estimate.mean) {
-            measured.points.push_back(
-                {.x = x,
-                 .y = *estimate.mean,
-                 .interval = estimate.interval,
-                 .is_ringed = !results.remarks[cell].deviations.empty(),
-                 .is_lower_bound = results.populations[measure].is_bound(cell)});
-        }
-        const auto& expected = results.theory[measure][cell];
-        if (expected) theory.points.push_back({.x = x, .y = *expected, .follows_gap = follows_gap});
-        follows_gap = !expected;
-    }
-    return {std::move(measured), std::move(theory)};
-}
-
-std::string caption_of(const CellLayout& layout, const std::string& measure) {
-    std::string caption =
-        fmt::format("Means of {} over the runs of each cell, with 95 % intervals, by {}.", measure,
-                    layout.keys);
-    if (std::ranges::any_of(layout.places, [](const auto& place) { return !place; }))
-        caption += " Cells in which that is no number are not drawn.";
-    return caption;
-}
-
-report::Chart chart_of(const CellLayout& layout, const Results& results, std::size_t measure) {
-    const std::string& name = results.measures[measure].name;
-    const Words words = words_of_measure(name);
-    report::Chart chart{.name = name,
-                        .title = words.text,
-                        .caption = caption_of(layout, name),
-                        .x = layout.axis,
-                        .y = {.label = words.is_share() ? words.text : words.with_unit(),
-                              .is_share = words.is_share()},
-                        .series = {},
-
-                        .legend_title = layout.legend_title};
-    if (const std::string line = deviations_line(results.remarks); !line.empty())
-        chart.notes.push_back(line + ". A ring marks their cells.");
-    const Population& population = results.populations[measure];
-    if (population.sum().more_than > 0) chart.notes.emplace_back("An arrow marks a lower bound.");
-    if (population.is_partial())
-        chart.notes.push_back(population_note(population, name));
-    else if (!population.cells.empty())
-        chart.caption += ' ' + population_note(population, name);
-    for (std::size_t series = 0; series < layout.series.size(); ++series) {
-        for (ChartSeries& drawn : series_of(layout, series, results, measure)) {
-            if (!drawn.points.empty()) chart.series.push_back(std::move(drawn));
-        }
-    }
-    return chart;
+/// Refuses a name that is no key of the plan and, where that would do, no measure either.
+Result<void> check_name(const Plan& plan, std::string_view part, const std::string& name) {
+    const bool may_be_key = part != "z";
+    const bool may_be_measure = part != "series";
+    const report::MeasureName measure = report::look_up_measure(name);
+    if (name.empty() || (may_be_key && !names_measure(plan, name)) ||
+        (may_be_measure && (measure.can_be || name.starts_with("own."))))
+        return {};
+    std::vector<std::string_view> names;
+    if (may_be_key) names.assign(plan.keys.begin(), plan.keys.end());
+    std::string advice = names.empty() ? "docs/output.md lists the measures"
+                                       : fmt::format("it varies {}", fmt::join(names, ", "));
+    if (may_be_measure && !measure.suggestion.empty()) names.emplace_back(measure.suggestion);
+    if (const auto similar = nearest(name, names))
+        advice = fmt::format("did you mean {}?", *similar);
+    return unexpected(input_error(
+        fmt::format("the figure's {} is '{}', which is no {}{}{}", part, name,
+                    may_be_measure ? "measure" : "", may_be_key && may_be_measure ? " and no " : "",
+                    may_be_key ? "key that the sweep varies" : ""),
+        advice));
 }
 
 }  // namespace
 
-Result<void> check_drawable(const Plan& plan) {
-    const auto layout = layout_of(plan);
-    if (!layout) return unexpected(layout.error());
+std::string drawn_measure(const Plan& plan, const Figure& figure) {
+    return names_measure(plan, figure.y) ? figure.y : figure.z;
+}
+
+Result<void> check_figure(const Plan& plan, const Figure& figure) {
+    for (const auto& [part, member] : figure_parts) {
+        if (member == &Figure::log) continue;
+        if (auto good = check_name(plan, part, figure.*member); !good) return good;
+    }
+    const auto wrong = [](std::string what, std::string advice) {
+        return unexpected(input_error(std::move(what), std::move(advice)));
+    };
+    const bool is_heat_map = !figure.y.empty() && !names_measure(plan, figure.y);
+    if (figure.log != "none" &&
+        figure.log.find_first_not_of(is_heat_map ? "z" : "xy, ") != std::string::npos) {
+        return wrong(fmt::format("the figure's log is '{}'", figure.log),
+                     is_heat_map ? "in a heat map, write z or none" : "write x, y, xy or none");
+    }
+    if (!figure.x.empty() && (figure.x == figure.y || figure.x == figure.series))
+        return wrong(fmt::format("the figure has {} twice", figure.x), "choose another x");
+    if (is_heat_map && (names_measure(plan, figure.x) || !figure.series.empty())) {
+        return wrong(fmt::format("the key {} as y makes a heat map, whose x is a key, and which "
+                                 "has no series",
+                                 figure.y),
+                     "change these, or name a measure as y");
+    }
+    if (!is_heat_map && !figure.z.empty())
+        return wrong("only a heat map has a z", "name a varied key as y");
     return {};
 }
 
+Result<report::Chart> chart_of(const Plan& plan, const Results& results,
+                               const std::string& measure) {
+    const bool is_x = measure == plan.figure.x && names_measure(plan, measure);
+    const auto charts = charts_with(plan, is_x ? over_key(plan.figure) : plan.figure, results);
+    if (!charts) return unexpected(charts.error());
+    report::Chart chart = charts->chart(charts->index_of(measure));
+    if (chart.series.empty()) {
+        return unexpected(input_error(fmt::format("no cell has a point for {}", measure),
+                                      "'bezant simulate --json' prints the measures of a run"));
+    }
+    auto good = check_scale(chart, chart.x, &report::ChartPoint::x);
+    if (good) good = check_scale(chart, chart.y, &report::ChartPoint::y);
+    if (!good) return unexpected(good.error());
+    return chart;
+}
+
 std::vector<report::Chart> charts_of(const Plan& plan, const Results& results) {
-    const auto layout = layout_of(plan);
-    if (!layout) return {};
+    const auto usual = charts_with(plan, plan.figure, results);
+    const auto of_x = charts_with(plan, over_key(plan.figure), results);
     std::vector<report::Chart> charts;
     for (std::size_t measure = 0; measure < results.measures.size(); ++measure) {
-        report::Chart chart = chart_of(*layout, results, measure);
+        const std::string& name = results.measures[measure].name;
+        const auto& chosen = name == plan.figure.x && names_measure(plan, name) ? of_x : usual;
+        if (!chosen) continue;
+        report::Chart chart = chosen->chart(measure);
         if (!chart.series.empty()) charts.push_back(std::move(chart));
     }
     return charts;
-}
-
-std::string shown_value(const KeyValue& value, const Words& key) {
-    const auto number = number_of(value);
-    if (number && key.is_share()) return fmt::format("{:g} %", 100 * *number);
-    return number && key.unit == "BZT" ? value_text(value) + " BZT" : value_text(value);
 }
 
 }  // namespace bezant::sweep

@@ -7,19 +7,24 @@
 #include "core/base/result.hpp"
 #include "study/report/document/chart.hpp"
 #include "study/sweep/plan.hpp"
-#include "study/sweep/results/measure_words.hpp"
 #include "study/sweep/results/result_tables.hpp"
 
 namespace bezant::sweep {
 
-/// Checks that the cells of a plan can be drawn. The error says why not.
-[[nodiscard]] Result<void> check_drawable(const Plan& plan);
+/// Returns the measure that a figure draws: its y, or in a heat map its z. It may be empty.
+[[nodiscard]] std::string drawn_measure(const Plan& plan, const Figure& figure);
 
-/// Returns a chart for each measure that a run has, with its theory (docs/sweeps.md); none if the
-/// cells cannot be drawn.
+/// Checks that the parts of a figure exist in this plan, and fit together.
+[[nodiscard]] Result<void> check_figure(const Plan& plan, const Figure& figure);
+
+/// Returns the chart of a measure, with its theory, as the plan's figure says (docs/sweeps.md). The
+/// results must have that measure, and the figure's x if that is one. The error says why it cannot
+/// be drawn as asked.
+[[nodiscard]] Result<report::Chart> chart_of(const Plan& plan, const Results& results,
+                                             const std::string& measure);
+
+/// Returns such a chart for each measure that can be drawn. A logarithmic axis that would have to
+/// show 0 is linear here.
 [[nodiscard]] std::vector<report::Chart> charts_of(const Plan& plan, const Results& results);
-
-/// Returns the value of a key with these words as a figure shows it: "30 %", "80 ms".
-[[nodiscard]] std::string shown_value(const KeyValue& value, const Words& key);
 
 }  // namespace bezant::sweep

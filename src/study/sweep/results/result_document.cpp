@@ -11,7 +11,7 @@
 #include "study/report/document/rounded.hpp"
 #include "study/report/text_style.hpp"
 #include "study/sweep/missing_measures.hpp"
-#include "study/sweep/results/result_charts.hpp"
+#include "study/sweep/results/cell_layout.hpp"
 
 namespace bezant::sweep {
 

@@ -2,18 +2,11 @@
 #include "study/sweep/results/result_file.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 
 #include "core/base/hex.hpp"
-#include "core/text/shell_word.hpp"
-#include "study/report/measure_law.hpp"
-#include "study/report/population.hpp"
-#include "study/sweep/results/measure_words.hpp"
-#include "system/os/file.hpp"
 
 namespace bezant::sweep {
 
@@ -55,31 +48,11 @@ constexpr const char* later_tables =
 /// The finished runs of a release that did not compare them must not pass for runs that were as
 /// asked. So their file does not get these tables.
 constexpr const char* remark_tables =
-    "CREATE TABLE IF NOT EXISTS deviations (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
+    "CREATE TABLE deviations (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
     " position INTEGER NOT NULL, kind TEXT NOT NULL, asked REAL, happened REAL,"
     " warning TEXT NOT NULL, PRIMARY KEY (cell, number, position)) WITHOUT ROWID;"
-    "CREATE TABLE IF NOT EXISTS no_theory (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
+    "CREATE TABLE no_theory (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
     " reason TEXT NOT NULL, PRIMARY KEY (cell, number)) WITHOUT ROWID;";
-
-/// The measures of a plan that are stored: those that it names, their theory, and those that count
-/// their populations. Empty if it keeps all.
-std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
-    std::set<std::string, std::less<>> stored;
-    if (plan.measures.empty()) return stored;
-    const auto add = [&](const std::string& measure) {
-        stored.insert(measure);
-        const auto whole = report::law_of(measure, {}).whole;
-        if (!whole.empty()) stored.emplace(whole);
-        if (auto theory = theory_of(measure); !theory.empty()) stored.insert(std::move(theory));
-        if (const auto names = report::population_measures(measure)) {
-            stored.insert({names->samples, names->censored, names->more_than});
-            stored.insert(names->left_out.begin(), names->left_out.end());
-        }
-    };
-    for (const std::string& measure : plan.measures) add(measure);
-    if (plan.stop) add(plan.stop->measure);
-    return stored;
-}
 
 void bind_or_null(sqlite::Statement& statement, const std::string& text) {
     if (text.empty()) {
@@ -98,66 +71,23 @@ std::vector<KnownMeasure> measures_in(sqlite::Database& database) {
     return known;
 }
 
-ResultFile::ResultFile(sqlite::Database database, const Plan& plan)
-    : database_(std::move(database)), plan_(&plan), stored_measures_(stored_measures(plan)) {}
-
-Result<ResultFile> ResultFile::open(const std::string& path, const Plan& plan,
-                                    const SweepIdentity& identity) {
-    const auto unusable = [&](const std::string& why) {
-        return unexpected(environment_error(fmt::format("cannot use {}: {}", path, why),
-                                            "if another sweep uses this folder, wait for its end; "
-                                            "otherwise choose another folder with --out"));
-    };
-    auto opened = sqlite::Database::open(path);
-    if (!opened) return unusable(opened.error().what);
-    ResultFile file{*std::move(opened), plan};
-    auto count = file.database_.prepare("SELECT count(*) FROM sqlite_schema");
-    const bool is_new = count.step() && count.integer(0) == 0;
-    count.run();
-    file.version_ = identity.version;
-    const auto fits = is_new ? Result<void>{} : file.check(path, identity);
-    if (!file.error().empty()) return unusable(file.error());
-    if (!fits) return unexpected(fits.error());
-    file.prepare_to_write(identity, is_new);
-    if (!file.error().empty()) return unusable(file.error());
-    return file;
-}
-
-/// Checks that the file holds the results of this sweep, and takes its version.
-Result<void> ResultFile::check(const std::string& path, const SweepIdentity& identity) {
-    const auto stored = read_stored_sweep(database_, path);
-    if (!stored) return unexpected(stored.error());
-    version_ = stored->version;
-    const auto reasons = mismatches(*stored, *plan_, identity);
-    adds_seeds_ = stored->plan_hash != identity.plan_hash;
-    if (reasons.empty()) return {};
-    return unexpected(input_error(
-        fmt::format("{} holds the results of another sweep:\n  {}", path,
-                    fmt::join(reasons, "\n  ")),
-        fmt::format(
-            "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
-            shell_word(system::utf8_of(system::path_from_utf8(path).parent_path())))));
-}
-
-void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {
-    // If the process is killed, no transaction is lost. If the power fails, the last ones may be;
-    // their runs are then done again. Waiting for the disk after each run would slow down short
-    // runs.
+ResultFile::ResultFile(sqlite::Database database, const Plan& plan, const SweepIdentity& identity)
+    : database_(std::move(database)), plan_(&plan) {
+    // As in the store of runs, nothing waits for the disk.
     database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN");
-    if (is_new) create(identity);
+    if (!has_table(database_, "sweep")) create(identity);
     database_.run(later_tables);
-    if (version_ == identity.version) database_.run(remark_tables);
-    if (adds_seeds_) reopen(identity);
     auto add_fact = database_.prepare("INSERT OR REPLACE INTO plan VALUES (?, ?)");
     for (const auto& [name, value] : identity.facts) add_fact.bind(name).bind(value).run();
     database_.run("COMMIT");
     add_run_ = database_.prepare("INSERT INTO runs VALUES (?, ?, ?, ?, ?, ?)");
     add_measure_ = database_.prepare("INSERT INTO measures VALUES (?, ?, ?, ?)");
-    add_kind_ = database_.prepare("INSERT OR IGNORE INTO measure_kinds VALUES (?, ?)");
+    add_kind_ = database_.prepare("INSERT INTO measure_kinds VALUES (?, ?)");
 }
 
 void ResultFile::create(const SweepIdentity& identity) {
     database_.run(tables);
+    database_.run(remark_tables);
     std::string columns = "cell INTEGER PRIMARY KEY";
     std::string placeholders = "?";
     for (const std::string& key : plan_->keys) {
@@ -186,39 +116,20 @@ void ResultFile::create(const SweepIdentity& identity) {
         .run();
 }
 
-/// Makes the file that of an interrupted sweep with more seeds.
-void ResultFile::reopen(const SweepIdentity& identity) {
-    database_.run("DROP VIEW IF EXISTS results; DELETE FROM statistics; DELETE FROM differences");
-    database_.prepare("UPDATE sweep SET plan_hash = ?, finished = 0")
-        .bind(to_hex(identity.plan_hash.view()))
-        .run();
-}
-
-void ResultFile::for_each_run(const std::string& measure,
-                              const std::function<void(Job, const RunResult&)>& visit) {
-    const std::string whole{report::law_of(measure, {}).whole};
-    auto rows = database_.prepare(
-        "SELECT runs.cell, runs.number, error, found.value, kind, wholes.value FROM runs"
-        " LEFT JOIN measures AS found ON found.cell = runs.cell AND found.number = runs.number"
-        " AND found.measure = ?"
-        " LEFT JOIN measure_kinds ON measure_kinds.measure = found.measure"
-        " LEFT JOIN measures AS wholes ON wholes.cell = runs.cell AND wholes.number = runs.number"
-        " AND wholes.measure = ? ORDER BY runs.cell, runs.number");
-    rows.bind(std::string_view{measure}).bind(std::string_view{whole});
-    while (rows.step()) {
-        const Job job{static_cast<std::uint32_t>(rows.integer(0)),
-                      static_cast<std::uint32_t>(rows.integer(1))};
-        RunResult result;
-        result.error = rows.text(2);
-        if (!rows.is_null(3))
-            result.measures.push_back({measure, rows.number(3), kind_from(rows.text(4))});
-        if (!rows.is_null(5)) result.measures.push_back({whole, rows.number(5), {}});
-        visit(job, result);
-    }
+bool ResultFile::has_all_runs_of(const std::string& path) {
+    database_.prepare("ATTACH ? AS other").bind(std::string_view{path}).run();
+    // The time on the clock tells a stored run from any other, even from one with the same digest.
+    const bool lacks_one = database_
+                               .prepare(
+                                   "SELECT seed, digest, wall_seconds FROM other.runs EXCEPT"
+                                   " SELECT seed, digest, wall_seconds FROM main.runs")
+                               .step();
+    database_.run("DETACH other");
+    return !lacks_one && !database_.failed();
 }
 
 void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32_t> closed_at) {
-    database_.run("BEGIN");
+    database_.run("SAVEPOINT run");
     add_run_->bind(std::int64_t{job.cell})
         .bind(std::int64_t{job.number})
         .bind(plan_->seed_of(job.number));
@@ -226,10 +137,10 @@ void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32
     bind_or_null(*add_run_, result.error);
     add_run_->bind(result.wall_seconds).run();
     for (const report::Measure& measure : result.measures) {
-        if (!stored_measures_.empty() && !stored_measures_.contains(measure.name)) continue;
         add_measure_->bind(std::int64_t{job.cell}).bind(std::int64_t{job.number});
         add_measure_->bind(std::string_view{measure.name}).bind(measure.value).run();
-        add_kind_->bind(std::string_view{measure.name}).bind(name_of(measure.kind)).run();
+        if (kinds_.insert(measure.name).second)
+            add_kind_->bind(std::string_view{measure.name}).bind(name_of(measure.kind)).run();
     }
     add_remarks(job, result);
     if (closed_at) {
@@ -238,7 +149,7 @@ void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32
                                       job.cell, *closed_at));
         }
     }
-    database_.run("COMMIT");
+    database_.run("RELEASE run");
 }
 
 void ResultFile::add_remarks(Job job, const RunResult& result) {
@@ -271,6 +182,7 @@ std::vector<KnownMeasure> ResultFile::measures() {
 void ResultFile::finish() {
     database_.run("BEGIN");
     database_.run("DELETE FROM measure_kinds WHERE measure NOT IN (SELECT measure FROM measures)");
+    database_.run("DELETE FROM statistics; DELETE FROM differences");
     make_statistics(database_, *plan_, measures());
     make_view();
     database_.run("UPDATE sweep SET finished = 1");

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <functional>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "core/base/result.hpp"
 #include "study/sweep/cell_statistics.hpp"
 #include "study/sweep/plan.hpp"
 #include "study/sweep/run.hpp"
@@ -24,20 +21,12 @@ namespace bezant::sweep {
 /// at all.
 class ResultFile {
 public:
-    /// Creates the file, or opens it to continue the same sweep or to add seeds. A file that is
-    /// refused is not changed. The plan must outlive this object.
-    [[nodiscard]] static Result<ResultFile> open(const std::string& path, const Plan& plan,
-                                                 const SweepIdentity& identity);
+    /// The database must be empty, or hold the finished sweep of this plan, to which no run may be
+    /// added. The plan must outlive this object.
+    ResultFile(sqlite::Database database, const Plan& plan, const SweepIdentity& identity);
 
-    /// The version of the program that the runs are from. If it is not this program's, the sweep is
-    /// finished, and no run may be added.
-    [[nodiscard]] const std::string& version() const { return version_; }
-
-    /// Visits all stored runs, in the order of cells and numbers. Each result has only the error
-    /// and the measure with this name, if the run has them, and after a share the measure that
-    /// counts its cases.
-    void for_each_run(const std::string& measure,
-                      const std::function<void(Job, const RunResult&)>& visit);
+    /// Whether each run of another result file is in this one, too.
+    [[nodiscard]] bool has_all_runs_of(const std::string& path);
 
     /// Stores a run. If `closed_at` is set, removes the runs of its cell from that number on.
     void add(Job job, const RunResult& result, std::optional<std::uint32_t> closed_at);
@@ -46,27 +35,20 @@ public:
     /// SQLite's additional files.
     void finish();
 
-    /// The measures, in the order of the plan, or by name if the plan keeps all.
+    /// The measures, in the order of the plan, or by name if the plan names none.
     [[nodiscard]] std::vector<KnownMeasure> measures();
     [[nodiscard]] sqlite::Database& database() { return database_; }
     /// The reason for the first failure; empty if there was none.
     [[nodiscard]] const std::string& error() const { return database_.error(); }
 
 private:
-    ResultFile(sqlite::Database database, const Plan& plan);
-
-    [[nodiscard]] Result<void> check(const std::string& path, const SweepIdentity& identity);
-    void prepare_to_write(const SweepIdentity& identity, bool is_new);
     void create(const SweepIdentity& identity);
-    void reopen(const SweepIdentity& identity);
     void add_remarks(Job job, const RunResult& result);
     void make_view();
 
     sqlite::Database database_;
     const Plan* plan_;
-    std::string version_;
-    bool adds_seeds_ = false;
-    std::set<std::string, std::less<>> stored_measures_;  ///< empty: all
+    std::set<std::string> kinds_;  ///< the measures in the table `measure_kinds`
     std::optional<sqlite::Statement> add_run_;
     std::optional<sqlite::Statement> add_measure_;
     std::optional<sqlite::Statement> add_kind_;

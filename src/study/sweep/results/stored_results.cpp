@@ -13,7 +13,7 @@ namespace bezant::sweep {
 namespace {
 
 /// Far more than a run has. Results take memory for each measure of each cell.
-constexpr std::size_t stored_measures_max = 1'000;
+constexpr std::size_t stored_measures_max = 2'000;
 
 unexpected<Error> unreadable(const std::string& path, const sqlite::Database& database) {
     const std::string what = fmt::format("cannot read {}: {}", path, database.error());
@@ -38,6 +38,16 @@ std::vector<KnownMeasure> measures_of_view(sqlite::Database& database, const Pla
     return measures;
 }
 
+/// Returns those of the measures that the plan names; all if it names none.
+std::vector<KnownMeasure> named_by_plan(std::vector<KnownMeasure> measures,
+                                        const StoredSweep& stored) {
+    const std::string list = fmt::format(" {},", stored.fact("measures"));
+    std::erase_if(measures, [&](const KnownMeasure& each) {
+        return list != " ," && !list.contains(fmt::format(" {},", each.name));
+    });
+    return measures;
+}
+
 /// Returns for each cell the baseline of its stored differences, or the cell itself.
 std::vector<std::uint32_t> stored_baselines(sqlite::Database& database, const StoredSweep& stored) {
     std::vector<std::uint32_t> baselines(stored.plan.cells.size());
@@ -51,15 +61,20 @@ std::vector<std::uint32_t> stored_baselines(sqlite::Database& database, const St
     return baselines;
 }
 
-/// Makes the tables that the file lacks, or has not filled yet. They are temporary, so they hide
-/// those of the file and do not change it.
-void complete_tables(sqlite::Database& database, const StoredSweep& stored,
-                     const std::vector<KnownMeasure>& measures) {
-    if (stored.is_finished && has_table(database, "differences")) return;
-    database.run("CREATE TEMP TABLE differences (cell, baseline, measure, n, mean, low, high)");
-    if (stored.is_finished) return;
-    database.run("CREATE TEMP TABLE statistics (cell, measure, n, mean, low, high); BEGIN");
-    make_statistics(database, stored.plan, measures);
+/// Gives the tables of estimates the `wanted` measures, if the file has them only for the `made`
+/// ones. The new tables are temporary, so they hide those of the file and do not change it.
+void complete_tables(sqlite::Database& database, const std::vector<KnownMeasure>& made,
+                     const Plan& plan, std::vector<KnownMeasure> wanted) {
+    std::erase_if(wanted, [&](const KnownMeasure& each) {
+        return std::ranges::count(made, each.name, &KnownMeasure::name) > 0;
+    });
+    const bool has_differences = has_table(database, "differences");
+    if (wanted.empty() && has_differences) return;
+    database.run(
+        "CREATE TEMP TABLE differences (cell, baseline, measure, n, mean, low, high);"
+        "CREATE TEMP TABLE statistics AS SELECT * FROM main.statistics; BEGIN");
+    if (has_differences) database.run("INSERT INTO differences SELECT * FROM main.differences");
+    make_statistics(database, plan, wanted);
     database.run("COMMIT");
 }
 
@@ -74,9 +89,9 @@ Result<std::vector<KnownMeasure>> chosen_of(const std::vector<KnownMeasure>& sto
         if (found == stored.end()) {
             const auto similar = nearest(name, names);
             return unexpected(
-                usage_error(fmt::format("--measure {}: the sweep has not kept this measure", name),
+                usage_error(fmt::format("no stored run has the measure {}", name),
                             similar ? fmt::format("did you mean {}?", *similar)
-                                    : "leave it out and add --json, which prints all that it has"));
+                                    : "'bezant simulate --json' prints those that a run has"));
         }
         if (std::ranges::count(chosen, name, &KnownMeasure::name) == 0) chosen.push_back(*found);
     }
@@ -90,17 +105,20 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
     if (const std::string watched = stored->fact("stop.measure"); !watched.empty())
         stored->plan.stop.emplace().measure = watched;
     stored->plan.baselines = stored_baselines(database, *stored);
-    auto measures = stored->is_finished ? measures_of_view(database, stored->plan)
-                                        : std::vector<KnownMeasure>{};
-    if (measures.empty()) measures = measures_in(database);
+    const auto made = stored->is_finished ? measures_of_view(database, stored->plan)
+                                          : std::vector<KnownMeasure>{};
+    auto measures = measures_in(database);
+    measures.insert(measures.end(), made.begin(), made.end());
     if (measures.size() > stored_measures_max) {
         return unexpected(
             input_error(fmt::format("{} has more than {} measures", path, stored_measures_max),
                         "name a file that 'bezant sweep' has written"));
     }
-    complete_tables(database, *stored, measures);
-    const auto chosen = wanted.empty() ? measures : chosen_of(measures, wanted);
+    const auto chosen = !wanted.empty() ? chosen_of(measures, wanted)
+                        : made.empty()  ? named_by_plan(measures, *stored)
+                                        : made;
     if (!chosen) return unexpected(chosen.error());
+    complete_tables(database, made, stored->plan, *chosen);
     stored->plan.measures = wanted;
     return StoredResults{
         .plan = stored->plan,

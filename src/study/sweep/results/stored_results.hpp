@@ -20,7 +20,7 @@ struct StoredResults {
 /// nothing, needs neither plan nor scenario, and does not change what is stored. A finished sweep
 /// has the means, intervals and differences of its file. An unfinished one has the means and
 /// intervals of the runs that it has, and no differences.
-/// With `wanted`, it reads only these measures.
+/// With `wanted`, it reads these measures, whether the plan has named them or not.
 [[nodiscard]] Result<StoredResults> read_results(const std::string& location,
                                                  const std::vector<std::string>& wanted = {});
 

@@ -77,13 +77,6 @@ bool names_unknown_cell(sqlite::Database& database, const char* table, const cha
         .step();
 }
 
-void read_seeds(sqlite::Database& database, Plan& plan) {
-    auto row = database.prepare("SELECT max(number) + 1, min(seed - number) FROM runs");
-    if (!row.step()) return;
-    plan.seeds = static_cast<std::uint32_t>(row.integer(0));
-    plan.first_seed = row.integer(1);
-}
-
 PlanFacts read_facts(sqlite::Database& database) {
     PlanFacts facts;
     if (!has_table(database, "plan")) return facts;
@@ -109,9 +102,10 @@ Result<void> read_plan_tables(sqlite::Database& database, StoredSweep& stored) {
     }
     if (names_unknown_cell(database, "differences", "baseline", plan))
         return unexpected(input_error("the table 'differences' names an unknown baseline"));
-    read_seeds(database, plan);
     stored.facts = read_facts(database);
     plan.description = stored.fact("description");
+    for (const auto& [name, member] : figure_parts)
+        plan.figure.*member = stored.fact(fmt::format("figure.{}", name));
     if (database.failed()) return unexpected(input_error(database.error()));
     return {};
 }

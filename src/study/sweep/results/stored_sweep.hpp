@@ -20,8 +20,7 @@ using PlanFacts = std::map<std::string, std::string>;
 
 /// What a result file of any release says about its sweep.
 struct StoredSweep {
-    /// Has only name, description, scenario, keys and cells, and the number of runs and the first
-    /// seed that the stored runs show.
+    /// Has only name, description, scenario, keys, cells and figure.
     Plan plan;
     std::string version;  ///< of the program that did the runs
     Hash256 plan_hash;

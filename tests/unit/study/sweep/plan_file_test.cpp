@@ -56,6 +56,25 @@ TEST(PlanFile, AGridHasAllCombinationsOfValues) {
                             Setting{"link.latency_max", "\"2 s\""}));
 }
 
+TEST(PlanFile, LogarithmicRangesHaveEqualRatios) {
+    const auto values = [](const std::string& range) {
+        return written(plan_of("grid.network.hashes_per_block = " + range), 0);
+    };
+    EXPECT_THAT(values("{ from = 1024, to = 5000, factor = 2 }"),
+                ElementsAre("1024", "2048", "4096"));
+    EXPECT_THAT(values("{ from = 1000, to = 10000, factor = 3.163 }"),
+                ElementsAre("1000", "3160", "10000"));
+    EXPECT_THAT(values("{ from = 1, to = 3, factor = 1.1 }"), ElementsAre("1", "2", "3"));
+    std::vector<std::size_t> digits;
+    for (const std::string& value : written(
+             plan_of(
+                 "latin_hypercube.samples = 4\nlatin_hypercube.ranges.network.hashes_per_block ="
+                 " { from = 100, to = 1_000_000, log = true }"),
+             0))
+        digits.push_back(value.size());
+    EXPECT_THAT(digits, testing::UnorderedElementsAre(3, 4, 5, 6));
+}
+
 TEST(PlanFile, NumbersAreStoredAsNumbers) {
     const Plan plan = plan_of(
         "[grid]\nlink.latency_max = [\"250 ms\"]\nlink.loss = [0.05]\nparticipants = [12]\n"
@@ -227,6 +246,9 @@ TEST(PlanFile, ErrorsNameTheMistake) {
         {"[grid]\nseed = [1, 2]\n", "x.toml:2: 'seed' cannot be set in a plan"},
         {"[grid]\nparticipants = { from = 9, to = 3, step = 1 }\n",
          "x.toml:2: the range is not ascending"},
+        {"[grid]\nlink.loss = { from = 0, to = 1, factor = 2 }\n", "cannot begin at 0"},
+        {"[grid]\nparticipants = { from = 2, to = 9, factor = 1 }\n", "a factor of at least"},
+        {"[figure]\nseris = 'x'\n", "did you mean 'figure.series'?"},
         {"[grid]\nparticipants = { from = 1, to = 3 }\n", "x.toml:2: the range has no 'step'"},
         {"[grid]\nparticipants = { from = 3, to = 9, step = 0 }\n",
          "x.toml:2: the range is not ascending"},

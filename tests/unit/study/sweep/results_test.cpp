@@ -16,6 +16,7 @@
 #include "sim/topology/generators/generators.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/sweep/plan_file.hpp"
+#include "study/sweep/results/measure_words.hpp"
 #include "study/sweep/results/result_charts.hpp"
 #include "study/sweep/results/result_text.hpp"
 #include "study/sweep/sweep.hpp"
@@ -320,19 +321,19 @@ constexpr const char* first_format =
     " (0, 'blocks.stale', 2, 18.5, -64, 101), (1, 'stale_share', 2, 0, 0, 0),"
     " (1, 'blocks.stale', 2, 0, 0, 0);";
 
-TEST_F(SweepResults, OfTheFirstFormatOpenWholeAndCanBeContinued) {
+TEST_F(SweepResults, OfTheFirstFormatOpenWholeAndGetTheirTables) {
     const Task old = task(relay_plan);
     const Hash256 source = relaying_ring(old.plan, 0, 1)->source;
     std::filesystem::create_directories(old.folder);
     {
         auto database = sqlite::Database::open(old.folder + "/results.sqlite").value();
         database.run(first_format);
-        database.run(fmt::format("INSERT INTO sweep VALUES (1, '', 'classroom', '1', '{}', 0)",
+        database.run(fmt::format("INSERT INTO sweep VALUES (1, '', 'classroom', '0', '{}', 1)",
                                  to_hex(hash_of(old.plan, {source, source}).view())));
         ASSERT_EQ(database.error(), "");
     }
     const SweepResult result = good(old);
-    EXPECT_EQ(result.results.runs, (std::vector{6U, 6U}));
+    EXPECT_EQ(result.results.runs, (std::vector{2U, 2U}));
     EXPECT_THAT(file_of(old, "runs.csv"), HasSubstr("\n0,0,1,10000,,a,0.5,25,,\n"));
     const Estimate& never = result.results.estimates[0][1];
     EXPECT_EQ(never.mean, 0);

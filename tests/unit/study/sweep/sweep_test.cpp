@@ -4,6 +4,7 @@
 #include "study/sweep/sweep.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -11,27 +12,26 @@
 #include <deque>
 #include <fstream>
 #include <mutex>
-#include <numeric>
+#include <set>
 #include <sstream>
 #include <thread>
 
+#include "core/base/random.hpp"
 #include "sim/relay/relay_world.hpp"
 #include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
-#include "study/sweep/parallel.hpp"
 #include "study/sweep/plan_file.hpp"
 #include "study/sweep/results/result_text.hpp"
 #include "study/sweep/results/stored_results.hpp"
 #include "study/sweep/several_processes.hpp"
+#include "tests/seeds.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace bezant::sweep {
 namespace {
 
-using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::IsEmpty;
 
 /// A small ring in which participants pay each other for one round. With 13 participants, preparing
 /// the run fails.
@@ -107,7 +107,8 @@ protected:
               "SELECT * FROM no_theory ORDER BY cell, number",
               "SELECT * FROM measure_kinds ORDER BY measure",
               "SELECT * FROM statistics ORDER BY cell, measure",
-              "SELECT * FROM results ORDER BY cell, number"}) {
+              "SELECT * FROM differences ORDER BY cell, measure",
+              "SELECT * FROM plan ORDER BY name", "SELECT * FROM results ORDER BY cell, number"}) {
             auto rows = database.prepare(query);
             while (rows.step()) {
                 for (int column = 0; column < rows.columns(); ++column)
@@ -165,88 +166,7 @@ TEST_F(Sweep, CountsMissingEntriesOfListsAsZero) {
     EXPECT_LT(result.results.estimates[1][0].interval->low, 0.6) << "Wilson's, of 4 of 4";
 }
 
-/// Interrupts a sweep in the middle, as if the process had died: only the file is left.
-TEST_F(Sweep, ContinuesAfterAnInterruption) {
-    for (const std::string_view plan : {small_plan, stopping_plan}) {
-        const Task whole = task(plan, fmt::format("{}-whole", plan.size()));
-        good(whole);
-        for (const int runs_before : {1, 7, 11}) {
-            const Task cut = task(plan, fmt::format("{}-cut-{}", plan.size(), runs_before));
-            const SweepIdentity identity = identity_of(
-                cut.plan, std::vector(cut.plan.cells.size(), small_world(cut.plan, 0, 1)->source),
-                "1", {});
-            std::filesystem::create_directories(cut.folder);
-            {
-                auto file = ResultFile::open(cut.folder + "/results.sqlite", cut.plan, identity);
-                ASSERT_TRUE(file);
-                // Finishes runs out of order, as threads do.
-                for (int i = 0; i < runs_before; ++i) {
-                    const Job job{static_cast<std::uint32_t>(i) % 3,
-                                  static_cast<std::uint32_t>(i) / 2};
-                    file->add(
-                        job,
-                        result_of(*small_world(cut.plan, job.cell, cut.plan.seed_of(job.number)))
-                            .value(),
-                        {});
-                }
-                ASSERT_EQ(file->error(), "");
-            }
-            Task rest = cut;
-            std::atomic<std::uint64_t> here = 0;
-            rest.report = [&](const Progress& progress) { here = progress.runs_here; };
-            const SweepResult result = good(rest);
-            EXPECT_EQ(all_of(rest), all_of(whole)) << runs_before;
-            EXPECT_GT(here.load(), 0U);
-            const auto total =
-                std::accumulate(result.results.runs.begin(), result.results.runs.end(), 0U);
-            EXPECT_LT(here.load(), total);
-            here = 0;
-            good(rest);
-            EXPECT_EQ(here.load(), 0U) << "nothing is done twice";
-        }
-    }
-}
-
-TEST_F(Sweep, WithMoreSeedsDoesOnlyTheMissingRunsThoughItIsInterrupted) {
-    for (const std::string_view plan : {small_plan, stopping_plan}) {
-        Task fresh = task(plan, fmt::format("{}-fresh", plan.size()), 2);
-        fresh.prepare = deviating_world;
-        const auto runs = good(fresh).results.runs;
-        Task longer = fresh;
-        longer.folder += "-longer";
-        longer.threads = 1;
-        std::uint64_t done = 0;
-        longer.report = [&](const Progress&) { ++done; };
-        Task first = longer;
-        first.plan.seeds = 4;
-        good(first);
-        Task cut = longer;
-        cut.prepare = [&, before = done](const Plan& whole, std::uint32_t cell, std::int64_t seed) {
-            return done == before ? deviating_world(whole, cell, seed)
-                                  : unexpected(as_kind(ErrorKind::interrupted, {}));
-        };
-        EXPECT_EQ(error_of(cut), "the sweep was interrupted");
-        EXPECT_FALSE(read_results(cut.folder)->result.is_finished);
-        good(longer);
-        EXPECT_EQ(all_of(longer), all_of(fresh));
-        EXPECT_EQ(done, std::accumulate(runs.begin(), runs.end(), 0U));
-    }
-}
-
-TEST_F(Sweep, RefusesResultsOfAnotherPlan) {
-    const Task first = task(small_plan, "results");
-    good(first);
-    Task other = task(stopping_plan, "results");
-    EXPECT_THAT(error_of(other), HasSubstr("stop.measure of the plan: not set in the file"));
-    other = first;
-    other.version = "2";
-    other.prepare = [](const Plan& plan, std::uint32_t cell, std::int64_t seed) {
-        auto run = small_world(plan, cell, seed);
-        if (run) run->source.bytes[0] = 2;
-        return run;
-    };
-    EXPECT_THAT(error_of(other),
-                HasSubstr("has changed\n  version of Bezant: 1 in the file, 2 now"));
+TEST_F(Sweep, RefusesAFileThatIsNoDatabase) {
     std::filesystem::create_directories(folder_.path() / "noise");
     std::ofstream{folder_.path() / "noise/results.sqlite"}
         << "this is no database, however long it may be";
@@ -381,6 +301,131 @@ TEST_F(Sweep, IsTheSameOnSeveralProcesses) {
     }
 }
 
+/// Draws one of a few plans that overlap. They spell and order the same settings in several ways.
+/// The order of `link.latency` and `link.latency_max` changes the run.
+std::string overlapping_plan(Random& random) {
+    const auto one_of = [&](std::vector<std::string> texts) {
+        return texts[random.index_below(texts.size())];
+    };
+    std::vector<std::string> lines{
+        one_of({"grid.participants = [3, 4]", "grid.participants = [5, 4, 3]",
+                "set.participants = 4"}),
+        one_of({"grid.link.jitter = ['1 s', '2000 ms']", "set.link.jitter = '1000ms'",
+                "grid.link.jitter = { from = '1 s', to = '4 s', factor = 2 }"}),
+        "set.link.latency = '50 ms'", "set.link.latency_max = '1 s'"};
+    random.shuffle(lines);
+    lines.push_back(
+        one_of({"seeds = 4", "seeds = 9", "seeds = [9, 2, 5, 1]", "seeds = 6\nfirst_seed = 3"}));
+    lines.push_back(one_of({"", "measures = ['events']", "measures = ['blocks.stale', 'events']"}));
+    lines.push_back(one_of(
+        {"", "", "stop = { measure = 'events', relative_half_width = 0.9, seeds_min = 3 }"}));
+    return fmt::format("{}\n", fmt::join(lines, "\n"));
+}
+
+/// Makes up runs from all that real ones depend on, and notes each that is done.
+class MadeUpRuns {
+public:
+    /// After `runs_max` runs it interrupts the sweep.
+    Preparation preparation(std::uint8_t file, const std::string& version, int runs_max) {
+        left_ = runs_max;
+        return [=, this](const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+            auto run = small_world(plan, cell, seed);
+            run->source.bytes[0] = file;
+            const sim::Scenario& scenario = run->scenario;
+            const std::string name = fmt::format(
+                "{} {} {} {} {} {} {}", version, file, seed, scenario.participants,
+                scenario.link.jitter.microseconds, scenario.link.latency_min.microseconds,
+                scenario.link.latency_max.microseconds);
+            run->runner = [=, this] { return result_for(name); };
+            return run;
+        };
+    }
+
+    std::multiset<std::string> done;
+
+private:
+    std::optional<RunResult> result_for(const std::string& name) {
+        const std::scoped_lock lock{mutex_};
+        if (left_-- <= 0) return std::nullopt;
+        done.insert(name);
+        Random random = Random{1}.stream(name);
+        RunResult result{.digest = name, .error = {}, .measures = {}, .source = {}};
+        for (const char* measure : {"events", "blocks.stale"})
+            result.measures.push_back({measure, static_cast<double>(random.between(50, 100))});
+        if (random.below(4) == 0) result.deviations.push_back({{}, 2, 1, name});
+        if (random.below(9) == 0)
+            result = {.digest = {}, .error = name, .measures = {}, .source = {}};
+        return result;
+    }
+
+    std::mutex mutex_;
+    int left_ = 0;
+};
+
+/// Returns the digests of the runs in all result files of a folder.
+std::set<std::string> runs_shown_in(const std::string& folder) {
+    std::set<std::string> digests;
+    for (const auto& file : std::filesystem::recursive_directory_iterator{folder}) {
+        if (file.path().extension() != ".sqlite" || file.path().stem() == "all-runs") continue;
+        EXPECT_TRUE(read_results(file.path().string())) << file;
+        auto database = sqlite::Database::open_existing(file.path().string());
+        auto rows = database.prepare("SELECT digest FROM runs WHERE (SELECT finished FROM sweep)");
+        while (rows.step()) digests.insert(rows.text(0));
+    }
+    return digests;
+}
+
+// Among the plans, sweeps are interrupted, files are edited, and the program is updated.
+TEST_F(Sweep, OverlappingPlansGiveTheTablesOfFreshSweepsAndDoNoRunTwice) {
+    constexpr int unlimited = 1'000;
+    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(20); ++seed) {
+        Random random{seed};
+        MadeUpRuns runs;
+        std::set<std::string> shown;
+        for (int step = 0; step < 8; ++step) {
+            const std::string plan = overlapping_plan(random);
+            SCOPED_TRACE(fmt::format("seed {}, step {}:\n{}", seed, step, plan));
+            const std::uint8_t file = random.below(6) == 0 ? 2 : 1;
+            Task shared = task(plan, fmt::format("shared-{}", seed), 1 + (step % 2 == 0));
+            shared.version = random.below(6) == 0 ? "2" : "1";
+            if (random.below(3) == 0) {
+                shared.prepare = runs.preparation(file, shared.version, step);
+                std::ignore = carry_out(shared, nullptr);
+            }
+            shared.prepare = runs.preparation(file, shared.version, unlimited);
+            PostOffice office{2};
+            PostOffice::Port first{office, 0};
+            PostOffice::Port second{office, 1};
+            std::jthread other;
+            if (step % 3 == 2) other = std::jthread{[&] { help_first_process(shared, second); }};
+            const SweepResult result = good(shared, other.joinable() ? &first : nullptr);
+
+            MadeUpRuns fresh_runs;
+            Task fresh = task(plan, fmt::format("fresh-{}-{}", seed, step));
+            fresh.version = result.version;
+            fresh.prepare = fresh_runs.preparation(file, fresh.version, unlimited);
+            good(fresh);
+            ASSERT_EQ(all_of(shared), all_of(fresh));
+            ASSERT_EQ(std::set(runs.done.begin(), runs.done.end()).size(), runs.done.size());
+            const auto shown_now = runs_shown_in(shared.folder);
+            ASSERT_TRUE(std::ranges::includes(shown_now, shown)) << "no result is lost";
+            shown = shown_now;
+        }
+    }
+}
+
+TEST_F(Sweep, DoesARunAgainIfItsStoredBytesHaveChanged) {
+    const Task first = task(small_plan, "results");
+    good(first);
+    const std::string before = all_of(first);
+    sqlite::Database::open(first.folder + "/all-runs.sqlite")
+        ->run(
+            "UPDATE runs SET result = CAST(replace(result, 'events', 'Events') AS BLOB)"
+            " WHERE seed = 2");
+    EXPECT_EQ(good(first).runs_reused, 20U);
+    EXPECT_EQ(all_of(first), before);
+}
+
 TEST_F(Sweep, EndsIfProcessesHaveDifferentFiles) {
     const auto with_helper = [&](const auto& helper) {
         PostOffice office{2};
@@ -411,28 +456,6 @@ TEST_F(Sweep, EndsOtherProcessesIfItCannotStart) {
     PostOffice::Port second{office, 1};
     const std::jthread other{[&] { help_first_process(task(small_plan, ""), second); }};
     EXPECT_FALSE(carry_out(task("[grid]\nparticipants = [13]\n", "never"), &first));
-}
-
-TEST(ParallelMap, ReturnsResultsInOrder) {
-    for (const unsigned threads : {1U, 3U}) {
-        const auto squares = parallel_map(100, threads, [](std::size_t i) { return i * i; });
-        ASSERT_EQ(squares.size(), 100U);
-        for (std::size_t i = 0; i < squares.size(); ++i) EXPECT_EQ(squares[i], i * i);
-    }
-    EXPECT_THAT(parallel_map(0, 2, [](std::size_t i) { return i; }), IsEmpty());
-}
-
-TEST(ParallelMap, UsesTheGivenNumberOfThreads) {
-    std::mutex mutex;
-    std::set<std::thread::id> seen;
-    std::atomic<unsigned> here = 0;
-    on_threads(3, [&](unsigned) {
-        ++here;
-        while (here < 3) std::this_thread::yield();
-        const std::scoped_lock lock{mutex};
-        seen.insert(std::this_thread::get_id());
-    });
-    EXPECT_EQ(seen.size(), 3U);
 }
 
 TEST(ResultOf, HasOnlyMeasuresOfBlocksIfParticipantsJustRelayThem) {
