@@ -7,7 +7,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 # The newest versions of symbols that a file may need of the system, as auditwheel has them for manylinux_2_28.
 VERSIONS_MAX = {"GLIBC": "2.28", "GLIBCXX": "3.4.24", "CXXABI": "1.3.11", "GCC": "7.0.0", "ZLIB": "1.2.9"}
-GLIBC = re.compile(r"(libc|libm|libdl|librt|libpthread|ld-linux.*)\.so\.\d")
+GLIBC = re.compile(r"(libc|libm|libdl|librt|libpthread|libresolv|ld-linux.*)\.so\.\d")
 
 
 def ask_tools(command):
