@@ -43,6 +43,30 @@ class BenchTest(ProgramTest):
         self.assertIn("did you mean signatures?", result.stderr)
 
 
+class GrowthTest(ProgramTest):
+    def allowed(self, *words):
+        """Returns the values that the program offers in place of a wrong one."""
+        result = bezant(*words)
+        self.assertEqual(result.returncode, USAGE)
+        return set(result.stderr.split("write one of:")[1].splitlines()[0].replace('"', "").split())
+
+    def test_it_has_rows_for_each_fault_and_attack(self):
+        repairs = {"heal", "restart", "reconnect"}
+        faults = self.allowed("simulate", "--set", "fault=[{kind='???',at=1}]") - repairs | {"chaos", "churn"}
+        attacks = self.allowed("simulate", "--attack", "???") - {"none"}
+        kinds = attacks | {f"{blocks}-{fault}" for blocks in ("mined", "signed") for fault in faults}
+        self.assertEqual(self.allowed("bench", "growth", "--only", "???"),
+                         {"blocks", "payments", "coins", "participants"} | kinds | {f"{kind}-out" for kind in kinds})
+
+    def test_a_row_compares_a_run_with_one_of_ten_times_the_length(self):
+        [row] = json.loads(self.run_good("bench", "growth", "--only", "mined-partition", "--json"))
+        self.assertEqual((row["limit"], row["size"]), (13, 1500))
+        self.assertEqual([round(row[run]["virtual_seconds"], -2) for run in ("small", "large")], [1500, 15000])
+        small, large = (row[run]["cpu_seconds"] + row[run]["setup_cpu_seconds"] - row["fixed_cpu_seconds"]
+                        for run in ("small", "large"))
+        self.assertAlmostEqual(row["growth"], large / small)
+
+
 class WholeBenchTest(ProgramTest):
     """Runs every benchmark at its full size, which takes a minute or more."""
 

@@ -23,10 +23,11 @@ struct GrowthCase {
     std::string_view scenario;
     std::string_view key;
     std::uint64_t size;
-    /// Of both runs, as format strings: {0} is nine tenths of the size. `payments_max=0` is no
-    /// limit.
+    /// Of all runs, as format strings: {0} is nine tenths of the size, and {1} is a 150th of it.
+    /// `payments_max=0` is no limit.
     std::vector<std::string> settings;
-    int growth_max = 11;  ///< the most that ten times the size may cost
+    int growth_max = 11;     ///< the most that ten times the size may cost
+    bool has_tenth = false;  ///< whether a run of a tenth of the length measures the fixed cost
     bool has_output = false;
 };
 
@@ -55,52 +56,106 @@ const std::array<GrowthCase, 4> plain_cases{{
       "workload.payments_per_1000_seconds=1000"}},
 }};
 
-/// Returns the setting for a fault and its repair near the end. `whom` has the keys of both.
-std::string lasting(std::string_view fault, std::string_view repair, std::string_view whom) {
-    return fmt::format("fault=[{{{{kind='{0}',at=10,{2}}}}},{{{{kind='{1}',at={{0}},{2}}}}}]",
-                       fault, repair, whom);
+constexpr std::uint64_t mined_seconds = 1'500;
+constexpr std::uint64_t signed_seconds_default = 200;
+
+/// A kind of fault, and the settings that make it last for nine tenths of a run.
+struct LastingFault {
+    std::string_view name;
+    std::vector<std::string> settings;
+    std::uint64_t signed_seconds = signed_seconds_default;  ///< of the small run with signers
+};
+
+// Participants 0 to 3 are the signers of a signed network.
+const std::array<LastingFault, 8> lasting_faults{{
+    {"partition",
+     {"fault=[{{kind='partition',at=1,participants=[0,4,5,6,7]}},{{kind='heal',at={0}}}]"}},
+    // Miners build three branches, and signers have no quorum.
+    {"reconnect_all",
+     {"fault=[{{kind='partition',at=1,participants=[0,4,5]}},"
+      "{{kind='partition',at=1,participants=[1,6,7]}},{{kind='reconnect_all',at={0}}}]"}},
+    {"crash", {"fault=[{{kind='crash',at=1,duration={0},participants=[1]}}]"}},
+    {"leave", {"fault=[{{kind='leave',at=1,duration={0},participants=[1]}}]"}},
+    {"disconnect",
+     {"fault=[{{kind='disconnect',at=1,duration={0},participants=[1],neighbour=2}}]"}},
+    {"clock_skew", {"fault=[{{kind='clock_skew',at=1,participants=[1],skew=60}}]"}},
+    // With longer gaps or a shorter run, chaos would not have its full effect in the small run.
+    {"chaos", {"chaos.until={0}", "chaos.mean_gap=2"}, 1'000},
+    {"churn", {"churn.until={0}", "churn.online_mean=100", "churn.offline_mean=20"}},
+}};
+
+/// Returns a run of ten miners, or of four signers among ten, under a steady load.
+GrowthCase steady_case(std::string name, bool is_signed) {
+    GrowthCase made{.name = std::move(name),
+                    .scenario = is_signed ? "censor" : "hundred",
+                    .key = "workload.duration",
+                    .size = is_signed ? signed_seconds_default : mined_seconds,
+                    .settings = {"participants=10", "network.allocation=1000",
+                                 "workload.payments_max=0", "attack.kind=none"},
+                    .growth_max = 13,
+                    .has_tenth = true};
+    made.settings.push_back(
+        fmt::format("workload.payments_per_1000_seconds={}", is_signed ? 500 : 200));
+    return made;
 }
 
-/// Returns a case for each kind of fault, mined and signed, and for each attack; each of them
-/// without and with output. Their size is the length of the run in seconds.
-std::vector<GrowthCase> disturbed_cases() {
-    std::vector<GrowthCase> cases;
-    const auto add = [&](const std::string& name, std::string_view scenario,
-                         std::vector<std::string> settings) {
-        if (scenario == "hundred") settings.emplace_back("participants=10");
-        const std::uint64_t seconds = scenario == "hundred" ? 1'500 : 300;
-        cases.push_back({name, scenario, "workload.duration", seconds, settings, 13});
-        cases.push_back(
-            {name + "-out", scenario, "workload.duration", seconds, settings, 13, true});
-    };
-    for (const auto& [name, setting] : std::initializer_list<std::pair<std::string, std::string>>{
-             {"split",
-              "fault=[{{kind='partition',at=10,participants=[0,4,5,6,7]}},{{kind='heal',at={0}}}]"},
-             {"crash", lasting("crash", "restart", "participants=[1]")},
-             {"leave", lasting("leave", "restart", "participants=[1]")},
-             {"disconnect", lasting("disconnect", "reconnect", "participants=[1],neighbour=2")},
-             {"skew", "fault=[{{kind='clock_skew',at=10,participants=[1],skew=60}}]"},
-             {"chaos", "chaos.until={0}"},
-             {"churn", "churn.until={0}"}}) {
-        std::vector<std::string> settings{setting, "topology.generator=complete"};
-        if (name == "churn")
-            settings.insert(settings.end(), {"churn.online_mean=100", "churn.offline_mean=20"});
-        add("mined-" + name, "hundred", settings);
-        settings.emplace_back("attack.kind=none");
-        add("signed-" + name, "censor", settings);
-    }
-    for (const sim::AttackHelp& attack : sim::attack_help()) {
-        const bool has_own =
-            sim::is_attack_of_signers(attack.kind) || attack.kind == sim::AttackKind::eclipse;
-        add(std::string{attack.name}, has_own ? attack.name : "hundred",
-            {fmt::format("attack.kind={}", attack.name)});
-    }
-    return cases;
+GrowthCase fault_case(const LastingFault& fault, bool is_signed) {
+    GrowthCase made =
+        steady_case(fmt::format("{}-{}", is_signed ? "signed" : "mined", fault.name), is_signed);
+    if (is_signed) made.size = fault.signed_seconds;
+    made.settings.emplace_back("topology.generator=complete");
+    made.settings.insert(made.settings.end(), fault.settings.begin(), fault.settings.end());
+    return made;
 }
 
+GrowthCase attack_case(const sim::AttackHelp& attack) {
+    GrowthCase made = steady_case(std::string{attack.name}, sim::is_attack_of_signers(attack.kind));
+    made.settings.push_back("attack.kind=" + made.name);
+    if (attack.kind == sim::AttackKind::eclipse) {  // It needs discovery, and takes five hours.
+        made.scenario = attack.name;
+        made.size = 40'000;
+        made.settings = {"participants=12"};
+    }
+    if (attack.kind == sim::AttackKind::time_warp) {  // It adds blocks, mostly at the start.
+        made.scenario = attack.name;
+        made.key = "workload.blocks";
+        made.size = 1'000;
+        made.settings = {};
+        made.has_tenth = false;
+    }
+    // A strategy is compared with an honest run of half its length, but of at least 100 blocks. In
+    // a shorter run than this, those blocks would pass for a fixed cost.
+    if (sim::is_mining_strategy(attack.kind)) {
+        made.size = 3'000;
+        made.has_tenth = false;
+    }
+    if (attack.workload == sim::AttackWorkload::rounds) {
+        made.key = "workload.rounds";
+        made.size = 150;
+    }
+    if (attack.uses("attack.confirmations")) made.settings.emplace_back("attack.confirmations={1}");
+    if (attack.kind == sim::AttackKind::double_sign) {
+        made.settings.emplace_back("attack.signers=2");
+        made.settings.emplace_back(
+            "fault=[{{kind='partition',at=1,duration={0},participants=[1,3,5,7,9]}}]");
+    }
+    return made;
+}
+
+/// With `all`, adds a case for each kind of fault, mined and signed, and for each attack; each of
+/// them without and with output.
 std::vector<GrowthCase> growth_cases(bool all) {
-    std::vector<GrowthCase> cases = all ? disturbed_cases() : std::vector<GrowthCase>{};
-    cases.insert(cases.begin(), plain_cases.begin(), plain_cases.end());
+    std::vector<GrowthCase> cases{plain_cases.begin(), plain_cases.end()};
+    if (!all) return cases;
+    const auto add = [&](GrowthCase each) {
+        cases.push_back(each);
+        each.name += "-out";
+        each.has_output = true;
+        cases.push_back(std::move(each));
+    };
+    for (const LastingFault& fault : lasting_faults)
+        for (const bool is_signed : {false, true}) add(fault_case(fault, is_signed));
+    for (const sim::AttackHelp& attack : sim::attack_help()) add(attack_case(attack));
     return cases;
 }
 
@@ -109,15 +164,26 @@ struct GrowthOptions {
     bool all = false;
 };
 
+double whole_cost(const Measured& run) { return run.cpu_seconds + run.setup_cpu_seconds; }
+
 /// The costs of a run and of one that is ten times as large.
 struct Growth {
+    Measured tenth;  ///< of the small run's length, or empty
     Measured small;
     Measured large;
 
-    /// How many times as much processor time the large run took, its set-up included.
+    /// The processor seconds that a run costs whatever its length: the value at length 0 of the
+    /// line through the two shorter runs. Left in, they would hide a cost that grows too fast.
+    [[nodiscard]] double fixed_seconds() const {
+        const double longer_by = small.virtual_seconds - tenth.virtual_seconds;
+        if (tenth.name.empty() || longer_by <= 0) return 0;
+        const double slope = (whole_cost(small) - whole_cost(tenth)) / longer_by;
+        return slope > 0 ? std::max(0.0, whole_cost(tenth) - slope * tenth.virtual_seconds) : 0;
+    }
+    /// How many times as much processor time the large run took, without the fixed cost.
     [[nodiscard]] double factor() const {
-        const double least = small.cpu_seconds + small.setup_cpu_seconds;
-        return least > 0 ? (large.cpu_seconds + large.setup_cpu_seconds) / least : 0;
+        const double least = whole_cost(small) - fixed_seconds();
+        return least > 0 ? (whole_cost(large) - fixed_seconds()) / least : 0;
     }
 };
 
@@ -125,49 +191,64 @@ sim::ScenarioChoice choice_of(const GrowthCase& growth_case, std::uint64_t size)
     sim::ScenarioChoice choice;
     choice.scenario = growth_case.scenario;
     for (const std::string_view setting : growth_case.settings)
-        choice.settings.push_back(fmt::format(fmt::runtime(setting), size / 10 * 9));
+        choice.settings.push_back(fmt::format(fmt::runtime(setting), size * 9 / 10, size / 150));
     choice.settings.push_back(fmt::format("{}={}", growth_case.key, size));
     return choice;
 }
 
-Result<Growth> measure_pair(const GrowthCase& growth_case) {
-    const std::string& name = growth_case.name;
-    auto small =
-        run_measured(name, choice_of(growth_case, growth_case.size), growth_case.has_output);
-    if (!small) return unexpected{small.error()};
-    auto large =
-        run_measured(name, choice_of(growth_case, 10 * growth_case.size), growth_case.has_output);
-    if (!large) return unexpected{large.error()};
-    return Growth{.small = *std::move(small), .large = *std::move(large)};
+/// Runs a case at this size, and keeps the cheaper run: other work on the machine only adds time.
+Result<void> keep_cheaper(const GrowthCase& growth_case, std::uint64_t size, Measured& kept) {
+    auto run = run_measured(growth_case.name, choice_of(growth_case, size), growth_case.has_output);
+    if (!run) return unexpected{run.error()};
+    if (kept.name.empty() || whole_cost(*run) < whole_cost(kept)) kept = *std::move(run);
+    return {};
 }
 
-/// Returns the pair of runs with the median factor, since a small run is easily disturbed.
-Result<Growth> measure_growth(const GrowthCase& growth_case) {
-    constexpr std::size_t pairs = 5;
-    std::vector<Growth> measured;
-    while (measured.size() < pairs) {
-        auto pair = measure_pair(growth_case);
-        if (!pair) return pair;
-        measured.push_back(*std::move(pair));
-    }
-    std::ranges::sort(measured, {}, &Growth::factor);
-    return measured[pairs / 2];
+/// Measures the short runs before and after the large one, since they are easily disturbed.
+Result<void> measure_once_more(const GrowthCase& growth_case, Growth& growth) {
+    const std::uint64_t size = growth_case.size;
+    const auto measure_short = [&]() -> Result<void> {
+        auto done = keep_cheaper(growth_case, size, growth.small);
+        if (!done || !growth_case.has_tenth) return done;
+        return keep_cheaper(growth_case, size / 10, growth.tenth);
+    };
+    if (auto done = measure_short(); !done) return done;
+    if (auto done = keep_cheaper(growth_case, 10 * size, growth.large); !done) return done;
+    return measure_short();
 }
+
+Result<Growth> measure_growth(const GrowthCase& growth_case) {
+    constexpr int tries_max = 3;
+    Growth growth;
+    for (int tries = 0; tries < tries_max; ++tries) {
+        if (auto done = measure_once_more(growth_case, growth); !done)
+            return unexpected{done.error()};
+        if (growth.factor() <= growth_case.growth_max) break;
+    }
+    return growth;
+}
+
+constexpr std::string_view growth_row =
+    "{:<24}{:>7}{:>7}{:>8}{:>8}{:>8}{:>7}{:>7}{:>7}{:>6}{:>6}\n";
 
 void print_growth(const GrowthCase& growth_case, const Growth& growth) {
-    fmt::print("{:<24}{:>7}{:>7}{:>10.3f}{:>10.3f}{:>9.1f}{:>7}{:>8.0f}{:>8.0f}\n",
-               growth_case.name, growth_case.size, 10 * growth_case.size,
-               growth.small.cpu_seconds + growth.small.setup_cpu_seconds,
-               growth.large.cpu_seconds + growth.large.setup_cpu_seconds, growth.factor(),
-               growth_case.growth_max, static_cast<double>(growth.small.peak_rss_bytes) / 1e6,
-               static_cast<double>(growth.large.peak_rss_bytes) / 1e6);
+    const auto fixed = [](double value, int digits) {
+        return fmt::format("{:.{}f}", value, digits);
+    };
+    fmt::print(
+        growth_row, growth_case.name, growth_case.size, 10 * growth_case.size,
+        fixed(whole_cost(growth.small), 3), fixed(whole_cost(growth.large), 3),
+        fixed(growth.fixed_seconds(), 3), fixed(growth.factor(), 1), growth_case.growth_max,
+        fixed(static_cast<double>(growth.large.events) / static_cast<double>(growth.small.events),
+              1),
+        growth.small.peak_rss_bytes / 1'000'000, growth.large.peak_rss_bytes / 1'000'000);
 }
 
 boost::json::object to_json(const GrowthCase& growth_case, const Growth& growth) {
     return {{"name", growth_case.name},        {"key", growth_case.key},
             {"size", growth_case.size},        {"growth", growth.factor()},
-            {"limit", growth_case.growth_max}, {"small", to_json(growth.small)},
-            {"large", to_json(growth.large)}};
+            {"limit", growth_case.growth_max}, {"fixed_cpu_seconds", growth.fixed_seconds()},
+            {"small", to_json(growth.small)},  {"large", to_json(growth.large)}};
 }
 
 bool is_chosen(const GrowthOptions& options, const GrowthCase& growth_case) {
@@ -178,9 +259,10 @@ bool is_chosen(const GrowthOptions& options, const GrowthCase& growth_case) {
 Figures bench_growth(const GrowthOptions& options, bool prints_table) {
     use_memory_freely();
     boost::json::array list;
-    if (prints_table)
-        fmt::print("{:<24}{:>7}{:>7}{:>10}{:>10}{:>9}{:>7}{:>8}{:>8}\n", "", "small", "large",
-                   "CPU s", "CPU s", "times", "target", "MB", "MB");
+    if (prints_table) {
+        fmt::print(growth_row, "", "small", "large", "CPU s", "CPU s", "fixed", "times", "target",
+                   "events", "MB", "MB");
+    }
     for (const GrowthCase& each : growth_cases(options.all || !options.only.empty())) {
         if (!is_chosen(options, each)) continue;
         std::fflush(stdout);
@@ -206,20 +288,23 @@ SpeedBench add_bench_growth(CLI::App& bench) {
     const auto options = std::make_shared<GrowthOptions>();
     app->add_option(
            "--only", options->only,
-           "Run only this measurement, such as blocks, mined-split or selfish-out; may be repeated")
+           "Run only this measurement, such as blocks, mined-crash or selfish-out; may be repeated")
         ->option_text("NAME")
         ->check(allow_one_of(case_names_of_growth()));
     app->add_flag("--all", options->all,
                   "Measure ten times the length under each fault and attack, too; takes minutes");
     app->footer(
-        "Each row compares a run with one that is ten times as large. It shows the "
-        "median of five such pairs.\n"
+        "Each row compares a run with one that is ten times as large. A row above "
+        "its target is measured up to three times, and shows the cheapest runs.\n"
         "Example: bezant bench growth --only blocks");
     return {app, [options](bool prints_table) { return bench_growth(*options, prints_table); },
             "small, large  size of the two runs\n"
             "CPU s, MB     seconds of processor time, and most memory in use, of each run\n"
-            "times         CPU s of the large run, divided by those of the small one\n"
-            "target        the most that times should be\n"};
+            "fixed         CPU s that do not depend on the length of a run\n"
+            "times         CPU s of the large run, divided by those of the small one, both without "
+            "fixed\n"
+            "target        the most that times should be\n"
+            "events        simulated events of the large run, divided by those of the small one\n"};
 }
 
 }  // namespace bezant::cli

@@ -11,8 +11,9 @@
 #include <chrono>
 #include <cstring>
 #include <iostream>
-
 #include <map>
+#include <sstream>
+
 #include "cli/common/signature_workers.hpp"
 #include "core/text/json.hpp"
 #include "study/report/event_log.hpp"
@@ -63,10 +64,12 @@ Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice, bool has
     const auto loaded = sim::load_scenario(choice, {.files = system::read_named_file});
     if (!loaded) return unexpected{loaded.error()};
     const auto verifier = make_signature_workers();
-    report::EventLog events{[](std::string_view) {}};
+    const report::LineSink discard = [](std::string_view) {};
+    report::EventLog events{discard};
     const auto run = report::make_run(*loaded, {.tables = has_output,
                                                 .messages = has_output,
                                                 .charts = has_output,
+                                                .arrivals = has_output ? discard : nullptr,
                                                 .signatures = verifier.get()});
     sim::World* logged = has_output ? run->world() : nullptr;
     if (logged != nullptr) logged->add_observer(events);
@@ -75,6 +78,9 @@ Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice, bool has
     if (outcome.failure) return unexpected{check_error(outcome.error.with_names({}))};
     if (logged != nullptr) (void)report::ledger_file_of(*logged);
     if (has_output) {
+        std::ostringstream text;
+        run->print(text, {}, report::Detail::full);
+        (void)run->summary_json("", 0, {});
         (void)run->tables();
         (void)run->document(run->charts(), {});
     }

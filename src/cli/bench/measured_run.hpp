@@ -35,8 +35,8 @@ struct Measured {
 [[nodiscard]] boost::json::object to_json(const Measured& measured);
 
 /// Runs a scenario in a child process, so that its peak memory is measured separately. With
-/// `has_output`, it also makes the events, tables, ledger and report of `--out` and `--report`, and
-/// discards them.
+/// `has_output`, it also makes the summary, events, tables, ledger and report of `--out`,
+/// `--arrivals` and `--report`, and discards them.
 [[nodiscard]] Result<Measured> run_measured(const std::string& name,
                                             const sim::ScenarioChoice& choice,
                                             bool has_output = false);
