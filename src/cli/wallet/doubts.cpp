@@ -18,8 +18,8 @@ namespace {
 
 constexpr auto doubt_names = std::to_array<std::string_view>(
     {"repeat", "old-run", "sum-row", "unconfirmed", "left", "lost-wallet", "similar-name",
-     "withdrawn", "cash-box", "other-signers"});
-static_assert(doubt_names.size() == std::to_underlying(Doubt::other_signers) + 1);
+     "withdrawn", "cash-box", "other-signers", "unread-books"});
+static_assert(doubt_names.size() == std::to_underlying(Doubt::unread_books) + 1);
 
 std::string_view name_of(Doubt kind) { return doubt_names.at(std::to_underlying(kind)); }
 

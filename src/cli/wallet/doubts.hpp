@@ -23,6 +23,7 @@ enum class Doubt : std::uint8_t {
     withdrawn,
     cash_box,
     other_signers,
+    unread_books,
 };
 
 /// Decides whether a command goes on despite a doubt. Only a person or the flag --despite can say

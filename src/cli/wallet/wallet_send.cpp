@@ -195,7 +195,7 @@ Command add_wallet_send(CLI::App& wallet) {
     add_idempotency_flag(*app, options->idempotency_key);
     options->payment.location.doubts.add_flag(
         *app, {Doubt::repeat, Doubt::old_run, Doubt::sum_row, Doubt::unconfirmed, Doubt::left,
-               Doubt::withdrawn, Doubt::other_signers});
+               Doubt::withdrawn, Doubt::other_signers, Doubt::unread_books});
     app->add_option("--note", options->comment,
                     "What the payment is for; only your wallet keeps it (default: the link's note)")
         ->option_text("TEXT");

@@ -12,8 +12,10 @@ from unittest import mock
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.ledger_reader import Reader, tagged_hash  # noqa: E402
+from support.light_wallets import url_of  # noqa: E402
 from support.own_money import ADA, MembersTest  # noqa: E402
 from support.program import CHECK_FAILED, INPUT, USAGE, bezant  # noqa: E402
+from support.wallet_proxy import BUSY, PAYMENTS, WalletProxy  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
 TABLE = ("send", "--table", "t.csv", "--run")
@@ -85,6 +87,27 @@ class Doubts(MembersTest):
         self.settled("withdrawn", "send", links["Ben"], wallet="Ben")
         self.write("name,amount", "Dee,20", "Eve,20", "Totale,40")
         self.settled("sum-row", "vouchers", "t.csv")
+
+    def test_dues_in_cash_are_not_paid_again_because_a_server_does_not_tell_the_books(self):
+        board = tagged_hash(b"bezant/board", bytes.fromhex(self.rpc("getblockhash", 0))[::-1])
+        self.invitation = WalletProxy(self, url_of(self.node), {PAYMENTS: lambda ask: BUSY if board in ask.args[0] else ask()}).url
+        self.ada("name", "Ben", self.join("Ben"))
+        self.ada("top-up", "Ben", 20)
+        self.write("name", "Ben")
+        may, _, july = (self.listed(ADA, *DUES, run)[0]["link"] for run in ("May", "June", "July"))
+        self.ada("cash-box", "add", 7, "--dues-of", "Ben")
+        self.assertIn("--despite repeat", self.ada("cash-box", "add", 7, "--dues-of", "Ben", code=USAGE).stderr)
+        self.settle()
+        self.assertIn("in cash", self.wallet("Ben", "send", may, code=INPUT).stderr)
+        self.run_good("wallet", "servers", "Ben.bzw", "--remove", url_of(self.node))
+        self.ada("top-up", "Ben", 1)  # the books that the wallet has kept are now out of date
+        self.settled("unread-books", "send", july, wallet="Ben")
+        self.assertTrue(self.listed("Ben", "send", july)["repeated"])
+
+    def test_the_wallet_of_a_member_cannot_become_the_bar(self):
+        self.admit("Dee")
+        sign = self.listed("Dee", "request", "--standing", "--amount", 2, "--note", "Beer", "--name", "The bar")["link"]
+        self.assertIn("proposed for Dee", self.ada("bar", sign, code=INPUT).stderr)
 
     def test_next_years_run_and_a_retyped_payment(self):
         mia, cy = self.join("mia"), self.join("cy")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A proxy in front of a node that serves wallets, which can change, hold back or drop what it passes on."""
+import functools
 import http.client
 import http.server
 import ssl
@@ -32,7 +33,7 @@ def reply_of(payments):
 
 class WalletProxy(http.server.ThreadingHTTPServer):
     """`changes` has a function for a kind of request. It gets a function that asks the node, and returns the reply, or None to
-    close the connection."""
+    close the connection. The request is `ask.args[0]`."""
 
     def __init__(self, test, node_url, changes=None, certificate=None, path=""):
         super().__init__(("127.0.0.1", 0), Handler)
@@ -73,7 +74,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.send_error(404)
         kind = body[33]
         self.server.kinds.append(kind)
-        reply = self.server.changes.get(kind, lambda ask: ask())(lambda: self.server.ask_node(body))
+        reply = self.server.changes.get(kind, lambda ask: ask())(functools.partial(self.server.ask_node, body))
         # Like a proxy with a short timeout, it ends some connections without saying so.
         self.close_connection = reply is None or kind == HEADERS
         if reply is not None:

@@ -24,16 +24,33 @@ namespace {
 using system::time_of_day;
 
 /// Returns an invitation that names a server that answers, if there is one.
-light::Link invitation_of(const light::LightWallet& wallet) {
-    std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
-    const std::vector<light::KnownServer>& servers = wallet.stored().servers;
-    for (const light::KnownServer& server : servers) urls.push_back(server.url);
-    // The link's page reads a voucher's secret, so it is one that the owner has chosen.
+/// Moves those of the wallet's servers to the front that its owner has chosen.
+void prefer_owners(std::vector<std::string>& urls, const light::LightWallet& wallet) {
     std::ranges::stable_partition(urls, [&](const std::string& url) {
-        return std::ranges::find(servers, url, &light::KnownServer::url)->source ==
+        return std::ranges::find(wallet.stored().servers, url, &light::KnownServer::url)->source ==
                light::KnownServer::Source::owner;
     });
+}
+
+light::Link invitation_of(const light::LightWallet& wallet) {
+    std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
+    for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);
+    // The link's page reads a voucher's secret, so it is one that the owner has chosen.
+    prefer_owners(urls, wallet);
     return wallet.source().invitation(urls.empty() ? "" : urls.front());
+}
+
+/// Returns the servers to ask for a club's books, in order; at least one. A server cannot invent a
+/// payment, but it can leave one out, and it learns the addresses. So the owner's come first, and
+/// one that has left a payment out is not asked while another is synced.
+std::vector<std::string> servers_for_books(const light::LightWallet& wallet) {
+    std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
+    for (const light::Problem& problem : wallet.source().problems(time_of_day())) {
+        if (problem.kind == light::ProblemKind::leaves_out) std::erase(urls, problem.server);
+    }
+    prefer_owners(urls, wallet);
+    if (urls.empty()) urls.push_back(invitation_of(wallet).server);
+    return urls;
 }
 
 class ServerBackend final : public WalletBackend {
@@ -194,8 +211,13 @@ public:
 
     Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
                                         const BlockName& after, const BlockName& last) override {
-        return WalletServer{invitation_of(wallet_).server, rules().genesis_hash}.payments_of(
-            owners, after, last);
+        if (book_servers_.empty()) book_servers_ = servers_for_books(wallet_);
+        for (;;) {
+            auto fetched = WalletServer{book_servers_.front(), rules().genesis_hash}.payments_of(
+                owners, after, last);
+            if (!fetched) book_servers_.erase(book_servers_.begin());
+            if (fetched || book_servers_.empty()) return fetched;
+        }
     }
 
     std::string file() override { return driver_->path(); }
@@ -420,6 +442,7 @@ private:
     light::LightWallet& wallet_;
     bool is_json_;
     bool has_requested_ = false;
+    std::vector<std::string> book_servers_;  ///< that have not yet failed to tell the books
 };
 
 }  // namespace

@@ -185,8 +185,8 @@ Result<void> note_cash(const CashFlags& flags) {
     if (!member) return unexpected{member.error()};
     const bool is_out = flags.subject == "take";
     const Cents cash = is_out ? -cents_of(amount) : cents_of(amount);
-    const auto change =
-        club.treasury().note_cash(cash, *member, flags.note, node::key_or_random(flags.key));
+    const std::string key = node::key_or_random(flags.key);
+    const auto change = club.treasury().note_cash(cash, *member, flags.note, key);
     if (!change) return unexpected{change.error()};
     const Doubts& doubts = flags.location.doubts;
     Result<void> done;
@@ -199,7 +199,12 @@ Result<void> note_cash(const CashFlags& flags) {
         done = doubts.settle(Doubt::cash_box,
                              "by the books, the cash box holds only " + cents_text(box),
                              "Is the amount right?");
-    if (done) done = club.enter(change);
+    if (!done) return done;
+    const Hash256 head = club.treasury().book().head;
+    done = club.enter(change);
+    // After another device's entry, a repeat without the key asks whether that was the same cash.
+    if (!done && done.error().kind != ErrorKind::usage && club.treasury().book().head == head)
+        done.error().advice += ". So that the cash counts once, add --idempotency-key " + key;
     if (!done) return done;
     const Cents box = ClubReport::of(club.treasury().books(), {}).cash_box;
     print_result(flags.location.is_json,

@@ -23,8 +23,24 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
     return (*club)->confirm_addresses({&*member, 1});
 }
 
-/// The books only add to what the wallet checks itself. If they cannot be read, it pays without
-/// them, so that no entry and no server can stop a member's payment.
+/// Only the books know whether a request was paid in cash or by another wallet, or withdrawn. So
+/// paying it without them is a doubt. She can accept that, so no server can stop her payment.
+/// A request that this wallet has paid is not paid again, so it has no doubt.
+Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const Doubts& doubts,
+                                const Error& why) {
+    Amount paid;
+    for (const StatementRow& row : wallet.statement().value_or(WalletStatement{})) {
+        if (row.is_outgoing && !has_failed(row.status) && row.address == payee.address)
+            add(paid, row.amount);
+    }
+    if (paid >= payee.requested) return {};
+    return doubts.settle(
+        Doubt::unread_books,
+        fmt::format("the club's books cannot be read, so this may be paid already: {}", why.what),
+        "Pay anyway?");
+}
+
+/// Adds what the books know to what the wallet checks itself.
 Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                               const std::string& key) {
     const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
@@ -32,7 +48,9 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
         address && payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
     if (!address || (!is_dues && payee.amount != "all" && key.empty())) return {};
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
-    if (!club) return {};
+    if (!club)
+        return is_dues ? doubt_unread_books(wallet, payee, location.doubts, club.error())
+                       : Result<void>{};
     const Treasury& treasury = (*club)->treasury();
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
@@ -51,7 +69,8 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
             return agreed;
     }
     const auto statement = wallet.statement();
-    const Cents paid = statement ? treasury.paid_by_others(*address, *statement) : 0;
+    if (!statement) return doubt_unread_books(wallet, payee, location.doubts, statement.error());
+    const Cents paid = treasury.paid_by_others(*address, *statement);
     if (paid == 0) return {};
     const Amount rest = amount_of(cents_of(payee.requested) - paid);
     if (paid > 0 && amount_from_text(payee.amount).value_or(payee.requested) > rest) {

@@ -238,6 +238,16 @@ Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
     if (!is_known && bar.owner != books_.club.own) {
         if (auto free = check_address(bar.owner, nullptr); !free && !book().is_bar(bar.owner))
             return unexpected{free.error()};
+        // An entry is for ever, and would make her money the club's.
+        const KnownMember* const holder = members_.at(bar.owner);
+        const bool has_used_voucher = std::ranges::any_of(
+            books_.vouchers, [&](const auto& voucher) { return voucher.user == bar.owner; });
+        if (book().is_free(bar.owner) && (holder != nullptr || has_used_voucher)) {
+            return unexpected{input_error(
+                fmt::format("this wallet is proposed for {}, and the bar needs one of its own",
+                            holder != nullptr ? holder->shown() : "a member"),
+                "make the sign in a new wallet")};
+        }
         change.records.emplace_back(bar);
         describe(change, "the bar's wallet is " + text_of({bar.owner}));
     }
@@ -307,11 +317,16 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
 }
 
 bool Treasury::has_cash_twin(Cents amount, const KnownMember* member, Time now) const {
-    return std::ranges::any_of(book().cash, [&](const auto& each) {
-        const auto& [record, time] = each.second;
-        return time >= unix_seconds(now - retyped_time) && cents_of(record) == amount &&
-               member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = record.dues});
-    });
+    std::map<std::uint32_t, Cents> by_time;  // cash that pays several debts has a record for each
+    for (const auto& [id, cash] : book().cash) {
+        const auto& [record, time] = cash;
+        if (time < unix_seconds(now - retyped_time) ||
+            member != debtor_of({.owner = {}, .request = {}, .note = {}, .topic = record.dues}))
+            continue;
+        if (cents_of(record) == amount) return true;
+        by_time[time] += cents_of(record);
+    }
+    return std::ranges::any_of(by_time, [&](const auto& each) { return each.second == amount; });
 }
 
 Result<RegisterChange> Treasury::drafts() const {
