@@ -86,10 +86,11 @@ def _parts_of(item: Any) -> Iterator[object]:
 
 
 def _parts_of_function(function: types.FunctionType) -> Iterator[object]:
+    yield from (function.__defaults__, function.__kwdefaults__, function.__closure__)
     if _is_of_library(function.__code__.co_filename):
         yield from (f"{function.__module__}.{function.__qualname__}", getattr(function, "__wrapped__", None))
         return
-    yield from (function.__code__, function.__defaults__, function.__kwdefaults__, function.__closure__, vars(function))
+    yield from (function.__code__, vars(function))
     yield from (function.__globals__[name] for name in sorted(set(_names_in(function.__code__))) if name in function.__globals__)
 
 

@@ -60,7 +60,8 @@ class Runner:
         cell = repr(labels)
         if cell not in self._fingerprints:
             functions = functions_of(self._variants.of_cell(labels)[1]) | self._measures
-            self._fingerprints[cell] = fingerprint_of(sorted(functions.items())) if functions and self._is_kept else ""
+            own = sorted((key, label) for key, label in labels.items() if key != "network")  # an object may hide its state
+            self._fingerprints[cell] = fingerprint_of((sorted(functions.items()), own)) if functions and self._is_kept else ""
         return self._fingerprints[cell]
 
     def stop(self) -> None:

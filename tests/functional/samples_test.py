@@ -168,7 +168,7 @@ class Samples:
         result = bezant("sweep", "latency", "--seeds", 1, "--json", folder=self.folder)
         self.assertNotIn("already", result.stderr)
         self.assertNotEqual(json.loads(result.stdout)["version"], "0.1.0")
-        self.assertEqual(self.run_good(*result.stderr.partition("are kept: bezant ")[2].split()[:3], "--json"), before)
+        self.assertEqual(self.run_good(*result.stderr.partition("kept: bezant ")[2].split()[:3], "--json"), before)
 
 
 class Samples2439818(Samples, ProgramTest):

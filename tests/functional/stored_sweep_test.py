@@ -110,6 +110,21 @@ participants = 6
         shown = [json.loads(self.run_good("sweep", "--show", out, "--measure", "message_bytes", "--json"))["cells"]
                  for out in ("out", "named")]
         self.assertEqual(*shown)
+        self.run_good("sweep", "--show", "named", "--plot", "only.csv", "--plot", "rejections.conflict.csv")
+        self.assertEqual(self.rows("only.csv"), self.rows("drawn.csv"))
+        self.assertEqual({row["y"] for row in self.rows("rejections.conflict.csv")}, {"0"})
+
+    def test_results_stay_if_a_cell_stops_before_their_seeds(self):
+        self.write_plan('scenario = "small.toml"\nset.workload.rounds = 1\nfirst_seed = 8\nseeds = 2\n')
+        before = self.sweep("out", "--json")
+        self.write_plan('scenario = "small.toml"\nset.workload.rounds = 1\n[stop]\nmeasure = "participants"\nhalf_width = 1\n')
+        said = bezant("sweep", "small.sweep.toml", "--out", "out", "--threads", 1, folder=self.folder).stderr
+        self.assertEqual(self.run_good(*said.partition("kept: bezant ")[2].split()[:3], "--json"), before)
+
+    def test_a_chart_names_the_keys_that_change_with_its_series(self):
+        self.write_plan(SHORT_PLAN + '[[tied]]\nlink.loss = [0, 0.01]\nlink.jitter = ["0 s", "2 s"]\n')
+        self.sweep("out", "--seeds", 1, "--series", "link.loss", "--plot", "events.svg")
+        self.assertIn(">The series also differ in link.jitter.<", (self.folder / "events.svg").read_text())
 
     def test_each_figure_has_the_means_of_the_cells_where_it_says(self):
         self.write_plan(SHORT_PLAN + '[figure]\nx = "events"\ny = "message_bytes"\nseries = "link.latency_max"\n')

@@ -19,6 +19,10 @@ POOR = {"network.allocation": 10, "workload.amount_min": 100, "workload.amount_m
 
 
 class Sweeps(TestCase):
+    def setUp(self):
+        super().setUp()
+        warnings.filterwarnings("ignore", "the folder had other results")
+
     def test_the_results_are_those_of_the_program(self):
         bezant.sweep(grid=GRID, settings=QUICK, seeds=3, out=self.folder / "python")
         program("sweep", self.folder / "python/plan.sweep.toml", "--out", self.folder / "program")
@@ -203,7 +207,8 @@ class Fingerprints(TestCase):
                        "class S(typing.NamedTuple):\n  def g(self): return N\nf = S()", "f = collections.defaultdict(lambda: N)",
                        "f = functools.wraps(numpy.mean)(lambda: N)", "f = functools.cache(lambda: N)", "f = lambda aN: 0",
                        "class S: pass\nf = S(); f.peers = {f}; f.k = N", "f = types.ModuleType('own'); f.k = N",
-                       "class S:\n  @functools.cached_property\n  def g(self): return N\nf = S()", "f = numpy.float64(N)"]:
+                       "class S:\n  @functools.cached_property\n  def g(self): return N\nf = S()", "f = numpy.float64(N)",
+                       "exec(compile('def make(k): return lambda: k', 'x-packages/lab.py', 'exec')); f = make(N)"]:
             prints = []
             for digit in "001":
                 names = {"__name__": "__main__"}

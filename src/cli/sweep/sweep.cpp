@@ -128,18 +128,6 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
     return ExitCode::check_failed;
 }
 
-/// Says what the folder had before. The results do not depend on that, so it goes to standard
-/// error.
-void tell_of_folder(const sweep::SweepResult& result) {
-    if (result.runs_reused > 0) {
-        say_aside(fmt::format("bezant: {} in the folder already\n",
-                              report::counted(result.runs_reused, "run was", "runs were")));
-    }
-    if (result.earlier.empty()) return;
-    say_aside(fmt::format("bezant: the previous results are kept: bezant sweep --show {}\n",
-                          shell_word(result.earlier)));
-}
-
 /// What all processes but the first do: they run jobs for it and print nothing.
 ExitCode assist_first(sweep::MessagePort& port, const Result<sweep::Task>& task) {
     if (task) {
@@ -192,7 +180,10 @@ ExitCode run_sweep(const SweepOptions& options) {
                         "for new runs, choose another folder with --out",
                         task->folder, result->version, task->version));
     }
-    tell_of_folder(*result);
+    if (result->runs_reused > 0) {
+        say_aside(fmt::format("bezant: {} in the folder already\n",
+                              report::counted(result->runs_reused, "run was", "runs were")));
+    }
     return present(options, task->plan, *result, task->source);
 }
 

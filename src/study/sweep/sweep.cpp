@@ -12,6 +12,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/result.hpp"
+#include "core/text/shell_word.hpp"
 #include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/several_processes.hpp"
@@ -152,12 +153,13 @@ Result<std::optional<StoredSweep>> previous_sweep(const std::string& path) {
     return *std::move(stored);
 }
 
-/// Moves a result file to the subfolder `earlier`, and returns its new path. Only a file of the
-/// same plan and version can have that name already.
+/// Moves a result file to the subfolder `earlier`, and returns its new path. Only a file with the
+/// same plan and the very same runs can have that name already.
 Result<std::string> set_aside(const std::string& path, const std::string& folder,
                               const StoredSweep& stored) {
     if (auto made = make_folder(folder + "/earlier"); !made) return unexpected(made.error());
-    const Hash256 name = hash_with_version(stored.plan_hash, stored.version);
+    const Hash256 name = hash_with_version(
+        stored.plan_hash, fmt::format("{} {}", stored.version, stored.wall_seconds));
     std::string moved =
         fmt::format("{}/earlier/{}{}.sqlite", folder, to_hex(name.view()).substr(0, 12),
                     stored.is_finished ? "" : "-unfinished");
@@ -171,7 +173,9 @@ Result<std::string> set_aside(const std::string& path, const std::string& folder
 struct Folder {
     RunStore store;
     ResultFile file;
-    SweepResult result;  ///< without `results`
+    SweepResult result;   ///< without `results`
+    std::string earlier;  ///< where the previous results are, until it is decided if they stay
+    bool had_same_plan = false;
 };
 
 Result<Folder> open_folder(const Task& task, const SweepIdentity& identity) {
@@ -182,33 +186,39 @@ Result<Folder> open_folder(const Task& task, const SweepIdentity& identity) {
     const auto previous = previous_sweep(path);
     if (!previous) return unexpected(previous.error());
     SweepResult result{.plan_hash = identity.plan_hash, .results = {}, .version = task.version};
-    if (const auto& stored = *previous) {
-        if (stored->is_finished && stored->plan_hash == identity.plan_hash &&
-            stored->plan.keys == task.plan.keys)
-            result.version = stored->version;
-        if (result.version == task.version) {
-            auto moved = set_aside(path, task.folder, *stored);
-            if (!moved) return unexpected(moved.error());
-            result.earlier = *std::move(moved);
-        }
-    }
+    const std::optional<StoredSweep>& stored = *previous;
+    const bool had_same_plan =
+        stored && stored->plan_hash == identity.plan_hash && stored->plan.keys == task.plan.keys;
+    if (stored && had_same_plan && stored->is_finished) result.version = stored->version;
+    const auto earlier = stored && result.version == task.version
+                             ? set_aside(path, task.folder, *stored)
+                             : std::string{};
+    if (!earlier) return unexpected(earlier.error());
     auto database = sqlite::Database::open(path);
     if (!database) return unusable(path, database.error().what);
     ResultFile file{*std::move(database), task.plan, identity};
     if (!file.error().empty()) return unusable(path, file.error());
     if (const auto done = write_plan_copy(task.source, task.folder); !done)
         return unexpected(done.error());
-    return Folder{*std::move(store), std::move(file), std::move(result)};
+    return Folder{*std::move(store), std::move(file), std::move(result), *earlier, had_same_plan};
 }
 
-/// Removes the previous results if the new ones include them, and their subfolder if it is empty.
-void drop_included_results(Folder& folder) {
-    std::string& earlier = folder.result.earlier;
-    if (earlier.empty() || !folder.file.has_all_runs_of(earlier)) return;
-    const std::filesystem::path path = system::path_from_utf8(std::exchange(earlier, {}));
+/// Names the previous results if the new ones do not include them. Otherwise it removes them, but
+/// not while a cell `may_lose_runs` by stopping early.
+void keep_or_drop_previous(const Task& task, Folder& folder, bool may_lose_runs) {
+    if (folder.earlier.empty()) return;
+    const bool are_included = folder.file.has_all_runs_of(folder.earlier);
+    if (are_included && may_lose_runs) return;
+    const std::string path = std::exchange(folder.earlier, {});
     std::error_code ignored;
-    std::filesystem::remove(path, ignored);
-    std::filesystem::remove(path.parent_path(), ignored);
+    if (are_included) {
+        std::filesystem::remove(system::path_from_utf8(path), ignored);
+        std::filesystem::remove(system::path_from_utf8(path).parent_path(), ignored);  // if empty
+    } else if (task.warn) {
+        task.warn(
+            fmt::format("the folder had other results, which are kept: bezant sweep --show {}",
+                        shell_word(path)));
+    }
 }
 
 SweepOutcome finish(const Task& task, ResultFile& file, SweepResult result) {
@@ -238,14 +248,14 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
         identity_of(task.plan, inputs->sources, task.version, task.source);
     auto folder = open_folder(task, identity);
     if (!folder) return give_up(folder.error());
-    auto& [store, file, result] = *folder;
+    auto& [store, file, result, earlier, had_same_plan] = *folder;
     if (result.version != task.version) {
         if (port != nullptr) dismiss_helpers(*port);
         return finish(task, file, result);
     }
     Coordinator coordinator{task.plan, *inputs, store, file, task.report};
     result.runs_reused = coordinator.runs_reused();
-    drop_included_results(*folder);
+    keep_or_drop_previous(task, *folder, task.plan.stop && !had_same_plan);
     if (const auto done = work(task, identity, coordinator, port); !done)
         return unexpected(done.error());
     if (const auto good = store.state(); !good) return unexpected(good.error());
@@ -255,6 +265,7 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
                               "run the same command again: it does the runs that are missing for "
                               "the files as they are then"));
     }
+    keep_or_drop_previous(task, *folder, false);
     return finish(task, file, result);
 }
 

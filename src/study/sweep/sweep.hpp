@@ -25,7 +25,8 @@ struct Task {
     unsigned threads = 1;  ///< in each process
     ProgressReport report;
     /// Called before the first run with each doubt about a cell's scenario or network, and for each
-    /// key that the user set and that changes nothing in any cell.
+    /// key that the user set and that changes nothing in any cell. It is also told where previous
+    /// results are kept.
     std::function<void(const std::string&)> warn{};
     SweepSource source{};  ///< is stored with the results
 };
@@ -37,8 +38,6 @@ struct SweepResult {
     std::string version;  ///< of the program that did the runs
     bool is_finished = true;
     std::uint64_t runs_reused = 0;  ///< that the folder had already
-    /// The file that now has the folder's previous results; empty if the new ones include them.
-    std::string earlier{};
 };
 
 /// Does the runs that the folder's store lacks, and writes the result files of a fresh sweep. It

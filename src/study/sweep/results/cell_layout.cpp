@@ -132,16 +132,19 @@ std::string legend_title_of(const Plan& plan, const std::vector<std::size_t>& ke
     return keys.empty() ? "" : fmt::format("{}:", fmt::join(titles, "; "));
 }
 
-/// Sorts the varied keys, other than `x`: those that change with it are named in the layout, and
-/// those that change with the chosen series need no words. Returns the rest, which make the series.
+/// Sorts the varied keys, other than `x`: those that change with it or with the chosen series are
+/// named in the layout. Returns the rest, which make the series.
 std::vector<std::size_t> series_keys_of(const Plan& plan, KeyIndex x, KeyIndex chosen,
                                         CellLayout& layout) {
     const bool is_number = layout.is_curve;
     std::vector<std::size_t> keys;
     if (chosen) keys.push_back(*chosen);
     for (std::size_t key = 0; key < plan.keys.size(); ++key) {
-        if (key == x || !varies(plan, key) || (chosen && follows(plan, key, *chosen))) continue;
-        if (x && follows(plan, key, *x) && (has_numbers(plan, key) || !is_number)) {
+        if (key == x || key == chosen || !varies(plan, key)) continue;
+        if (chosen && follows(plan, key, *chosen)) {
+            layout.unseen_keys.push_back(plan.keys[key]);
+        } else if (x && follows(plan, key, *x) && (has_numbers(plan, key) || !is_number)) {
+            if (layout.is_heat_map) layout.unseen_keys.push_back(plan.keys[key]);
             layout.keys += " with " + plan.keys[key];
             layout.is_curve = false;
         } else {

@@ -22,6 +22,8 @@ struct CellLayout {
     std::vector<std::string> series{};  ///< names; one empty name if no key makes series
     std::vector<std::string> labels{};  ///< of the series: their values without the keys
     std::string legend_title{};
+    /// The keys that are not shown, because they change with the series or with a heat map's x.
+    std::vector<std::string> unseen_keys{};
     bool is_heat_map = false;  ///< then the series are its rows
     struct Place {
         std::size_t series = 0;

@@ -78,6 +78,11 @@ private:
 
     void add_notes(report::Chart& chart, std::size_t measure) const {
         const bool has_tiles = layout_.is_heat_map;
+        if (!layout_.unseen_keys.empty()) {
+            chart.notes.push_back(fmt::format("The {} also differ in {}.",
+                                              has_tiles ? "cells" : "series",
+                                              fmt::join(layout_.unseen_keys, ", ")));
+        }
         if (const std::string line = deviations_line(results_.remarks); !line.empty())
             chart.notes.push_back(fmt::format("{}. {} marks their cells.", line,
                                               has_tiles ? "The sign !" : "A ring"));

@@ -109,6 +109,11 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
                                           : std::vector<KnownMeasure>{};
     auto measures = measures_in(database);
     measures.insert(measures.end(), made.begin(), made.end());
+    for (const std::string& name : wanted) {
+        // An entry that no run has is 0, unless the file may just not have kept it.
+        if (report::look_up_measure(name).is_count && !stored->fact("kept").empty())
+            measures.push_back({name, report::MeasureKind::count});
+    }
     if (measures.size() > stored_measures_max) {
         return unexpected(
             input_error(fmt::format("{} has more than {} measures", path, stored_measures_max),
@@ -119,7 +124,9 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
                                         : made;
     if (!chosen) return unexpected(chosen.error());
     complete_tables(database, made, stored->plan, *chosen);
-    stored->plan.measures = wanted;
+    if (!wanted.empty() || !stored->fact("measures").empty()) {
+        for (const KnownMeasure& each : *chosen) stored->plan.measures.push_back(each.name);
+    }
     return StoredResults{
         .plan = stored->plan,
         .result = {.plan_hash = stored->plan_hash,

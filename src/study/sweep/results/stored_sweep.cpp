@@ -102,6 +102,8 @@ Result<void> read_plan_tables(sqlite::Database& database, StoredSweep& stored) {
     }
     if (names_unknown_cell(database, "differences", "baseline", plan))
         return unexpected(input_error("the table 'differences' names an unknown baseline"));
+    if (auto sum = database.prepare("SELECT total(wall_seconds) FROM runs"); sum.step())
+        stored.wall_seconds = sum.number(0);
     stored.facts = read_facts(database);
     plan.description = stored.fact("description");
     for (const auto& [name, member] : figure_parts)

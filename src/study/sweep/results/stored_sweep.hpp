@@ -25,7 +25,8 @@ struct StoredSweep {
     std::string version;  ///< of the program that did the runs
     Hash256 plan_hash;
     bool is_finished = false;
-    PlanFacts facts;  ///< empty if the file has no table `plan`
+    double wall_seconds = 0;  ///< of all runs together
+    PlanFacts facts;          ///< empty if the file has no table `plan`
 
     /// Returns the fact with this name, or an empty text.
     [[nodiscard]] std::string fact(const std::string& name) const;

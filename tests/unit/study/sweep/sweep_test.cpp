@@ -315,7 +315,7 @@ std::string overlapping_plan(Random& random) {
         "set.link.latency = '50 ms'", "set.link.latency_max = '1 s'"};
     random.shuffle(lines);
     lines.push_back(
-        one_of({"seeds = 4", "seeds = 9", "seeds = [9, 2, 5, 1]", "seeds = 6\nfirst_seed = 3"}));
+        one_of({"seeds = 4", "seeds = 9", "seeds = [9, 2, 5, 1]", "seeds = 3\nfirst_seed = 7"}));
     lines.push_back(one_of({"", "measures = ['events']", "measures = ['blocks.stale', 'events']"}));
     lines.push_back(one_of(
         {"", "", "stop = { measure = 'events', relative_half_width = 0.9, seeds_min = 3 }"}));
