@@ -180,6 +180,11 @@ struct WorkloadSettings {
     std::vector<std::uint32_t> excluded{};
     Duration duration_min{};  ///< stream: `blocks` does not end it before this time
     Amount amount_unit{1};    ///< all amounts are multiples of it. It is no key; see suit_currency
+    /// Time from the start that counts neither for throughput nor for the times of payments. It
+    /// changes no run.
+    Duration warm_up{};
+    /// Stream: size of each payment. 0: as many inputs as it needs, and at most two outputs.
+    std::uint32_t payment_bytes = 0;
 };
 
 enum class FaultKind : std::uint8_t {

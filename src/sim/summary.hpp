@@ -161,8 +161,33 @@ struct Summary {
         // The arrivals that are left out
         std::uint64_t offline = 0;  ///< the participant, or the only holder, was off meanwhile
         std::uint64_t unobserved =
-            0;  ///< at an attacker, or of a block that was secret for very long
+            0;                      ///< at an attacker, or of a block that was secret for very long
+        std::uint64_t warm_up = 0;  ///< only of payments: it was made in the warm-up
     } propagation;
+
+    /// From the making of each payment until each other participant has it, in its mempool or its
+    /// chain. Arrivals are `offline` if the participant has started since, and `unobserved` if they
+    /// never happened. JSON: `payment_propagation.{samples,p50_ms,p90_ms,p99_ms}` and
+    /// `payment_propagation.left_out.{offline,unobserved,warm_up}`.
+    Propagation payment_propagation;
+
+    /// The payments in the window from the end of the warm-up to the end of the load. JSON:
+    /// `throughput.{window_seconds,offered_per_second,confirmed_per_second}`.
+    struct Throughput {
+        Duration window;              ///< 0 if the load ended within the warm-up
+        std::uint64_t offered = 0;    ///< payments that were made
+        std::uint64_t confirmed = 0;  ///< payments that entered the main chain, whenever made
+
+        /// The rates are empty without a window.
+        [[nodiscard]] std::optional<double> offered_per_second() const { return rate(offered); }
+        [[nodiscard]] std::optional<double> confirmed_per_second() const { return rate(confirmed); }
+
+    private:
+        [[nodiscard]] std::optional<double> rate(std::uint64_t count) const {
+            if (window <= Duration{}) return std::nullopt;
+            return static_cast<double>(count) * 1e6 / static_cast<double>(window.microseconds);
+        }
+    } throughput;
 
     /// From the making of each payment to the publication of its block, or to the certificate of a
     /// signed one, by Kaplan and Meier.
@@ -177,6 +202,9 @@ struct Summary {
         /// The estimated share of payments that wait longer than the longest time in the run. The
         /// mean, and each quantile among these payments, is then only a lower bound.
         double beyond = 0;
+        /// Left out: made in the warm-up. JSON: `confirmation.left_out.warm_up` and
+        /// `finality.left_out.warm_up`.
+        std::uint64_t warm_up = 0;
 
         /// Whether the quantile of this share is only a lower bound. The mean is one if that of 1
         /// is.

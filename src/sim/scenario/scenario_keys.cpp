@@ -267,6 +267,13 @@ std::vector<KeyEntry> workload_keys() {
         key_entry("workload.duration_min", duration(no_time, ten_years),
                   FIELD(workload.duration_min),
                   "Virtual time before which `workload.blocks` does not end the run."),
+        key_entry("workload.warm_up", duration(no_time, ten_years), FIELD(workload.warm_up),
+                  "Time from the start that counts neither for throughput nor for the times of "
+                  "payments."),
+        key_entry("workload.payment_bytes", whole_number(0, 1'000'000),
+                  FIELD(workload.payment_bytes),
+                  "Size of each payment: 222, 262, 302 and so on; 0: as large as its coins make it "
+                  "(kind \"stream\")."),
         key_entry("workload.hops_max", whole_number(0, participant_count_max),
                   FIELD(workload.hops_max),
                   "Maximum distance between payer and payee, in links; 0: no limit."),
