@@ -319,7 +319,7 @@ export interface Result {
     odds?: number;
     /** A payment for which the victim handed over goods, and which the attacker took back. */
     loss?: { victim: ParticipantNumber; amount: number };
-    figures: { meaning: string; value: number; theory?: number }[];
+    figures: { meaning: string; value: string; theory: string }[];
   };
   /** Names and titles of charts: GET api/figure?run=R&name=NAME&as=svg (or csv). */
   figures: { name: string; title: string; caption: string }[];

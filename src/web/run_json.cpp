@@ -9,6 +9,7 @@
 #include "sim/mining/hash_rate.hpp"
 #include "sim/scenario_file.hpp"
 #include "study/report/drawing/network_shape.hpp"
+#include "study/report/measures.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "study/report/text_style.hpp"
 #include "web/calculation.hpp"
@@ -64,11 +65,9 @@ json::object attack_of(const sim::AttackOutcome& attack, const report::People& p
                          {"what", people.named(what)}});
     }
     json::array figures;
-    for (const auto& figure : attack.figures) {
-        json::object object{{"meaning", figure.meaning}, {"value", figure.value}};
-        if (figure.theory) object["theory"] = *figure.theory;
-        figures.push_back(std::move(object));
-    }
+    for (const report::FigureRow& row : report::attack_figures(attack))
+        figures.push_back(
+            json::object{{"meaning", row.words}, {"value", row.value}, {"theory", row.theory}});
     json::object object{{"name", attack.name},
                         {"succeeded", attack.succeeded},
                         {"detail", people.named(attack.detail)},

@@ -14,50 +14,46 @@ namespace {
 
 constexpr const char* revenue_figure = "revenue_share";
 
-/// Gives a measure the distribution that `bezant sweep` assumes for the one named `path`. `all` are
+/// Returns the measure that `bezant sweep` calls `path`, under the page's name for it. `all` are
 /// the measures of the run's summary.
-void set_distribution(RunMeasure& measure, std::string_view path,
-                      const std::vector<report::Measure>& all) {
-    const report::MeasureLaw law =
-        report::law_of(path, measure.unit == "chance" ? report::MeasureKind::proportion
-                                                      : report::MeasureKind::number);
-    measure.distribution = law.kind;
-    if (law.kind == statistics::Distribution::share) measure.unit = "share";
-    for (const report::Measure& other : all)
-        if (other.name == law.whole) measure.whole = other.value;
+RunMeasure run_measure(std::string name, std::string_view path, double value,
+                       std::optional<double> theory, const std::vector<report::Measure>& all) {
+    const report::Words words = report::words_of_measure(path);
+    const report::MeasureLaw law = report::law_of(path, {});
+    const bool is_truth = law.kind == statistics::Distribution::truth;
+    const auto whole = std::ranges::find(all, law.whole, &report::Measure::name);
+    return {.name = std::move(name),
+            .meaning = words.is_share() ? words.text : words.with_unit(),
+            .unit = is_truth           ? "chance"
+                    : words.is_share() ? "share"
+                                       : "number",
+            .value = value,
+            .theory = theory,
+            .distribution = law.kind,
+            .whole = whole == all.end() ? std::nullopt : std::optional{whole->value}};
 }
 
 /// Whether the attack succeeded, its share of the blocks, and its figures. The
 /// control has the share alone.
-RunMeasures attack_measures(const sim::World& world, const sim::AttackOutcome& attack) {
-    RunMeasure share{
-        .name = revenue_figure,
-        .meaning = "the attacker's share of the main chain",
-        .unit = "share",
-        .value = sim::share_of_miner(world, world.scenario().attack.attacker).revenue()};
+RunMeasures attack_measures(const sim::World& world, const sim::AttackOutcome& attack,
+                            const std::vector<report::Measure>& all) {
     const auto revenue =
         std::ranges::find(attack.figures, revenue_figure, &sim::AttackOutcome::Figure::name);
     const bool is_for_revenue = revenue != attack.figures.end();
-    if (is_for_revenue) share.theory = revenue->theory;
     RunMeasures measures;
+    // Where the attack is a way to mine, its success says no more than the share does.
+    if (!attack.name.empty() && !is_for_revenue) {
+        measures.push_back(run_measure("success", "attack.succeeded", attack.succeeded ? 1 : 0,
+                                       attack.theory_odds, all));
+    }
+    const auto add = [&](const std::string& name, double value, std::optional<double> theory) {
+        measures.push_back(run_measure(name, "attack.figures." + name, value, theory, all));
+    };
+    add(revenue_figure, sim::share_of_miner(world, world.scenario().attack.attacker).revenue(),
+        is_for_revenue ? revenue->theory : std::nullopt);
     for (const auto& [name, meaning, value, theory] : attack.figures) {
         // Where the share is the goal, the other figures only explain it.
-        if (name == revenue_figure || (is_for_revenue && !theory)) continue;
-        measures.push_back({.name = name,
-                            .meaning = meaning,
-                            .unit = name.ends_with("_share") ? "share" : "number",
-                            .value = value,
-                            .theory = theory});
-    }
-    // Where the attack is a way to mine, its success says no more than the share does.
-    const bool has_success = !attack.name.empty() && !is_for_revenue;
-    measures.insert(measures.begin(), std::move(share));
-    if (has_success) {
-        measures.insert(measures.begin(), RunMeasure{.name = "success",
-                                                     .meaning = "the attack succeeds",
-                                                     .unit = "chance",
-                                                     .value = attack.succeeded ? 1.0 : 0.0,
-                                                     .theory = attack.theory_odds});
+        if (name != revenue_figure && (!is_for_revenue || theory)) add(name, value, theory);
     }
     return measures;
 }
@@ -79,22 +75,17 @@ json::value estimate_of(const statistics::Estimator& estimator, const std::strin
 }  // namespace
 
 RunMeasures measures_of(const sim::World& world, const sim::Summary& summary) {
-    RunMeasures measures = summary.attack ? attack_measures(world, *summary.attack) : RunMeasures{};
     const std::vector<report::Measure> all = report::measures_of(summary);
-    for (RunMeasure& measure : measures)
-        set_distribution(measure, "attack.figures." + measure.name, all);
+    RunMeasures measures =
+        summary.attack ? attack_measures(world, *summary.attack, all) : RunMeasures{};
     const auto& blocks = summary.blocks;
     if (blocks.mined == 0) return measures;
-    measures.push_back({.name = "stale_share",
-                        .meaning = "blocks that become stale",
-                        .unit = "share",
-                        .value = sim::ratio(blocks.stale, blocks.mined)});
-    set_distribution(measures.back(), "stale_share", all);
+    measures.push_back(run_measure("stale_share", "stale_share", blocks.stale_share(), {}, all));
     // An attack decides when its run ends, which would bias this mean.
     if (summary.attack) return measures;
     measures.push_back(
         {.name = "block_seconds",
-         .meaning = "time between blocks, stale ones included",
+         .meaning = "Time between blocks, stale ones included",
          .unit = "seconds",
          .value = report::seconds_of(summary.virtual_time) / static_cast<double>(blocks.mined)});
     return measures;

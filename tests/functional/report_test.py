@@ -92,8 +92,8 @@ class ReportTest(ProgramTest):
         summary = json.loads(self.run_good("simulate", "hundred", "--set", "workload.blocks=30", "--json"))
         cells = dict(re.findall(r"<tr><td>(.*?)</td><td>(.*?)</td></tr>", page.source))
         self.assertEqual(cells["Blocks found"], str(summary["blocks"]["mined"]))
-        self.assertEqual(cells["… stale"], str(summary["blocks"]["stale"]))
-        self.assertEqual(cells["Events"], f"{summary['events']:,}")
+        self.assertEqual(cells["Stale blocks"], str(summary["blocks"]["stale"]))
+        self.assertEqual(cells["Simulated events"], f"{summary['events']:,}")
 
     def test_one_is_singular_and_a_certainty_has_no_decimals(self):
         for run, expected in ((["--rounds", 1, "--set", "workload.payments_per_round=1"], "1 is confirmed"),
@@ -119,7 +119,7 @@ class ReportTest(ProgramTest):
         self.run_good("sweep", "latency", "--seeds", 2, "--set", "workload.rounds=1", "--plot", "propagation.p50_ms.svg")
         texts = [text.text for text in ElementTree.parse(self.folder / "propagation.p50_ms.svg").iterfind(".//{*}text")]
         self.assertIn("Highest latency of a link (s), log scale", texts)
-        self.assertIn("Median delay of a block (ms)", " ".join(texts))
+        self.assertIn("Median propagation time of a block (ms)", " ".join(texts))
         self.assertNotIn("_", " ".join(texts), "no name of a key or measure is drawn")
 
     def test_a_plot_is_not_svg_under_the_name_of_another_format(self):

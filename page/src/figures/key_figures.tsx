@@ -78,8 +78,8 @@ function AttackFigures({ attack }: { attack: NonNullable<Result["attack"]> }): R
             {attack.figures.map(({ meaning, value, theory }) => (
               <tr key={meaning}>
                 <th scope="row">{meaning}</th>
-                <td>{roundText(value)}</td>
-                <td>{theory === undefined ? "" : roundText(theory)}</td>
+                <td>{value}</td>
+                <td>{theory}</td>
               </tr>
             ))}
           </tbody>
@@ -90,4 +90,3 @@ function AttackFigures({ attack }: { attack: NonNullable<Result["attack"]> }): R
 }
 
 const numberText = (value: number): string => value.toLocaleString("en");
-const roundText = (value: number): string => value.toLocaleString("en", { maximumSignificantDigits: 4 });

@@ -20,7 +20,7 @@ visit("an attack is run, and compared with the same run without it", async (visi
   await visitor.press("Compare");
   await page.locator(".outcome").getByText(/^Judy took back [\d.]+ BZT from Grace\.$/).waitFor();
   await page.getByRole("heading", { name: "Over 100 seeds", exact: true }).waitFor();
-  assert.match(await page.locator(".many-seeds tbody tr").first().innerText(), /^the attack succeeds\s+100 %\s+96\.3 to 100 %\s+100 %$/);
+  assert.match(await page.locator(".many-seeds tbody tr").first().innerText(), /^Chance that the attack succeeds\s+100 %\s+96\.3 to 100 %\s+100 %$/);
   assert.equal(await page.getByRole("img", { name: /^Network of 10 participants/ }).count(), 2);
 });
 

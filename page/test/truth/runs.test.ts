@@ -111,7 +111,7 @@ void test("over many seeds an honest miner earns its share, and attacks give wha
 void test("optimal selfish mining in a network of unknown ties expects no less than honest mining", async () => {
   const settings = ["attack.kind=optimal-selfish", "network.proof_of_work=sampled", "network.block_interval_seconds=600", "participant.ping_interval=0"];
   const { result } = await program.simulate({ scenario: "classroom", settings, actions: [] });
-  assert.ok((result?.attack?.figures.find(({ meaning }) => meaning.includes("main chain's blocks"))?.theory ?? 0) >= 0.35);
+  assert.ok(parseFloat(result?.attack?.figures.find(({ meaning }) => meaning.includes("share of the main chain"))?.theory ?? "") >= 35);
 });
 
 void test("a harder target gives slower blocks and fewer forks", async () => {

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/ledger/codec.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/theory/assumptions.hpp"
@@ -106,9 +107,8 @@ AttackOutcome EmptyBlocks::outcome(const World& world) const {
                           .story = story_.steps(),
                           .theory_odds = {},
                           .figures = {}};
-    outcome.figures = {
-        {"empty_share", "share of empty blocks, all by the attacker", found.revenue(), share},
-        {"waited_blocks", "blocks until a payment was confirmed", waited, 1 / (1 - share)}};
+    outcome.figures = {figure_named("empty_share", found.revenue(), share),
+                       figure_named("waited_blocks", waited, 1 / (1 - share))};
     outcome.detail = sentence(
         "{0} of {1} blocks have no payments, which breaks no rule. Payments waited for {2:.2f} "
         "blocks on average, instead of 1, and then the other miners confirmed them. {3} lost all "

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "sim/attacks/support/crafted_payment.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/support/payments_of_others.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/world.hpp"
@@ -122,13 +123,10 @@ AttackOutcome Flood::outcome(const World& world) const {
                           .theory_odds = {},
                           .figures = {}};
     outcome.figures = {
-        {"spam", "payments of the attacker", static_cast<double>(spam_.size()), {}},
-        {"spam_confirmed", "of them confirmed", static_cast<double>(spam_confirmed), {}},
-        {"fullest_pool_bytes", "bytes in the fullest mempool", static_cast<double>(fullest_),
-         static_cast<double>(pool_bytes_max_)},
-        {"honest_payments", "payments of the others", static_cast<double>(honest.made), {}},
-        {"honest_confirmed", "of them confirmed", static_cast<double>(honest.confirmed),
-         static_cast<double>(honest.made)}};
+        figure_named("spam", spam_.size()), figure_named("spam_confirmed", spam_confirmed),
+        figure_named("fullest_pool_bytes", fullest_, static_cast<double>(pool_bytes_max_)),
+        figure_named("honest_payments", honest.made),
+        figure_named("honest_confirmed", honest.confirmed, static_cast<double>(honest.made))};
     const Sentence attacker = named(settings_.attacker);
     if (spam_.empty()) {
         outcome.detail = sentence("{} never had a coin to split.", attacker);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/support/honest_clocks.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
@@ -80,12 +81,10 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
                           .story = story_.steps(),
                           .theory_odds = {},
                           .figures = {}};
-    outcome.figures = {
-        {"blocks", "blocks of the main chain", height, {}},
-        {"blocks_ahead", "of these, more than with honest clocks", ahead, {}},
-        {"blocks_ahead_max", "the most that such a clock can gain", lie, {}},
-        {"revenue_share", "the attacker's share of the blocks", found.revenue(), expected},
-        {"found_share", "the same, with the stale ones", found.found(), share}};
+    outcome.figures = {figure_named("blocks", height), figure_named("blocks_ahead", ahead),
+                       figure_named("blocks_ahead_max", lie),
+                       figure_named("revenue_share", found.revenue(), expected),
+                       figure_named("found_share", found.found(), share)};
     outcome.detail = sentence(
         "The target of a block follows from the schedule since the first block, so false times do "
         "not add up. After {:.0f} blocks the chain has {:.1f} more than with honest clocks, and "

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/participant/forwarding_effects.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/world.hpp"
@@ -101,16 +102,10 @@ AttackOutcome Withholding::outcome(const World& world) const {
                           .theory_odds = 0.0,
                           .figures = {}};
     outcome.figures = {
-        {"blocks_withheld", "blocks that the attacker withheld", static_cast<double>(blocks_), {}},
-        {"blocks_taken", "of these, blocks in the main chain", static_cast<double>(share.own), 0.0},
-        {"blocks_of_others",
-         "blocks of the others in the main chain",
-         static_cast<double>(share.others),
-         {}},
-        {"drops", "times that a peer disconnected the attacker", static_cast<double>(drops_), {}},
-        {"waited_seconds", "seconds that the first peer waited",
-         static_cast<double>(waited_.microseconds) / 1e6,
-         2 * static_cast<double>(timeout_.microseconds) / 1e6}};
+        figure_named("blocks_withheld", blocks_), figure_named("blocks_taken", share.own, 0.0),
+        figure_named("blocks_of_others", share.others), figure_named("drops", drops_),
+        figure_named("waited_seconds", static_cast<double>(waited_.microseconds) / 1e6,
+                     2 * static_cast<double>(timeout_.microseconds) / 1e6)};
     outcome.detail = sentence(
         "Nobody builds on a block that it cannot check. So the others went on without {0}, and "
         "their chain grew by {1}. They lost nothing but the time of a request. {0} lost the work "

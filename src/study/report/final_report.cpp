@@ -218,28 +218,46 @@ void print_refused_orders(std::ostream& out, const TextStyle& style, const Peopl
                        people.named(refusal_text(each)) + '.', Tone::bad);
 }
 
-/// Rounds a mean, which must not be negative, to a whole number.
-std::string rounded(double mean) { return grouped(static_cast<std::uint64_t>(mean + 0.5)); }
-
-std::string compact_row(std::string_view what, std::uint64_t count, std::string_view note) {
-    return fmt::format("  {:<32}{:>10}{}{}\n", what, grouped(count), note.empty() ? "" : "   ",
-                       note);
+std::string quantiles_text(const sim::Summary::Confirmation& times) {
+    const auto text = [&](Duration time, double share) {
+        return (times.is_bound(share) ? "more than " : "") + sim::span_text(time);
+    };
+    return fmt::format("median {}, 90th percentile {}", text(times.p50, 0.5), text(times.p90, 0.9));
 }
 
-void print_compact_blocks(std::ostream& out, const TextStyle& style,
-                          const sim::CompactBlocks& compact) {
-    out << '\n' << heading(style, "Compact blocks");
-    out << compact_row("received", compact.arrived,
-                       fmt::format("{} bytes", grouped(compact.bytes)));
-    out << compact_row("first of their block", compact.first,
-                       fmt::format("{} bytes each, whole {}", rounded(compact.bytes_mean()),
-                                   rounded(compact.whole_bytes_mean())));
-    out << compact_row("with missing payments", compact.incomplete,
-                       fmt::format("{:.2f} % of them", 100 * compact.failure_share()));
-    out << compact_row("payments requested", compact.missing,
-                       fmt::format("{:.1f} a block, {:.2f} % of it", compact.missing_mean(),
-                                   100 * compact.missing_share()));
-    out << compact_row("then fetched whole", compact.fetched_whole, "");
+/// A short mined run ends before most of its payments have their confirmations.
+bool has_time_to_show(const sim::Summary::Finality& finality) {
+    const sim::Summary::Confirmation& times = finality.times;
+    return times.samples + times.censored > 0 &&
+           (!finality.confirmations || times.samples > times.censored);
+}
+
+std::string finality_words(const sim::Summary::Finality& finality) {
+    if (!finality.confirmations) return "time to finality";
+    return "time to " + counted(*finality.confirmations, "confirmation", "confirmations");
+}
+
+std::string undone_text(const sim::Summary::Finality& finality) {
+    return fmt::format("{} final and then undone; {} of them {} lost",
+                       counted(finality.undone, "payment was", "payments were"),
+                       grouped(finality.lost), finality.lost == 1 ? "is" : "are");
+}
+
+std::string stalls_text(const sim::Summary::Stalls& stalls) {
+    const std::string longest = sim::span_text(stalls.longest.value_or(Duration{}));
+    if (stalls.count == 1) return fmt::format("1 stall without a confirmed payment: {}", longest);
+    return fmt::format("{} stalls without a confirmed payment: {} in all, the longest {}",
+                       grouped(stalls.count), sim::span_text(stalls.total), longest);
+}
+
+void print_throughput(std::ostream& out, const TextStyle& style,
+                      const sim::Summary::Throughput& load) {
+    if (load.offered == 0 || load.window <= Duration{}) return;
+    out << wrapped(
+        style, "  ",
+        fmt::format("throughput over {}: {} of {} offered payments a second",
+                    sim::span_text(load.window), value_text(*load.confirmed_per_second(), ""),
+                    value_text(*load.offered_per_second(), "")));
 }
 
 void print_times(std::ostream& out, const TextStyle& style, const sim::Summary& summary) {
@@ -296,6 +314,8 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Obse
         is_signed && !summary.agreement.is_halted ? "without a quorum" : "stale",
         summary.blocks.invalid == 0 ? std::string{}
                                     : fmt::format(", {} invalid", summary.blocks.invalid));
+    if (world.scenario().workload.kind == sim::WorkloadKind::stream)
+        print_throughput(out, style, summary.throughput);
     print_times(out, style, summary);
     if (summary.digest.empty()) {  // real nodes: the run cannot be repeated
         out << fmt::format("  seed {}, {} of real nodes\n", summary.seed,
@@ -306,6 +326,14 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Obse
                        counted(summary.events, "event", "events"),
                        seconds_text(summary.virtual_time));
     out << fmt::format("  digest {}\n", summary.digest);
+}
+
+/// Writes what the attacker tries; nothing for an attack that is not built in.
+void print_goal(std::ostream& out, const TextStyle& style, const std::string& attacker,
+                const sim::AttackOutcome& attack) {
+    const auto help = std::ranges::find(sim::attack_help(), attack.name, &sim::AttackHelp::name);
+    if (help == sim::attack_help().end()) return;
+    out << wrapped(style, "  ", fmt::format("{} tries to {}.", attacker, help->meaning)) << '\n';
 }
 
 }  // namespace
@@ -322,37 +350,26 @@ void print_final_report(std::ostream& out, const TextStyle& style, const People&
     if (has_tables && !is_signed) print_lost(out, style, world, people, summary);
     if (has_tables) print_counts(out, style, summary);
     if (has_tables) print_refused_orders(out, style, people, summary);
-    if (summary.compact_blocks) print_compact_blocks(out, style, *summary.compact_blocks);
+    if (summary.compact_blocks) {
+        auto rows = key_figures(measures_of(summary));
+        std::erase_if(rows, [](const FigureRow& row) { return !row.name.starts_with("compact_"); });
+        out << '\n' << heading(style, "Compact blocks") << figure_lines(rows);
+    }
     print_conclusion(out, style, world, summary);
 }
 
-namespace {
-
-/// Writes counts as whole numbers, shares with four decimals, and other figures with one.
-std::string figure_text(double value) {
-    const std::uint64_t whole = value > 0 ? static_cast<std::uint64_t>(value) : 0;
-    if (static_cast<double>(whole) == value) return grouped(whole);
-    return value > -1 && value < 1 ? fmt::format("{:.4f}", value) : fmt::format("{:.1f}", value);
-}
-
-void print_figures(std::ostream& out, const sim::AttackOutcome& attack) {
-    if (!attack.figures.empty()) out << '\n';
-    for (const auto& figure : attack.figures) {
-        const std::string theory =
-            figure.theory ? "   by theory " + figure_text(*figure.theory) : "";
-        out << fmt::format("  {:<48}{:>10}{}\n", figure.meaning, figure_text(figure.value), theory);
+std::string figure_lines(std::span<const FigureRow> rows) {
+    std::size_t width = 0;
+    for (const FigureRow& row : rows)
+        width = std::max(width, display_width(row.words) + 2 + row.value.size());
+    std::string lines;
+    for (const FigureRow& row : rows) {
+        lines +=
+            fmt::format("  {}{}{}\n", padded(in_lower_case(row.words), width - row.value.size()),
+                        row.value, row.theory.empty() ? "" : "   by theory " + row.theory);
     }
+    return lines;
 }
-
-/// Writes what the attacker tries; nothing for an attack that is not built in.
-void print_goal(std::ostream& out, const TextStyle& style, const std::string& attacker,
-                const sim::AttackOutcome& attack) {
-    const auto help = std::ranges::find(sim::attack_help(), attack.name, &sim::AttackHelp::name);
-    if (help == sim::attack_help().end()) return;
-    out << wrapped(style, "  ", fmt::format("{} tries to {}.", attacker, help->meaning)) << '\n';
-}
-
-}  // namespace
 
 void print_attack(std::ostream& out, const TextStyle& style, const Roster& people,
                   sim::ParticipantId attacker, const sim::AttackOutcome& attack) {
@@ -365,7 +382,7 @@ void print_attack(std::ostream& out, const TextStyle& style, const Roster& peopl
                  wrapped(style, "  ",
                          fmt::format("The attack {}. {}", attack.succeeded ? "SUCCEEDED" : "failed",
                                      people.named(attack.detail))));
-    print_figures(out, attack);
+    if (!attack.figures.empty()) out << '\n' << figure_lines(attack_figures(attack));
 }
 
 }  // namespace bezant::report

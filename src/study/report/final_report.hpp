@@ -6,6 +6,7 @@
 #include "sim/observed_world.hpp"
 #include "sim/summary.hpp"
 #include "study/report/blocks/block_text.hpp"
+#include "study/report/measures.hpp"
 #include "study/report/people.hpp"
 #include "study/report/text_style.hpp"
 
@@ -18,6 +19,9 @@ namespace bezant::report {
 void print_final_report(std::ostream& out, const TextStyle& style, const People& people,
                         const sim::ObservedWorld& world, const sim::Summary& summary,
                         Detail detail);
+
+/// Returns a line for each figure, with the values in a column.
+[[nodiscard]] std::string figure_lines(std::span<const FigureRow> rows);
 
 /// Prints the story of an attack: what the attacker tries, what happens step by step, the result
 /// with the rule that decided it and who gained or lost what, and what was measured.

@@ -19,7 +19,8 @@ struct MeasureLaw {
     friend bool operator==(const MeasureLaw&, const MeasureLaw&) = default;
 };
 
-/// Returns the law of the measure with this name and kind. Names that end in "_share" are shares.
+/// Returns the law of a measure. That of an unknown one follows from its kind, or from a name that
+/// ends in "_share".
 [[nodiscard]] MeasureLaw law_of(std::string_view measure, MeasureKind kind);
 
 }  // namespace bezant::report

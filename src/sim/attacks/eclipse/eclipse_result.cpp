@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/theory/eclipse_model.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/world.hpp"
@@ -100,26 +101,19 @@ double EclipseResult::odds() const {
 }
 
 std::vector<AttackOutcome::Figure> EclipseResult::figures() const {
-    const auto number = [](std::size_t count) { return static_cast<double>(count); };
     return {
-        {"new_buckets", "address buckets that the attacker got into", number(book.new_buckets),
-         buckets_in_reach(limits, groups) + number(book.relayed_buckets)},
-        {"relayed_buckets",
-         "those reached only through honest participants",
-         number(book.relayed_buckets),
-         {}},
-        {"tried", "addresses of the attacker that have answered", number(book.tried), {}},
-        {"tried_of_others",
-         "addresses of others that have answered",
-         number(book.tried_of_others),
-         {}},
-        {"share", "chance that the victim dials the attacker", book.draws, {}},
-        {"anchors_of_others", "anchors that are honest peers", number(anchors), {}},
-        {"outbound_before", "its share of outbound connections, before", before.outbound, {}},
-        {"outbound_after", "the same, after the restart", after.outbound, {}},
-        {"inbound_before", "its share of inbound connections, before", before.inbound, {}},
-        {"inbound_after", "the same, after the restart", after.inbound, {}},
-        {"blocks_missed", "blocks that the victim missed in an hour", number(blocks_missed), {}}};
+        figure_named("new_buckets", book.new_buckets,
+                     buckets_in_reach(limits, groups) + static_cast<double>(book.relayed_buckets)),
+        figure_named("relayed_buckets", book.relayed_buckets),
+        figure_named("tried", book.tried),
+        figure_named("tried_of_others", book.tried_of_others),
+        figure_named("share", book.draws),
+        figure_named("anchors_of_others", anchors),
+        figure_named("outbound_before", before.outbound),
+        figure_named("outbound_after", after.outbound),
+        figure_named("inbound_before", before.inbound),
+        figure_named("inbound_after", after.inbound),
+        figure_named("blocks_missed", blocks_missed)};
 }
 
 std::string EclipseResult::detail() const {

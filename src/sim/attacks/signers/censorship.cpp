@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/attacks/support/figure.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/world.hpp"
 
@@ -148,17 +149,14 @@ AttackOutcome Censorship::outcome(const World& world) const {
         outcome.detail += "So a payment only waits for the turn of an honest proposer.";
     }
 
-    const auto add = [&](const char* name, const char* meaning, double value) {
-        outcome.figures.push_back({name, meaning, value, std::nullopt});
-    };
-    add("victim_payments", "payments of the victim", static_cast<double>(payments_));
-    add("victim_final", "those of them that became final", static_cast<double>(victims.count));
-    if (victims.count > 0)
-        add("victim_seconds", "mean seconds until they were final",
-            victims.seconds / static_cast<double>(victims.count));
-    if (others.count > 0)
-        add("others_seconds", "mean seconds until those of others were final",
-            others.seconds / static_cast<double>(others.count));
+    outcome.figures = {figure_named("victim_payments", payments_),
+                       figure_named("victim_final", victims.count)};
+    for (const auto& [name, waits] :
+         {std::pair{"victim_seconds", victims}, {"others_seconds", others}}) {
+        if (waits.count == 0) continue;
+        outcome.figures.push_back(
+            figure_named(name, waits.seconds / static_cast<double>(waits.count)));
+    }
     return outcome;
 }
 

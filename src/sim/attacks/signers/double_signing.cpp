@@ -9,6 +9,7 @@
 #include "core/participant/forwarding_effects.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 #include "sim/actor.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/topology/graph_distance.hpp"
@@ -206,8 +207,7 @@ AttackOutcome DoubleSigning::outcome(const World& world) const {
                            counted(all, "signer"), dishonest_.size()),
         .story = story_.steps(),
         .theory_odds = {}};
-    outcome.figures = {{"signers_needed", "dishonest signers that a fork needs",
-                        static_cast<double>(needed), std::nullopt}};
+    outcome.figures = {figure_named("signers_needed", needed)};
     if (has_forked_) {
         outcome.detail += fmt::format(
             "So both sides had a quorum of {}, and took different blocks for final. Participants "

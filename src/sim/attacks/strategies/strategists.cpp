@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/attacks/make_attack.hpp"
+#include "sim/attacks/support/figure.hpp"
 #include "sim/attacks/theory/best_strategy.hpp"
 #include "sim/deviations/chance.hpp"
 #include "sim/results/wording.hpp"
@@ -212,31 +213,24 @@ std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& resul
     const MinerShare& found = results.found.front();
     const RaceOdds race = odds(results);
     std::vector<AttackOutcome::Figure> list;
-    const auto figure = [&](std::string name, std::string meaning, auto value,
-                            std::optional<double> expected = {}) {
-        list.push_back({std::move(name), std::move(meaning), static_cast<double>(value), expected});
+    const auto figure = [&](const char* name, auto value, std::optional<double> expected = {}) {
+        list.push_back(figure_named(name, value, expected));
     };
-    figure("hash_share", "the attacker's share of the hash rate", race.share);
-    figure("revenue_share", "its share of the main chain's blocks", found.revenue(), theory);
-    figure("honest_share", "its share if everyone is honest", honest_share(results));
-    figure("luck", "what luck adds to that in 1 of 100 runs",
-           luck_of(honest_share(results), found.main_chain()));
-    figure("tie_share", "share of the others on its block in a tie", race.tie_share, gamma_);
-    figure("ties", "ties that one of the others ended", results.ties);
-    if (theory)
-        figure("threshold", "hash rate share from which selfish mining pays",
-               selfish_threshold(race.tie_share));
-    figure("blocks", "blocks of the main chain", found.main_chain());
-    figure("stale_his", "blocks that the attacker lost", found.own_stale);
-    figure("stale_others", "blocks that the others lost", found.others_stale);
-    figure("withheld_seconds", "seconds that it kept a block secret, mean",
-           results.withheld_seconds);
-    if (!gamma_)
-        figure("connections", "share of the others to which it is linked", results.connections);
+    figure("hash_share", race.share);
+    figure("revenue_share", found.revenue(), theory);
+    figure("honest_share", honest_share(results));
+    figure("luck", luck_of(honest_share(results), found.main_chain()));
+    figure("tie_share", race.tie_share, gamma_);
+    figure("ties", results.ties);
+    if (theory) figure("threshold", selfish_threshold(race.tie_share));
+    figure("blocks", found.main_chain());
+    figure("stale_his", found.own_stale);
+    figure("stale_others", found.others_stale);
+    figure("withheld_seconds", results.withheld_seconds);
+    if (!gamma_) figure("connections", results.connections);
     if (kind_ == AttackKind::optimal_selfish && theory) {
-        figure("revenue_missed", "the most that a better strategy could add",
-               gamma_ ? all_.front().missed
-                      : std::max(0.0, best_strategy(race).revenue_max - *theory));
+        figure("revenue_missed", gamma_ ? all_.front().missed
+                                        : std::max(0.0, best_strategy(race).revenue_max - *theory));
     }
     return list;
 }

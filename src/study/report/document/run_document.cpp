@@ -8,10 +8,11 @@
 #include "study/report/blocks/block_text.hpp"
 #include "study/report/document/page.hpp"
 #include "study/report/document/rounded.hpp"
-#include "study/report/population.hpp"
+#include "study/report/measures.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
+#include <algorithm>
 #include <ranges>
 #include <sstream>
 
@@ -27,42 +28,26 @@ std::string title_of(const AnySummary& summary) {
                        grouped(summary.participants), summary.seed);
 }
 
-/// "4.0 %, between 2.0 % and 7.7 %": a share with the interval of the chance behind it.
+/// Returns "4.0 % (95 % interval: 2.0 % to 7.7 %)": a share with the interval of the chance behind
+/// it.
 std::string share_text(std::uint64_t part, std::uint64_t whole) {
-    if (whole == 0) return "none";
     const auto interval = statistics::interval_of_proportion(part, whole);
     const statistics::Interval percent{100 * interval.low, 100 * interval.high};
-    return fmt::format("{} %, between {} % and {} %",
+    return fmt::format("{} % (95 % interval: {} % to {} %)",
                        rounded_text(100 * sim::ratio(part, whole), percent),
                        rounded_text(percent.low, percent), rounded_text(percent.high, percent));
 }
 
-void add_blocks(Page::Table& table, const sim::Summary::Blocks& blocks) {
-    table.rows.push_back({"Blocks found", grouped(blocks.mined)});
-    table.rows.push_back({"… on the main chain", grouped(blocks.main_chain)});
-    table.rows.push_back({"… stale", grouped(blocks.stale)});
-    if (blocks.invalid > 0) table.rows.push_back({"… invalid", grouped(blocks.invalid)});
-    table.rows.push_back(
-        {"Stale share, with its 95 % interval", share_text(blocks.stale, blocks.mined)});
-}
-
-void add_propagation(Page::Table& table, const sim::Summary::Propagation& times) {
-    if (times.samples == 0) return;
-    table.rows.push_back({"Block propagation time, median", sim::span_text(times.p50)});
-    table.rows.push_back({"… 90th percentile", sim::span_text(times.p90)});
-    table.rows.push_back({"… 99th percentile", sim::span_text(times.p99)});
-    table.rows.push_back({"… population", population_text(times)});
-}
-
-void add_finality(Page::Table& table, const sim::Summary& summary) {
-    const sim::Summary::Finality& finality = summary.finality;
-    if (has_time_to_show(finality)) {
-        std::string label = finality_words(finality);
-        label.front() = 'T';
-        table.rows.push_back({label, quantiles_text(finality.times)});
+/// Adds a table of figures, with a column for theory if one of them has it.
+void add_figures(Page& page, std::span<const FigureRow> rows) {
+    Page::Table table;
+    if (std::ranges::any_of(rows, [](const FigureRow& row) { return !row.theory.empty(); }))
+        table.head = {"", "this run", "theory"};
+    for (const FigureRow& row : rows) {
+        table.rows.push_back({row.words, row.value});
+        if (!table.head.empty()) table.rows.back().push_back(row.theory);
     }
-    if (finality.undone > 0) table.rows.push_back({"Undone", undone_text(finality)});
-    if (summary.stalls.count > 0) table.rows.push_back({"Stalls", stalls_text(summary.stalls)});
+    if (!rows.empty()) page.table(table);
 }
 
 std::string outcome_text(const sim::Summary& summary) {
@@ -81,11 +66,6 @@ std::string outcome_text(const sim::Summary& summary) {
                                 : "The balances do NOT add up to the money that was issued.");
 }
 
-void add_deviations(Page& page, std::span<const sim::Deviation> deviations, const Roster& people) {
-    for (const sim::Deviation& each : deviations)
-        page.paragraph(fmt::format("Warning: {}.", people.named(each.warning)));
-}
-
 void add_attack(Page& page, const sim::AttackOutcome& attack, const Roster& people) {
     page.heading(fmt::format("The attack: {}", attack.name));
     page.paragraph(fmt::format("The attack {}. {}", attack.succeeded ? "succeeded" : "failed",
@@ -94,15 +74,14 @@ void add_attack(Page& page, const sim::AttackOutcome& attack, const Roster& peop
     for (const auto& [at, what, kind] : attack.story)
         story.rows.push_back({sim::seconds_text(at), people.named(what)});
     if (!story.rows.empty()) page.steps(story);
-    Page::Table figures{.head = {"", "this run", "theory"}, .rows = {}};
-    for (const auto& figure : attack.figures)
-        figures.rows.push_back({figure.meaning, rounded_text(figure.value),
-                                figure.theory ? rounded_text(*figure.theory) : ""});
-    if (attack.theory_odds)
-        figures.rows.push_back({"chance that such an attack succeeds",
-                                attack.succeeded ? "succeeded" : "failed",
-                                rounded_text(100 * *attack.theory_odds) + " %"});
-    if (!figures.rows.empty()) page.table(figures);
+    std::vector<FigureRow> rows = attack_figures(attack);
+    if (attack.theory_odds) {
+        rows.push_back({{},
+                        words_of_measure("attack.succeeded").text,
+                        attack.succeeded ? "succeeded" : "failed",
+                        value_text(*attack.theory_odds, "%")});
+    }
+    add_figures(page, rows);
 }
 
 void add_counts(Page& page, std::string_view title, std::string_view what,
@@ -167,7 +146,19 @@ void add_source(Page& page, const RunSource& source, std::string_view digest) {
     page.literal(source.scenario, "scenario.toml");
 }
 
-void add_charts(Page& page, std::span<const Chart> charts) {
+/// Adds what the reports of both models have: warnings, the attack, key figures and charts.
+template <class AnySummary>
+void add_results(Page& page, const AnySummary& summary, const Roster& people,
+                 std::span<const Chart> charts) {
+    for (const sim::Deviation& each : summary.deviations)
+        page.paragraph(fmt::format("Warning: {}.", people.named(each.warning)));
+    if (summary.attack) add_attack(page, *summary.attack, people);
+    std::vector<FigureRow> rows = key_figures(measures_of(summary));
+    for (FigureRow& row : rows)
+        if (row.name == "stale_share")
+            row.value = share_text(summary.blocks.stale, summary.blocks.mined);
+    page.heading("Key figures");
+    add_figures(page, rows);
     for (const Chart& chart : charts) page.chart(chart);
 }
 
@@ -177,21 +168,7 @@ std::string run_document(const sim::Summary& summary, const People& people,
                          std::span<const Chart> charts, const RunSource& source) {
     Page page{title_of(summary)};
     page.paragraph(outcome_text(summary));
-    add_deviations(page, summary.deviations, people);
-    if (summary.attack) add_attack(page, *summary.attack, people);
-    page.heading("Key figures");
-    Page::Table table;
-    add_blocks(table, summary.blocks);
-    add_propagation(table, summary.propagation);
-    if (const auto& times = summary.confirmation; times.samples + times.censored > 0) {
-        table.rows.push_back({"Time to confirmation", quantiles_text(times)});
-        table.rows.push_back({"… population", population_text(times)});
-    }
-    add_finality(table, summary);
-    table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
-    table.rows.push_back({"Events", grouped(summary.events)});
-    page.table(table);
-    add_charts(page, charts);
+    add_results(page, summary, people, charts);
     add_chain(page, people);
     add_balances(page, summary, people);
     add_refused_orders(page, summary, people);
@@ -207,19 +184,7 @@ std::string run_document(const sim::RelaySummary& summary, const Roster& people,
     page.paragraph(fmt::format("{} found, and {} became stale.",
                                counted(summary.blocks.mined, "block was", "blocks were"),
                                grouped(summary.blocks.stale)));
-    add_deviations(page, summary.deviations, people);
-    if (summary.attack) add_attack(page, *summary.attack, people);
-    page.heading("Key figures");
-    Page::Table table;
-    add_blocks(table, summary.blocks);
-    if (!summary.attack)  // the theory is that of honest miners
-        table.rows.push_back({"Stale share to be expected (Decker and Wattenhofer 2013)",
-                              fmt::format("{:.2f} %", 100 * summary.stale_share_expected)});
-    add_propagation(table, summary.propagation);
-    table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
-    table.rows.push_back({"Events", grouped(summary.events)});
-    page.table(table);
-    add_charts(page, charts);
+    add_results(page, summary, people, charts);
     add_source(page, source, summary.digest);
     return page.finish();
 }

@@ -140,8 +140,8 @@ public:
 
     std::string summary_json(std::string_view version, double wall_seconds,
                              const std::vector<std::string>& warnings) const override {
-        return summary_ ? relay_summary_json(*summary_, version, wall_seconds, warnings)
-                        : relay_failure_json(summary_.error(), world_, version, wall_seconds);
+        return summary_ ? report::summary_json(*summary_, version, wall_seconds, warnings)
+                        : failure_json(summary_.error(), world_, version, wall_seconds);
     }
     std::vector<Chart> charts() const override {
         return summary_ && options_.charts ? charts_of(world_, *summary_) : std::vector<Chart>{};

@@ -1,0 +1,400 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/report/measure_table.hpp"
+
+#include <array>
+
+#include "study/report/plain_numbers.hpp"
+
+namespace bezant::report {
+
+namespace {
+namespace measure_rows {
+
+template <class Value>
+json::value as_json(const Value& value, std::string_view unit) {
+    if constexpr (std::is_same_v<Value, Duration>) {
+        return unit == "ms" ? milliseconds_of(value) : seconds_of(value);
+    } else if constexpr (requires { value.has_value(); }) {
+        return value ? as_json(*value, unit) : json::value();
+    } else {
+        return json::value(value);
+    }
+}
+
+/// Returns a mean, a share or a quantile, or nothing if it has no samples.
+template <class Value>
+std::optional<Value> if_any(std::uint64_t samples, Value value) {
+    return samples > 0 ? std::optional{value} : std::nullopt;
+}
+std::optional<Duration> if_any(const sim::Summary::Confirmation& waits, Duration value) {
+    return if_any(waits.samples + waits.censored, value);
+}
+
+json::array counts(const std::vector<sim::Count>& list, std::string_view name_key) {
+    json::array array;
+    for (const sim::Count& entry : list)
+        array.push_back(json::object{{name_key, entry.name}, {"count", entry.count}});
+    return array;
+}
+
+/// Returns a value for each of the first 20 participants, and for each attacker.
+json::object by_miner(const sim::ChainFigures& chain, auto value_of) {
+    json::object object;
+    for (std::size_t who = 0; who < chain.revenues.size(); ++who) {
+        if (who >= 20 && !chain.revenues[who].is_attacker) continue;
+        object[std::to_string(who)] = as_json(value_of(chain.revenues[who]), {});
+    }
+    return object;
+}
+
+json::object by_figure(const sim::AttackOutcome& attack, bool by_theory) {
+    json::object object;
+    for (const auto& [name, meaning, value, theory] : attack.figures)
+        if (!by_theory || theory) object[name] = by_theory ? *theory : value;
+    return object;
+}
+
+// These say which runs have a measure, and how it is read from `run` or `relay`.
+#define READ_IF(condition, what)                                                                  \
+    []([[maybe_unused]] const sim::Summary& run, [[maybe_unused]] const sim::RelaySummary* relay, \
+       std::string_view unit) -> std::optional<json::value> {                                     \
+        if (!(condition)) return std::nullopt;                                                    \
+        return as_json(what, unit);                                                               \
+    }
+#define BOTH(what) READ_IF(true, what)
+#define LEDGER(what) READ_IF(relay == nullptr, what)
+#define RELAY(what) READ_IF(relay != nullptr, what)
+#define MINERS(what) BOTH(by_miner(run.chain, [&](const sim::Revenue& miner) { return what; }))
+#define UNDONE(what) READ_IF(run.chain.reorganisations, what)
+#define COMPACT(what) READ_IF(run.compact_blocks, what)
+#define ATTACK(what) READ_IF(run.attack, what)
+
+constexpr MeasureLaw number{};
+constexpr MeasureLaw exact{MeasureLaw::Kind::exact};
+constexpr MeasureLaw truth{MeasureLaw::Kind::truth};
+constexpr MeasureLaw share{MeasureLaw::Kind::share};
+constexpr MeasureLaw events{MeasureLaw::Kind::events};
+constexpr MeasureLaw tally{MeasureLaw::Kind::tally};
+constexpr MeasureLaw share_of(std::string_view whole) { return {share.kind, whole}; }
+
+constexpr KeyFigure key = KeyFigure::yes;
+constexpr KeyFigure key_if_any = KeyFigure::unless_zero;
+constexpr std::string_view money = "10⁻⁸ BZT";
+
+// clang-format off
+constexpr auto rows = std::to_array<MeasureRow>({
+    {"participants", "", "Participants", BOTH(run.participants), exact},
+    {"links", "", "Links", RELAY(relay->links), exact},
+
+    {"blocks.mined", "", "Blocks found", BOTH(run.blocks.mined), number, key},
+    {"blocks.main_chain", "", "Blocks on the main chain", BOTH(run.blocks.main_chain), number, key},
+    {"blocks.stale", "", "Stale blocks", BOTH(run.blocks.stale), events, key},
+    {"blocks.invalid", "", "Invalid blocks", BOTH(run.blocks.invalid), number, key_if_any},
+    {"stale_share", "%", "Share of stale blocks",
+        BOTH(if_any(run.blocks.mined, run.blocks.stale_share())), share_of("blocks.mined"), key,
+        "stale_share_expected"},
+    {"stale_share_expected", "%", "Share of stale blocks by theory",  // of honest miners
+        RELAY(run.attack ? std::nullopt : std::optional{relay->stale_share_expected})},
+    {"block_interval_seconds", "s", "Mean time between blocks of the main chain",
+        BOTH(if_any(run.chain.blocks, run.chain.block_interval_seconds())), number, key},
+    {"reorganisations.count", "", "Reorganisations",
+        UNDONE(run.chain.reorganisations->count), events},
+    {"reorganisations.depth_mean", "blocks", "Mean depth of reorganisations",
+        UNDONE(if_any(run.chain.reorganisations->count, run.chain.reorganisations->depth_mean()))},
+    {"reorganisations.depth_max", "blocks", "Depth of the deepest reorganisation",
+        UNDONE(run.chain.reorganisations->depth_max)},
+    {"agreement.tips", "", "Different tips at the end", BOTH(run.agreement.tips), exact},
+    {"agreement.height", "blocks", "Height of the common tip", BOTH(run.agreement.height.value)},
+    {"revenue.*.hash_share", "%", "Miner {}'s share of the hash rate",
+        MINERS(miner.hash_share), exact},
+    {"revenue.*.blocks", "", "Miner {}'s blocks on the main chain", MINERS(miner.blocks)},
+    {"revenue.*.share", "%", "Miner {}'s share of the revenue",
+        MINERS(if_any(run.chain.blocks, run.chain.share_of(miner))), share_of("blocks.main_chain")},
+    {"revenue.*.per_hour", "BZT an hour", "Miner {}'s revenue", MINERS(run.chain.per_hour(miner))},
+
+    {"propagation.mean_ms", "ms", "Mean propagation time of a block",
+        RELAY(if_any(run.propagation.samples, relay->propagation_mean))},
+    {"propagation.p50_ms", "ms", "Median propagation time of a block",
+        BOTH(if_any(run.propagation.samples, run.propagation.p50)), number, key},
+    {"propagation.p90_ms", "ms", "Propagation time of a block, 90th percentile",
+        BOTH(if_any(run.propagation.samples, run.propagation.p90)), number, key},
+    {"propagation.p99_ms", "ms", "Propagation time of a block, 99th percentile",
+        BOTH(if_any(run.propagation.samples, run.propagation.p99)), number, key},
+    {"propagation.half_ms", "ms", "Median time to reach 50 % of the participants",
+        RELAY(if_any(run.propagation.samples, relay->half))},
+    {"propagation.nine_tenths_ms", "ms", "Median time to reach 90 % of the participants",
+        RELAY(if_any(run.propagation.samples, relay->nine_tenths))},
+    {"propagation.samples", "", "Arrivals of blocks",
+        BOTH(run.propagation.samples), number, key_if_any},
+    {"propagation.left_out.offline", "", "Arrivals that an absence delayed",
+        BOTH(run.propagation.offline), number, key_if_any},
+    {"propagation.left_out.unobserved", "", "Arrivals that were not observed",
+        BOTH(run.propagation.unobserved), number, key_if_any},
+
+    {"transactions.created", "", "Payments made", LEDGER(run.transactions.created)},
+    {"transactions.confirmed", "", "Payments confirmed", LEDGER(run.transactions.confirmed)},
+    {"transactions.rejected", "", "Payments refused", LEDGER(run.transactions.rejected), events},
+    {"transactions.pending", "", "Payments that wait at the end", LEDGER(run.transactions.pending)},
+    {"throughput.offered_per_second", "payments a second", "Offered load",
+        LEDGER(run.throughput.offered_per_second()), number, key_if_any},
+    {"throughput.confirmed_per_second", "payments a second", "Throughput",
+        LEDGER(run.throughput.confirmed_per_second()), number, key_if_any},
+    {"throughput.window_seconds", "s", "Time over which throughput is measured",
+        LEDGER(run.throughput.window)},
+
+    {"payment_propagation.p50_ms", "ms", "Median propagation time of a payment",
+        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p50)), number, key},
+    {"payment_propagation.p90_ms", "ms", "Propagation time of a payment, 90th percentile",
+        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p90)), number, key},
+    {"payment_propagation.p99_ms", "ms", "Propagation time of a payment, 99th percentile",
+        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p99))},
+    {"payment_propagation.samples", "", "Arrivals of payments",
+        LEDGER(run.payment_propagation.samples), number, key_if_any},
+    {"payment_propagation.left_out.offline", "", "Arrivals that an absence delayed",
+        LEDGER(run.payment_propagation.offline), number, key_if_any},
+    {"payment_propagation.left_out.unobserved", "", "Arrivals that never happened",
+        LEDGER(run.payment_propagation.unobserved), number, key_if_any},
+    {"payment_propagation.left_out.warm_up", "", "Arrivals of the warm-up's payments",
+        LEDGER(run.payment_propagation.warm_up), number, key_if_any},
+
+    {"confirmation.mean_seconds", "s", "Mean time to confirmation",
+        LEDGER(if_any(run.confirmation, run.confirmation.mean))},
+    {"confirmation.p50_seconds", "s", "Median time to confirmation",
+        LEDGER(if_any(run.confirmation, run.confirmation.p50)), number, key},
+    {"confirmation.p90_seconds", "s", "Time to confirmation, 90th percentile",
+        LEDGER(if_any(run.confirmation, run.confirmation.p90)), number, key},
+    {"confirmation.p99_seconds", "s", "Time to confirmation, 99th percentile",
+        LEDGER(if_any(run.confirmation, run.confirmation.p99))},
+    {"confirmation.more_than.mean_seconds", "%", "Runs whose mean wait is a lower bound",
+        LEDGER(run.confirmation.is_bound(1)), truth},
+    {"confirmation.more_than.p50_seconds", "%", "Runs whose median wait is a lower bound",
+        LEDGER(run.confirmation.is_bound(0.5)), truth},
+    {"confirmation.more_than.p90_seconds", "%", "Runs whose 90th percentile is a lower bound",
+        LEDGER(run.confirmation.is_bound(0.9)), truth},
+    {"confirmation.more_than.p99_seconds", "%", "Runs whose 99th percentile is a lower bound",
+        LEDGER(run.confirmation.is_bound(0.99)), truth},
+    {"confirmation.samples", "", "Payments with a time to confirmation",
+        LEDGER(run.confirmation.samples), number, key_if_any},
+    {"confirmation.censored", "", "Payments that are unconfirmed at the end",
+        LEDGER(run.confirmation.censored), number, key_if_any},
+    {"confirmation.left_out.refused", "", "Payments that were invalid or kept secret",
+        LEDGER(run.confirmation.refused), number, key_if_any},
+    {"confirmation.left_out.warm_up", "", "Payments of the warm-up",
+        LEDGER(run.confirmation.warm_up), number, key_if_any},
+
+    {"finality.confirmations", "", "Confirmations that make a block final",
+        LEDGER(run.finality.confirmations), exact, key},
+    {"finality.mean_seconds", "s", "Mean time to finality",
+        LEDGER(if_any(run.finality.times, run.finality.times.mean))},
+    {"finality.p50_seconds", "s", "Median time to finality",
+        LEDGER(if_any(run.finality.times, run.finality.times.p50)), number, key},
+    {"finality.p90_seconds", "s", "Time to finality, 90th percentile",
+        LEDGER(if_any(run.finality.times, run.finality.times.p90)), number, key},
+    {"finality.p99_seconds", "s", "Time to finality, 99th percentile",
+        LEDGER(if_any(run.finality.times, run.finality.times.p99))},
+    {"finality.more_than.mean_seconds", "%", "Runs whose mean wait is a lower bound",
+        LEDGER(run.finality.times.is_bound(1)), truth},
+    {"finality.more_than.p50_seconds", "%", "Runs whose median wait is a lower bound",
+        LEDGER(run.finality.times.is_bound(0.5)), truth},
+    {"finality.more_than.p90_seconds", "%", "Runs whose 90th percentile is a lower bound",
+        LEDGER(run.finality.times.is_bound(0.9)), truth},
+    {"finality.more_than.p99_seconds", "%", "Runs whose 99th percentile is a lower bound",
+        LEDGER(run.finality.times.is_bound(0.99)), truth},
+    {"finality.samples", "", "Payments that became final", LEDGER(run.finality.times.samples)},
+    {"finality.censored", "", "Payments that are not final at the end",
+        LEDGER(run.finality.times.censored), number, key_if_any},
+    {"finality.left_out.refused", "", "Payments that were invalid or kept secret",
+        LEDGER(run.finality.times.refused)},
+    {"finality.left_out.warm_up", "", "Payments of the warm-up",
+        LEDGER(run.finality.times.warm_up)},
+    {"finality.undone", "", "Payments that were final and undone",
+        LEDGER(run.finality.undone), events, key_if_any},
+    {"finality.lost", "", "Payments that were final and are lost",
+        LEDGER(run.finality.lost), events, key_if_any},
+    {"stalls.count", "", "Stalls",
+        LEDGER(if_any(run.stalls.longest ? 1 : 0, run.stalls.count)), events, key_if_any},
+    {"stalls.total_seconds", "s", "Time of all stalls",
+        LEDGER(if_any(run.stalls.longest ? 1 : 0, run.stalls.total)), number, key_if_any},
+    {"stalls.longest_seconds", "s", "Longest time without progress",
+        LEDGER(run.stalls.longest), number, key},
+
+    {"ledger.allocated", money, "Money of the genesis block", LEDGER(run.ledger.allocated.value)},
+    {"ledger.issued", money, "Money issued", LEDGER(run.ledger.issued.value)},
+    {"ledger.balances", money, "Sum of all balances", LEDGER(run.ledger.balances.value)},
+    {"ledger.coins", money, "Sum of all unspent coins", LEDGER(run.ledger.coins.value)},
+    {"ledger.coin_count", "", "Unspent coins", LEDGER(run.ledger.coin_count)},
+    {"ledger.fees", money, "Fees paid", LEDGER(run.ledger.fees.value)},
+    {"ledger.balanced", "%", "Runs whose balances add up", LEDGER(run.ledger.balanced), truth},
+
+    {"rejections.*", "", "Refusals for the reason “{}”",
+        LEDGER(counts(run.rejections, "reason")), events},
+    {"dropped_peers.*", "", "Peers disconnected for “{}”",
+        LEDGER(counts(run.dropped_peers, "misconduct")), events},
+    {"messages.*", "", "Messages of the kind “{}”", LEDGER(counts(run.messages, "kind")), tally},
+    {"message_bytes", "bytes", "Size of all messages", LEDGER(run.message_bytes)},
+    {"bytes_by_kind.*", "bytes", "Size of the messages of the kind “{}”",
+        LEDGER(counts(run.bytes_by_kind, "kind")), tally},
+    {"votes.*", "", "Votes of the kind “{}”", LEDGER(counts(run.votes, "kind")), tally},
+
+    {"compact_blocks.arrived", "", "Compact blocks that arrived",
+        COMPACT(run.compact_blocks->arrived), number, key},
+    {"compact_blocks.bytes", "bytes", "Size of all compact blocks",
+        COMPACT(run.compact_blocks->bytes), number, key},
+    {"compact_blocks.first", "", "Compact blocks that were the first copy",
+        COMPACT(run.compact_blocks->first), number, key},
+    {"compact_blocks.bytes_mean", "bytes", "Mean size of a compact block",
+        COMPACT(if_any(run.compact_blocks->first, run.compact_blocks->bytes_mean())), number, key},
+    {"compact_blocks.whole_bytes_mean", "bytes", "Mean size of a whole block",
+        COMPACT(if_any(run.compact_blocks->first, run.compact_blocks->whole_bytes_mean())),
+        number, key},
+    {"compact_blocks.incomplete", "", "Compact blocks that lacked payments",
+        COMPACT(run.compact_blocks->incomplete), events, key},
+    {"compact_blocks.failure_share", "%", "Share of compact blocks that lacked payments",
+        COMPACT(if_any(run.compact_blocks->first, run.compact_blocks->failure_share())),
+        share_of("compact_blocks.first"), key},
+    {"compact_blocks.missing", "", "Payments that compact blocks lacked",
+        COMPACT(run.compact_blocks->missing), number, key},
+    {"compact_blocks.missing_bytes", "bytes", "Size of all missing payments",
+        COMPACT(run.compact_blocks->missing_bytes)},
+    {"compact_blocks.missing_mean", "", "Payments that an incomplete block lacked",
+        COMPACT(if_any(run.compact_blocks->incomplete, run.compact_blocks->missing_mean())),
+        number, key},
+    {"compact_blocks.missing_share", "%", "Missing share of an incomplete block",
+        COMPACT(if_any(run.compact_blocks->incomplete, run.compact_blocks->missing_share())),
+        share, key},
+    {"compact_blocks.fetched_whole", "", "Blocks fetched whole after a compact copy",
+        COMPACT(run.compact_blocks->fetched_whole), events, key},
+
+    {"virtual_seconds", "s", "Length of the run", BOTH(run.virtual_time), number, key},
+    {"events", "", "Simulated events", BOTH(run.events), number, key},
+    {"checker_steps", "", "Checks made", LEDGER(run.checker_steps)},
+
+    {"attack.succeeded", "%", "Chance that the attack succeeds",
+        ATTACK(run.attack->succeeded), truth, KeyFigure::no, "attack.theory_odds"},
+    {"attack.theory_odds", "%", "Chance that the attack succeeds, by theory",
+        ATTACK(run.attack->theory_odds), exact},
+    {"attack.figures.hash_share", "%", "Attacker's share of the hash rate", {}, exact},
+    {"attack.figures.revenue_share", "%", "Attacker's share of the main chain",
+        {}, share_of("blocks.main_chain")},
+    {"attack.figures.honest_share", "%", "Attacker's share if everyone is honest", {}, share},
+    {"attack.figures.luck", "%", "Share that luck adds in 1 of 100 runs"},
+    {"attack.figures.tie_share", "%", "Share of others on the attacker's block in a tie",
+        {}, exact},
+    {"attack.figures.ties", "", "Ties that another miner ended", {}, events},
+    {"attack.figures.threshold", "%", "Hash rate from which selfish mining pays"},
+    {"attack.figures.blocks", "", "Blocks on the main chain"},
+    {"attack.figures.stale_his", "", "Blocks that the attacker lost", {}, events},
+    {"attack.figures.stale_others", "", "Blocks that the others lost", {}, events},
+    {"attack.figures.withheld_seconds", "s", "Mean time for which a block was secret"},
+    {"attack.figures.connections", "%", "Share of the others linked to the attacker"},
+    {"attack.figures.revenue_missed", "%", "Share that a better strategy could add"},
+    {"attack.figures.blocks_withheld", "", "Blocks withheld"},
+    {"attack.figures.blocks_taken", "", "Withheld blocks on the main chain"},
+    {"attack.figures.blocks_of_others", "", "Others' blocks on the main chain"},
+    {"attack.figures.drops", "", "Disconnections of the attacker", {}, events},
+    {"attack.figures.waited_seconds", "s", "Time until the attacker was disconnected"},
+    {"attack.figures.empty_share", "%", "Share of empty blocks", {}, share_of("blocks.main_chain")},
+    {"attack.figures.waited_blocks", "blocks", "Mean wait for a confirmation"},
+    {"attack.figures.spam", "", "Payments of the attacker"},
+    {"attack.figures.spam_confirmed", "", "Confirmed payments of the attacker"},
+    {"attack.figures.fullest_pool_bytes", "bytes", "Size of the fullest mempool"},
+    {"attack.figures.honest_payments", "", "Payments of the others"},
+    {"attack.figures.honest_confirmed", "", "Confirmed payments of the others"},
+    {"attack.figures.blocks_ahead", "blocks", "Lead over a chain with honest clocks"},
+    {"attack.figures.blocks_ahead_max", "blocks", "Largest possible lead over honest clocks"},
+    {"attack.figures.found_share", "%", "Attacker's share of all blocks found", {}, share},
+    {"attack.figures.new_buckets", "", "New buckets with the attacker's addresses"},
+    {"attack.figures.relayed_buckets", "", "New buckets reached only through others"},
+    {"attack.figures.tried", "", "Tried addresses of the attacker"},
+    {"attack.figures.tried_of_others", "", "Tried addresses of the others"},
+    {"attack.figures.share", "%", "Chance that the victim dials the attacker", {}, share},
+    {"attack.figures.anchors_of_others", "", "Anchors that are honest peers"},
+    {"attack.figures.outbound_before", "%", "Outbound connections to the attacker, before",
+        {}, share},
+    {"attack.figures.outbound_after", "%", "Outbound connections to the attacker, after",
+        {}, share},
+    {"attack.figures.inbound_before", "%", "Inbound connections from the attacker, before",
+        {}, share},
+    {"attack.figures.inbound_after", "%", "Inbound connections from the attacker, after",
+        {}, share},
+    {"attack.figures.blocks_missed", "", "Blocks that the victim missed in an hour", {}, events},
+    {"attack.figures.signers_needed", "", "Dishonest signers that a fork needs", {}, exact},
+    {"attack.figures.victim_payments", "", "Payments of the victim"},
+    {"attack.figures.victim_final", "", "Final payments of the victim"},
+    {"attack.figures.victim_seconds", "s", "Victim's mean time to finality"},
+    {"attack.figures.others_seconds", "s", "Others' mean time to finality"},
+    // These two have the words of the figure.
+    {"attack.figures.*", "", "", ATTACK(by_figure(*run.attack, false))},
+    {"attack.theory.*", "", "", ATTACK(by_figure(*run.attack, true)), exact},
+});
+// clang-format on
+
+#undef READ_IF
+#undef BOTH
+#undef LEDGER
+#undef RELAY
+#undef MINERS
+#undef UNDONE
+#undef COMPACT
+#undef ATTACK
+
+}  // namespace measure_rows
+
+/// Returns the member at a path such as "blocks.stale". It makes the objects that are missing.
+json::value& member_at(json::value& root, std::string_view path) {
+    if (!root.is_object()) root.emplace_object();
+    const std::size_t dot = path.find('.');
+    json::value& member = root.get_object()[path.substr(0, dot)];
+    return dot == path.npos ? member : member_at(member, path.substr(dot + 1));
+}
+
+}  // namespace
+
+std::span<const MeasureRow> measure_table() { return measure_rows::rows; }
+
+const MeasureRow* find_measure_row(std::string_view name) {
+    for (const MeasureRow& row : measure_table()) {
+        const std::size_t star = row.name.find('*');
+        const bool fits = star == row.name.npos ? name == row.name
+                                                : name.size() >= row.name.size() &&
+                                                      name.starts_with(row.name.substr(0, star)) &&
+                                                      name.ends_with(row.name.substr(star + 1));
+        if (fits) return &row;
+    }
+    return nullptr;
+}
+
+sim::Summary common_summary(const sim::RelaySummary& relay) {
+    sim::Summary run;
+    run.scenario = relay.scenario;
+    run.seed = relay.seed;
+    run.digest = relay.digest;
+    run.participants = relay.participants;
+    run.virtual_time = relay.virtual_time;
+    run.events = relay.events;
+    run.blocks = relay.blocks;
+    run.agreement.tips = 1;
+    run.agreement.height = Height{static_cast<std::uint32_t>(relay.blocks.main_chain)};
+    run.propagation = relay.propagation;
+    run.chain = relay.chain;
+    run.attack = relay.attack;
+    run.deviations = relay.deviations;
+    return run;
+}
+
+void add_measures(json::value& summary, const sim::Summary& run, const sim::RelaySummary* relay) {
+    for (const MeasureRow& row : measure_table()) {
+        const auto value = row.read == nullptr ? std::nullopt : row.read(run, relay, row.unit);
+        if (!value) continue;
+        json::value& member = member_at(summary, row.name.substr(0, row.name.find(".*")));
+        const std::size_t inner_star = row.name.find(".*.");
+        if (inner_star == row.name.npos) {
+            member = *value;
+            continue;
+        }
+        for (const auto& [part, each] : value->as_object())
+            member_at(member_at(member, part), row.name.substr(inner_star + 3)) = each;
+    }
+}
+
+}  // namespace bezant::report
