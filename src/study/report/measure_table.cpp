@@ -82,6 +82,45 @@ constexpr KeyFigure key_if_any = KeyFigure::unless_zero;
 constexpr std::string_view money = "10⁻⁸ BZT";
 
 // clang-format off
+// The rows that all statistics of propagation times have.
+#define ARRIVAL_ROWS(name, item, READ, times)                                                      \
+    {name ".p50_ms", "ms", "Median propagation time of a " item,                                   \
+        READ(if_any((times).samples, (times).p50)), number, key},                                  \
+    {name ".p90_ms", "ms", "Propagation time of a " item ", 90th percentile",                      \
+        READ(if_any((times).samples, (times).p90)), number, key},                                  \
+    {name ".p99_ms", "ms", "Propagation time of a " item ", 99th percentile",                      \
+        READ(if_any((times).samples, (times).p99)), number, key},                                  \
+    {name ".samples", "", "Arrivals of " item "s", READ((times).samples), number, key_if_any},     \
+    {name ".left_out.offline", "", "Arrivals that an absence delayed",                             \
+        READ((times).offline), number, key_if_any},                                                \
+    {name ".left_out.unobserved", "", "Arrivals that were not observed",                           \
+        READ((times).unobserved), number, key_if_any}
+// The rows that all statistics of payments' waits have.
+#define WAIT_ROWS(name, state, waits)                                                              \
+    {name ".mean_seconds", "s", "Mean time to " name, LEDGER(if_any(waits, (waits).mean))},        \
+    {name ".p50_seconds", "s", "Median time to " name,                                             \
+        LEDGER(if_any(waits, (waits).p50)), number, key},                                          \
+    {name ".p90_seconds", "s", "Time to " name ", 90th percentile",                                \
+        LEDGER(if_any(waits, (waits).p90)), number, key},                                          \
+    {name ".p99_seconds", "s", "Time to " name ", 99th percentile",                                \
+        LEDGER(if_any(waits, (waits).p99))},                                                       \
+    {name ".more_than.mean_seconds", "%", "Runs whose mean wait is a lower bound",                 \
+        LEDGER((waits).is_bound(1)), truth},                                                       \
+    {name ".more_than.p50_seconds", "%", "Runs whose median wait is a lower bound",                \
+        LEDGER((waits).is_bound(0.5)), truth},                                                     \
+    {name ".more_than.p90_seconds", "%", "Runs whose 90th percentile is a lower bound",            \
+        LEDGER((waits).is_bound(0.9)), truth},                                                     \
+    {name ".more_than.p99_seconds", "%", "Runs whose 99th percentile is a lower bound",            \
+        LEDGER((waits).is_bound(0.99)), truth},                                                    \
+    {name ".samples", "", "Payments with a time to " name,                                         \
+        LEDGER((waits).samples), number, key_if_any},                                              \
+    {name ".censored", "", "Payments that are " state " at the end",                               \
+        LEDGER((waits).censored), number, key_if_any},                                             \
+    {name ".left_out.refused", "", "Payments that were invalid or kept secret",                    \
+        LEDGER((waits).refused), number, key_if_any},                                              \
+    {name ".left_out.warm_up", "", "Payments of the warm-up",                                      \
+        LEDGER((waits).warm_up), number, key_if_any}
+
 constexpr auto rows = std::to_array<MeasureRow>({
     {"participants", "", "Participants", BOTH(run.participants), exact},
     {"links", "", "Links", RELAY(relay->links), exact},
@@ -112,24 +151,13 @@ constexpr auto rows = std::to_array<MeasureRow>({
         MINERS(if_any(run.chain.blocks, run.chain.share_of(miner))), share_of("blocks.main_chain")},
     {"revenue.*.per_hour", "BZT an hour", "Miner {}'s revenue", MINERS(run.chain.per_hour(miner))},
 
+    ARRIVAL_ROWS("propagation", "block", BOTH, run.propagation),
     {"propagation.mean_ms", "ms", "Mean propagation time of a block",
         RELAY(if_any(run.propagation.samples, relay->propagation_mean))},
-    {"propagation.p50_ms", "ms", "Median propagation time of a block",
-        BOTH(if_any(run.propagation.samples, run.propagation.p50)), number, key},
-    {"propagation.p90_ms", "ms", "Propagation time of a block, 90th percentile",
-        BOTH(if_any(run.propagation.samples, run.propagation.p90)), number, key},
-    {"propagation.p99_ms", "ms", "Propagation time of a block, 99th percentile",
-        BOTH(if_any(run.propagation.samples, run.propagation.p99)), number, key},
     {"propagation.half_ms", "ms", "Median time to reach 50 % of the participants",
         RELAY(if_any(run.propagation.samples, relay->half))},
     {"propagation.nine_tenths_ms", "ms", "Median time to reach 90 % of the participants",
         RELAY(if_any(run.propagation.samples, relay->nine_tenths))},
-    {"propagation.samples", "", "Arrivals of blocks",
-        BOTH(run.propagation.samples), number, key_if_any},
-    {"propagation.left_out.offline", "", "Arrivals that an absence delayed",
-        BOTH(run.propagation.offline), number, key_if_any},
-    {"propagation.left_out.unobserved", "", "Arrivals that were not observed",
-        BOTH(run.propagation.unobserved), number, key_if_any},
 
     {"transactions.created", "", "Payments made", LEDGER(run.transactions.created)},
     {"transactions.confirmed", "", "Payments confirmed", LEDGER(run.transactions.confirmed)},
@@ -141,72 +169,13 @@ constexpr auto rows = std::to_array<MeasureRow>({
         LEDGER(run.throughput.confirmed_per_second()), number, key_if_any},
     {"throughput.window_seconds", "s", "Time over which throughput is measured",
         LEDGER(run.throughput.window)},
-
-    {"payment_propagation.p50_ms", "ms", "Median propagation time of a payment",
-        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p50)), number, key},
-    {"payment_propagation.p90_ms", "ms", "Propagation time of a payment, 90th percentile",
-        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p90)), number, key},
-    {"payment_propagation.p99_ms", "ms", "Propagation time of a payment, 99th percentile",
-        LEDGER(if_any(run.payment_propagation.samples, run.payment_propagation.p99))},
-    {"payment_propagation.samples", "", "Arrivals of payments",
-        LEDGER(run.payment_propagation.samples), number, key_if_any},
-    {"payment_propagation.left_out.offline", "", "Arrivals that an absence delayed",
-        LEDGER(run.payment_propagation.offline), number, key_if_any},
-    {"payment_propagation.left_out.unobserved", "", "Arrivals that never happened",
-        LEDGER(run.payment_propagation.unobserved), number, key_if_any},
+    ARRIVAL_ROWS("payment_propagation", "payment", LEDGER, run.payment_propagation),
     {"payment_propagation.left_out.warm_up", "", "Arrivals of the warm-up's payments",
         LEDGER(run.payment_propagation.warm_up), number, key_if_any},
-
-    {"confirmation.mean_seconds", "s", "Mean time to confirmation",
-        LEDGER(if_any(run.confirmation, run.confirmation.mean))},
-    {"confirmation.p50_seconds", "s", "Median time to confirmation",
-        LEDGER(if_any(run.confirmation, run.confirmation.p50)), number, key},
-    {"confirmation.p90_seconds", "s", "Time to confirmation, 90th percentile",
-        LEDGER(if_any(run.confirmation, run.confirmation.p90)), number, key},
-    {"confirmation.p99_seconds", "s", "Time to confirmation, 99th percentile",
-        LEDGER(if_any(run.confirmation, run.confirmation.p99))},
-    {"confirmation.more_than.mean_seconds", "%", "Runs whose mean wait is a lower bound",
-        LEDGER(run.confirmation.is_bound(1)), truth},
-    {"confirmation.more_than.p50_seconds", "%", "Runs whose median wait is a lower bound",
-        LEDGER(run.confirmation.is_bound(0.5)), truth},
-    {"confirmation.more_than.p90_seconds", "%", "Runs whose 90th percentile is a lower bound",
-        LEDGER(run.confirmation.is_bound(0.9)), truth},
-    {"confirmation.more_than.p99_seconds", "%", "Runs whose 99th percentile is a lower bound",
-        LEDGER(run.confirmation.is_bound(0.99)), truth},
-    {"confirmation.samples", "", "Payments with a time to confirmation",
-        LEDGER(run.confirmation.samples), number, key_if_any},
-    {"confirmation.censored", "", "Payments that are unconfirmed at the end",
-        LEDGER(run.confirmation.censored), number, key_if_any},
-    {"confirmation.left_out.refused", "", "Payments that were invalid or kept secret",
-        LEDGER(run.confirmation.refused), number, key_if_any},
-    {"confirmation.left_out.warm_up", "", "Payments of the warm-up",
-        LEDGER(run.confirmation.warm_up), number, key_if_any},
-
+    WAIT_ROWS("confirmation", "unconfirmed", run.confirmation),
     {"finality.confirmations", "", "Confirmations that make a block final",
         LEDGER(run.finality.confirmations), exact, key},
-    {"finality.mean_seconds", "s", "Mean time to finality",
-        LEDGER(if_any(run.finality.times, run.finality.times.mean))},
-    {"finality.p50_seconds", "s", "Median time to finality",
-        LEDGER(if_any(run.finality.times, run.finality.times.p50)), number, key},
-    {"finality.p90_seconds", "s", "Time to finality, 90th percentile",
-        LEDGER(if_any(run.finality.times, run.finality.times.p90)), number, key},
-    {"finality.p99_seconds", "s", "Time to finality, 99th percentile",
-        LEDGER(if_any(run.finality.times, run.finality.times.p99))},
-    {"finality.more_than.mean_seconds", "%", "Runs whose mean wait is a lower bound",
-        LEDGER(run.finality.times.is_bound(1)), truth},
-    {"finality.more_than.p50_seconds", "%", "Runs whose median wait is a lower bound",
-        LEDGER(run.finality.times.is_bound(0.5)), truth},
-    {"finality.more_than.p90_seconds", "%", "Runs whose 90th percentile is a lower bound",
-        LEDGER(run.finality.times.is_bound(0.9)), truth},
-    {"finality.more_than.p99_seconds", "%", "Runs whose 99th percentile is a lower bound",
-        LEDGER(run.finality.times.is_bound(0.99)), truth},
-    {"finality.samples", "", "Payments that became final", LEDGER(run.finality.times.samples)},
-    {"finality.censored", "", "Payments that are not final at the end",
-        LEDGER(run.finality.times.censored), number, key_if_any},
-    {"finality.left_out.refused", "", "Payments that were invalid or kept secret",
-        LEDGER(run.finality.times.refused)},
-    {"finality.left_out.warm_up", "", "Payments of the warm-up",
-        LEDGER(run.finality.times.warm_up)},
+    WAIT_ROWS("finality", "not final", run.finality.times),
     {"finality.undone", "", "Payments that were final and undone",
         LEDGER(run.finality.undone), events, key_if_any},
     {"finality.lost", "", "Payments that were final and are lost",
@@ -337,6 +306,8 @@ constexpr auto rows = std::to_array<MeasureRow>({
 #undef UNDONE
 #undef COMPACT
 #undef ATTACK
+#undef ARRIVAL_ROWS
+#undef WAIT_ROWS
 
 }  // namespace measure_rows
 
