@@ -49,7 +49,7 @@ class SimulateTest(ProgramTest):
         self.assertGreater(compact["incomplete"], 0)
         self.assertGreater(compact["arrived"], compact["first"])
         self.assertAlmostEqual(compact["failure_share"], compact["incomplete"] / compact["first"])
-        self.assertIn(f"with missing payments{compact['incomplete']:21}", self.run_good("simulate", *arguments))
+        self.assertRegex(self.run_good("simulate", *arguments), rf"that lacked payments +{compact['incomplete']}\n")
         self.assertNotIn("compact_blocks", self.summary("--rounds", 1))
         self.assertNotIn("ompact", self.run_good("simulate", "--rounds", 1))
 

@@ -31,18 +31,19 @@ json::value common_json(const sim::Summary& run, const sim::RelaySummary* relay,
                                           {"happened", each.happened},
                                           {"warning", each.warning}});
     }
-    json::value summary = json::object{{"scenario", run.scenario},
-                                       {"seed", run.seed},
-                                       {"version", version},
-                                       {"digest", run.digest},
-                                       {"wall_seconds", wall_seconds},
-                                       {"failure", nullptr},
-                                       {"warnings", std::move(warnings)},
-                                       {"deviations", std::move(deviations)},
-                                       {"attack", attack_texts(run.attack)}};
+    json::value summary =
+        json::object{{"scenario", run.scenario},
+                     {"seed", run.seed},
+                     {"version", version},
+                     {"digest", run.digest},
+                     {"wall_seconds", wall_seconds},
+                     {"failure", nullptr},
+                     {"warnings", std::move(warnings)},
+                     {"deviations", std::move(deviations)},
+                     {"attack", attack_texts(run.attack)},
+                     {"reorganisations", nullptr},  // real nodes do not report them
+                     {"revenue", json::object{}}};
     add_measures(summary, run, relay);
-    summary.as_object().insert(
-        {{"reorganisations", nullptr}, {"revenue", json::object{}}});  // if missing
     return summary;
 }
 
