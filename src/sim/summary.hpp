@@ -54,7 +54,7 @@ struct AttackOutcome {
     std::optional<double> theory_odds;  ///< probability of success by theory, if there is one
     struct Figure {
         std::string name;     ///< for programs: "revenue_share"
-        std::string meaning;  ///< for people: "the attacker's share of the main chain's blocks"
+        std::string meaning;  ///< for people; empty if the table of measures has words for the name
         double value = 0;
         std::optional<double> theory;  ///< the value that theory predicts, if there is one
     };

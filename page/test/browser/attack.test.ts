@@ -101,7 +101,7 @@ visit("an eclipse does not hide its victim, or give shares as bare numbers", asy
   await visitor.open("#scenario=eclipse&at=0");
   await page.locator(".participants").getByRole("button", { name: "Frank victim" }).waitFor();
   await visitor.press("Compare");
-  const row = page.getByRole("row", { name: /outbound connections, before/ });
+  const row = page.getByRole("row", { name: /Outbound connections to the attacker, before/ });
   await eventually(async () => assert.match(await row.innerText(), /before\s+[\d.]+ %\s+[\d.]+ to [\d.]+ %\s*$/));
 });
 
