@@ -10,6 +10,7 @@
 #include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/workload/allocation.hpp"
+#include "sim/workload/sized_payments.hpp"
 
 namespace bezant::sim {
 
@@ -107,6 +108,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
 
 void World::Parts::begin() {
     const Time start = engine.timeline().start();
+    measurement.warm_up_until(start + scenario.workload.warm_up);
     for (const Fault& fault : scenario.faults) schedule_fault(fault, FaultSource::user);
     for (const Fault& fault : churn_faults(scenario, Random{scenario.seed}))
         schedule_fault(fault, FaultSource::churn);
@@ -210,12 +212,13 @@ std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
     }
     if (scenario.own.fork_choice)
         seat.options.fork_choice = &fork_choices.try_emplace(seat.id, self, seat.id).first->second;
+    if (has_sized_payments(scenario)) return make_sized_payer(std::move(seat), scenario);
     return std::make_unique<HonestActor>(std::move(seat));
 }
 
 void World::Parts::started(ParticipantId who, std::span<const BlockIndex> stored) {
     if (!engine.is_honest(who)) measurement.distrust(who);
-    measurement.started(who);
+    measurement.started(who, self.now());
     rates.set_running(who, true);
     census.hash_rates.set_running(who, true, self.elapsed());
     if (const Participant* participant = engine.participant(who))
@@ -308,6 +311,7 @@ void World::Parts::round_ended(std::uint32_t round) {
 void World::Parts::workload_ended() {
     census.hash_rates.close(self.elapsed());
     census.faults.close();
+    census.load.close(self.now());
     census.have_rates_changed = rates.have_changed();
 }
 

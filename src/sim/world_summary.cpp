@@ -33,6 +33,7 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
                          ? self.now()
                          : engine.timeline().start() + census.hash_rates.span();
     measurement.add_payment_times(summary, tip, end, stall_min_of(scenario));
+    measurement.add_throughput(summary, tip, census.load.end().value_or(self.now()));
     summary.chain = self.chain_figures();
     summary.bytes_by_kind = measurement.bytes_by_kind();
     summary.rejections = measurement.rejections();

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <set>
 
 #include "core/participant/effects.hpp"
@@ -33,11 +34,15 @@ public:
     void skipped(Unpaid reason, std::uint64_t count = 1);
     /// Counts the answer to an order, if the notice is one.
     void noticed(const Notice& notice);
+    /// Notes that the workload draws no payments after this moment. Only the first call counts.
+    void close(Time at) { end_ = end_.value_or(at); }
 
     [[nodiscard]] Tally tally() const;
+    [[nodiscard]] std::optional<Time> end() const { return end_; }
 
 private:
     Tally tally_;
+    std::optional<Time> end_;
     std::set<std::uint64_t> open_orders_;
 };
 

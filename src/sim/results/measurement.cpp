@@ -89,7 +89,8 @@ void Measurement::noticed(ParticipantId who, const Notice& notice, Time at) {
         if (honest_tips_.insert(moved->change.to.value)) note_final(moved->change.to, at);
         if (moved->change.disconnected.size() >= final_depth_) note_undone(moved->change);
     } else if (const auto* pooled = std::get_if<PaymentAccepted>(&notice)) {
-        if (!pooled->from) made(pooled->payment, at);
+        if (!pooled->from) made(who, pooled->payment, at);
+        payment_arrived(who, pooled->payment, at);
     } else if (const auto* found = std::get_if<BlockMined>(&notice)) {
         mined(who, found->block, at);
     } else if (const auto* stale = std::get_if<BlockLeftStale>(&notice)) {
@@ -139,9 +140,11 @@ void Measurement::stopped(ParticipantId who) {
     }
 }
 
-void Measurement::made(TransactionIndex payment, Time at) {
+void Measurement::made(ParticipantId who, TransactionIndex payment, Time at) {
     if (payment.value >= made_.size()) made_.resize(payment.value + 1);
-    if (!made_at(payment)) made_[payment.value] = at;
+    if (made_at(payment)) return;
+    made_[payment.value] = at;
+    receivers_[who].payments.insert(payment.value);
 }
 
 BlockCopy Measurement::note_copy(ParticipantId from, ParticipantId to, BlockIndex block) {
@@ -161,6 +164,7 @@ void Measurement::accepted(ParticipantId who, BlockIndex block, Time at) {
     BlockHistory& history = histories_[found->second];
     if (history.reached.empty() || history.reached[who]) return;
     history.reached[who] = at - history.mined;
+    payments_arrived(who, block, at);
     if (who == history.miner && adversaries_.contains(who) && !archive_.parameters().is_signed())
         history.published = history.reached[who];
     const Duration after = at - history.published_at();

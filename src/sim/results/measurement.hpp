@@ -69,16 +69,25 @@ public:
           participants_(participants),
           final_depth_(archive.parameters().is_signed() ? 1 : confirmations),
           is_off_(participants),
+          receivers_(participants),
           compact_(archive) {}
 
     /// Tells that a participant is not honest. It may keep its blocks secret, so they count from
     /// the moment at which they are in the chain that it shows to others.
     void distrust(ParticipantId who) { adversaries_.insert(who); }
-    void started(ParticipantId who) { is_off_[who] = false; }
+    /// Leaves out the payments that are made before this moment. To be called before the first.
+    void warm_up_until(Time end) { measured_from_ = end; }
+    void started(ParticipantId who, Time at) {
+        is_off_[who] = false;
+        receivers_[who].starts.push_back(at);
+    }
     void stopped(ParticipantId who);
     void arriving(ParticipantId from, ParticipantId to, const Message& message, std::size_t bytes);
     void noticed(ParticipantId who, const Notice& notice, Time at);
     void voted(ParticipantId who, const CastVote& vote);
+    /// Tells that a participant has the payments of a block. `noticed` does so for those that have
+    /// been made by then.
+    void payments_arrived(ParticipantId who, BlockIndex block, Time at);
 
     /// The history of a block, or null if no participant has mined it.
     [[nodiscard]] const BlockHistory* history(BlockIndex block) const;
@@ -92,6 +101,9 @@ public:
     /// confirmation, finality and stalls. The summary must have its `transactions`. Payments that
     /// are still valid have waited until `end`, or until the last block if that is later.
     void add_payment_times(Summary& summary, BlockIndex tip, Time end, Duration stall_min);
+    /// Fills in the summary's throughput and the propagation of payments, for the main chain of
+    /// this tip and a load that lasted until `end`. The summary must have its `transactions`.
+    void add_throughput(Summary& summary, BlockIndex tip, Time end) const;
     /// Whether a payment counts in Summary::Finality::undone. Before the end, only reorganisations
     /// are known.
     [[nodiscard]] bool was_undone(TransactionIndex payment) const {
@@ -130,6 +142,10 @@ private:
         Quantiles times;
         std::uint64_t offline = 0;
     };
+    struct Receiver {
+        IndexSet payments;         ///< those that it has had
+        std::vector<Time> starts;  ///< ascending
+    };
     struct MessageCount {
         std::string_view name;
         std::uint64_t count = 0;
@@ -137,7 +153,8 @@ private:
     };
 
     [[nodiscard]] std::vector<Count> by_kind(std::uint64_t MessageCount::* member) const;
-    void made(TransactionIndex payment, Time at);
+    void made(ParticipantId who, TransactionIndex payment, Time at);
+    void payment_arrived(ParticipantId who, TransactionIndex payment, Time at);
     void mined(ParticipantId who, BlockIndex block, Time at);
     /// Notes that a copy of a block arrives, and returns what it means to the receiver.
     BlockCopy note_copy(ParticipantId from, ParticipantId to, BlockIndex block);
@@ -158,8 +175,11 @@ private:
 
     const Archive& archive_;
     std::uint32_t participants_;
-    std::uint32_t final_depth_;  ///< the confirmations of a block that has just become final
-    std::vector<bool> is_off_;   ///< by participant
+    std::uint32_t final_depth_;        ///< the confirmations of a block that has just become final
+    std::vector<bool> is_off_;         ///< by participant
+    std::vector<Receiver> receivers_;  ///< by participant
+    Time measured_from_;               ///< the end of the warm-up
+    Arrivals payment_arrivals_;
     std::set<ParticipantId> adversaries_;
     boost::unordered_flat_map<std::uint32_t, std::uint32_t> by_block_;  ///< into histories_
     std::deque<BlockHistory> histories_;                                ///< in order of mining

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// When payments are confirmed, final and undone (docs/method.md, "Finality and stalls").
+// When payments arrive, and are confirmed, final and undone (docs/method.md, "Finality and stalls"
+// and "Throughput").
 #include <algorithm>
 
 #include "sim/results/measurement.hpp"
@@ -7,6 +8,43 @@
 #include "sim/workload/payment_outcomes.hpp"
 
 namespace bezant::sim {
+
+void Measurement::payments_arrived(ParticipantId who, BlockIndex block, Time at) {
+    for (const TransactionIndex payment : payments_of(block)) payment_arrived(who, payment, at);
+}
+
+/// Counts the first arrival of a payment at a participant.
+void Measurement::payment_arrived(ParticipantId who, TransactionIndex payment, Time at) {
+    Receiver& receiver = receivers_[who];
+    const auto since = made_at(payment);
+    if (!since || !receiver.payments.insert(payment.value) || *since < measured_from_) return;
+    const auto start = std::ranges::upper_bound(receiver.starts, *since);
+    if (start != receiver.starts.end() && *start <= at)
+        ++payment_arrivals_.offline;
+    else
+        payment_arrivals_.times.add(at - *since);
+}
+
+void Measurement::add_throughput(Summary& summary, BlockIndex tip, Time end) const {
+    const auto is_measured = [&](Time at) { return measured_from_ <= at && at <= end; };
+    Summary::Throughput& throughput = summary.throughput;
+    throughput.window = std::max(Duration{}, end - measured_from_);
+    for (std::size_t i = 0; i < histories_.size(); ++i) {
+        if (is_measured(histories_[i].confirmed_at(archive_.parameters())) &&
+            archive_.blocks().is_ancestor(histories_[i].block, tip))
+            throughput.confirmed += bodies_[i].size();
+    }
+    std::uint64_t early = 0;
+    for (const Time at : made_) {
+        if (is_measured(at)) ++throughput.offered;
+        if (at != Time{} && at < measured_from_) ++early;
+    }
+    const std::uint64_t others = participants_ - 1;
+    const std::uint64_t later = std::max(early, summary.transactions.created) - early;
+    summary.payment_propagation =
+        propagation_of(payment_arrivals_.times, later * others, payment_arrivals_.offline);
+    summary.payment_propagation.warm_up = early * others;
+}
 
 /// Marks the blocks that a new tip of an honest participant makes final.
 void Measurement::note_final(BlockIndex tip, Time at) {
@@ -110,8 +148,15 @@ void Measurement::add_payment_times(Summary& summary, BlockIndex tip, Time end,
     }
 
     Summary::Finality& finality = summary.finality;
-    summary.confirmation = waiting_times(to_block, end);
-    finality.times = waiting_times(to_finality, end);
+    const auto after_warm_up = [&](std::vector<Wait> waits) {
+        const std::size_t early =
+            std::erase_if(waits, [&](const Wait& wait) { return wait.since < measured_from_; });
+        Summary::Confirmation times = waiting_times(waits, end);
+        times.warm_up = early;
+        return times;
+    };
+    summary.confirmation = after_warm_up(to_block);
+    finality.times = after_warm_up(std::move(to_finality));
     const std::uint64_t created = summary.transactions.created;
     finality.times.refused = summary.confirmation.refused =
         created - std::min<std::uint64_t>(created, to_block.size());

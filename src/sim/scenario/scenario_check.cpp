@@ -15,6 +15,7 @@
 #include "sim/results/wording.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/workload/allocation.hpp"
+#include "sim/workload/sized_payments.hpp"
 
 namespace bezant::sim {
 
@@ -208,6 +209,24 @@ void check_workload(Checks& checks, const Scenario& scenario) {
         !runs_as_stream(scenario) || workload.blocks > 0 || workload.duration > Duration{};
     checks.need(ends, "workload.kind", "the stream has no end",
                 "set workload.blocks or workload.duration");
+    checks.need(!runs_as_stream(scenario) || workload.duration == Duration{} ||
+                    workload.warm_up < workload.duration,
+                "workload.warm_up", "it leaves no time to measure",
+                "make it shorter than workload.duration");
+}
+
+void check_payment_bytes(Checks& checks, const Scenario& scenario) {
+    const std::uint32_t bytes = scenario.workload.payment_bytes;
+    if (bytes == 0) return;
+    const std::uint32_t most = payment_bytes_max(parameters_of(scenario, {}));
+    const std::uint32_t steps =
+        (std::clamp(bytes, payment_bytes_min, most) - payment_bytes_min + payment_bytes_step / 2) /
+        payment_bytes_step;
+    const std::uint32_t nearest = payment_bytes_min + steps * payment_bytes_step;
+    checks.need(bytes == nearest, "workload.payment_bytes",
+                fmt::format("on this network, sizes go from {} to {} bytes in steps of {}",
+                            payment_bytes_min, most, payment_bytes_step),
+                fmt::format("the nearest is {}", nearest));
 }
 
 void check_fault(Checks& checks, const Scenario& scenario, const Fault& fault,
@@ -439,6 +458,7 @@ Result<void> check_scenario(const Scenario& scenario) {
     check_further_attackers(checks, scenario);
     if (is_mined) check_changing_rates(checks, scenario);
     // These compute with the values that the others have checked.
+    if (checks.outcome()) check_payment_bytes(checks, scenario);
     if (checks.outcome()) check_money(checks, scenario);
     if (checks.outcome() && is_mined) check_pace(checks, scenario);
     return checks.outcome();

@@ -12,6 +12,7 @@
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/scenario_file.hpp"
+#include "sim/workload/sized_payments.hpp"
 
 namespace bezant::sim {
 
@@ -97,6 +98,11 @@ WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& pa
     }
     // Signers may wait from the first moment to the last.
     if (is_signed) return {.often = all, .at_most = all};
+    // Payments of a set size never join coins, so each may use one up.
+    if (has_sized_payments(scenario)) {
+        all = std::min(all, load.payments * (load.blocks + 4 * std::sqrt(load.blocks) + 4));
+        return {.often = all, .at_most = all};
+    }
     const double queued = load.backlog() + wandering + 1.1 * payments_in_outage(scenario, load);
     return {.often = std::min(all, 4 * load.payments + queued),
             .at_most = std::min(all, longest_gap * load.payments + queued)};
@@ -149,7 +155,8 @@ double coins_needed(const Scenario& scenario) {
 /// Returns the amount of a coin that is enough for any payment.
 double coin_for_payment(const Scenario& scenario) {
     const Amount fee = scenario.network.currency ? Amount{} : scenario.workload.fee_max;
-    return static_cast<double>(scenario.workload.amount_max.value) + static_cast<double>(fee.value);
+    return static_cast<double>(scenario.workload.amount_max.value) +
+           static_cast<double>(fee.value) + static_cast<double>(change_min_of(scenario).value);
 }
 
 /// Returns what the payment of an attack costs, if the workload's keys set its amount; otherwise 0.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "sim/workload/sized_payments.hpp"
 
 namespace bezant::sim {
 
@@ -22,6 +23,7 @@ StreamWorkload::StreamWorkload(const Scenario& scenario, PaymentPlanner planner,
                                WorkloadHost& host)
     : settings_(scenario.workload),
       has_own_workload_(scenario.own.workload),
+      change_min_(change_min_of(scenario)),
       planner_(std::move(planner)),
       engine_(engine),
       host_(host),
@@ -72,6 +74,8 @@ void StreamWorkload::pay() {
     if (!planned) return host_.load().skipped(planned.error());
     ++payments_;
     host_.load().ordered(host_.pay(planned->payer, planned->payee, planned->sum, {}));
+    if (payments_ == settings_.payments_max && !has_own_workload_)
+        host_.load().close(engine_.timeline().now());
 }
 
 Result<StreamWorkload::Planned, Unpaid> StreamWorkload::next_payment() {
@@ -88,12 +92,19 @@ Result<StreamWorkload::Planned, Unpaid> StreamWorkload::next_payment() {
 Result<StreamWorkload::Planned, Unpaid> StreamWorkload::payment_of(ParticipantId payer) {
     const Participant* participant = engine_.participant(payer);
     if (participant == nullptr || planner_.is_excluded(payer)) return unexpected{Unpaid::no_payer};
-    const auto most = checked_add(settings_.amount_max, settings_.fee_max);
-    const auto sum = planner_.sum(participant->spendable(most.value_or(Amount{UINT64_MAX})));
+    const auto sum = planner_.sum(funds_of(*participant));
     if (!sum) return unexpected{Unpaid::no_funds};
     const auto payee = planner_.payee(payer, PaymentPlanner::Distance::any);
     if (!payee) return unexpected{Unpaid::no_payee};
     return Planned{.payer = payer, .payee = *payee, .sum = *sum};
+}
+
+/// A payment of a set size has only the largest coin, and needs some change.
+Amount StreamWorkload::funds_of(const Participant& payer) const {
+    if (change_min_ > Amount{})
+        return checked_subtract(payer.spendable(Amount{1}), change_min_).value_or(Amount{});
+    const auto most = checked_add(settings_.amount_max, settings_.fee_max);
+    return payer.spendable(most.value_or(Amount{UINT64_MAX}));
 }
 
 bool StreamWorkload::has_reached_end() const {

@@ -43,10 +43,12 @@ private:
     void pay();
     [[nodiscard]] Result<Planned, Unpaid> next_payment();
     [[nodiscard]] Result<Planned, Unpaid> payment_of(ParticipantId payer);
+    [[nodiscard]] Amount funds_of(const Participant& payer) const;
     [[nodiscard]] bool has_reached_end() const;
 
     WorkloadSettings settings_;
     bool has_own_workload_;  ///< one that has not ended
+    Amount change_min_;      ///< not 0 if payments have a set size
     PaymentPlanner planner_;
     Engine& engine_;
     WorkloadHost& host_;

@@ -38,6 +38,7 @@ VALUES = {
     "workload.payments_per_1000_seconds": [0, 10, 40], "workload.payments_max": [50], "workload.blocks": [3, 40],
     "workload.duration": ["20 min", "2 h"], "workload.hops_max": [0, 1], "workload.amount_min": [0.01, 2],
     "workload.amount_max": [2, 40], "workload.fee_min": [0], "workload.fee_max": [0.0001, 1],
+    "workload.warm_up": ["30 s"], "workload.payment_bytes": [222, 462],
     "participant.round_timeout": ["1 s"],
     "participant.announce_interval": ["3 s"], "participant.request_timeout": ["60 s"], "participant.ping_interval": ["1 h"],
     "participant.template_interval": ["1 s"], "participant.mempool_bytes_max": [10_000], "participant.fee_per_kilobyte_min": [0.02],

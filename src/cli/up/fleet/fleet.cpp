@@ -120,12 +120,13 @@ Result<void> Fleet::stop_node(ParticipantId who, bool leaves) {
 }
 
 Result<void> Fleet::restart_node(ParticipantId who) {
+    const Time now = system::time_of_day();
     if (auto launched = launch(who); !launched) return launched;
     if (auto ready = await(who); !ready) return ready;
     if (auto mines = is_mining_ ? switch_miner(who, true) : Result<void>{}; !mines) return mines;
     const auto tip = call(who, "getbestblockhash");
     if (!tip) return unexpected{tip.error()};
-    return world_.started(who, fixed_from_hex_reversed<BlockHash>(*tip).value_or(BlockHash{}),
+    return world_.started(who, fixed_from_hex_reversed<BlockHash>(*tip).value_or(BlockHash{}), now,
                           [this, who](const BlockHash& hash) { return fetch(who, hash); });
 }
 

@@ -58,6 +58,7 @@ ObservedFleet::ObservedFleet(sim::Scenario scenario, const Preparation& preparat
       tips_(scenario_.participants, genesis_index),
       reported_tips_(scenario_.participants, genesis_index),
       started_at_(started_at) {
+    measurement_.warm_up_until(started_at + scenario_.workload.warm_up);
     for (ParticipantId who = 0; who < scenario_.participants; ++who) {
         agreement_.set(who, genesis_index);
         owners_[public_key_hash(preparation.members[who].miner)] = who;
@@ -69,9 +70,7 @@ Result<void> ObservedFleet::process(ParticipantId who, const ReportedEvent& even
                                     const Fetch& fetch) {
     ++events_;
     if (event.kind == Kind::payment_accepted) {
-        ReportedPayment& payment = payments_.try_emplace(event.payment, event.at).first->second;
-        payment.first = std::min(payment.first, event.at);
-        payment.holders.insert(who);
+        payments_[event.payment].try_emplace(who, event.at);
         return {};
     }
     if (event.kind == Kind::block_mined && archive_.parameters().is_signed()) {
@@ -87,6 +86,7 @@ Result<void> ObservedFleet::process(ParticipantId who, const ReportedEvent& even
     if (!block) return unexpected{block.error()};
     steps_.push_back({.who = who, .kind = event.kind, .at = event.at, .block = *block});
     if (event.kind == Kind::block_connected) {
+        connections_.push_back(steps_.back());
         tips_[who] = *block;
         agreement_.set(who, *block);
     }
@@ -99,12 +99,13 @@ void ObservedFleet::stopped(ParticipantId who) {
     measurement_.stopped(who);
 }
 
-Result<void> ObservedFleet::started(ParticipantId who, const BlockHash& tip, const Fetch& fetch) {
+Result<void> ObservedFleet::started(ParticipantId who, const BlockHash& tip, Time at,
+                                    const Fetch& fetch) {
     const auto block = learn(tip, fetch);
     if (!block) return unexpected{block.error()};
     tips_[who] = reported_tips_[who] = *block;
     agreement_.set(who, *block);
-    measurement_.started(who);
+    measurement_.started(who, at);
     return {};
 }
 
@@ -186,7 +187,7 @@ void ObservedFleet::forward(const Step& step, const Notice& notice,
 
 std::size_t ObservedFleet::holders_of(const std::string& payment) const {
     const auto found = payments_.find(payment);
-    return found == payments_.end() ? 0 : found->second.holders.size();
+    return found == payments_.end() ? 0 : found->second.size();
 }
 
 std::vector<std::pair<std::string, ParticipantId>> ObservedFleet::unknown_payments() const {
@@ -195,11 +196,10 @@ std::vector<std::pair<std::string, ParticipantId>> ObservedFleet::unknown_paymen
         known.insert(to_hex_reversed(fact.id.view()));
     });
     std::vector<std::pair<std::string, ParticipantId>> unknown;
-    for (const auto& [id, payment] : payments_) {
+    for (const auto& [id, holders] : payments_) {
         const auto holder = std::ranges::find_if(
-            payment.holders, [&](ParticipantId who) { return tips_[who].has_value(); });
-        if (!known.contains(id) && holder != payment.holders.end())
-            unknown.emplace_back(id, *holder);
+            holders, [&](const auto& each) { return tips_[each.first].has_value(); });
+        if (!known.contains(id) && holder != holders.end()) unknown.emplace_back(id, holder->first);
     }
     return unknown;
 }
@@ -208,9 +208,15 @@ void ObservedFleet::add_payment_times(sim::Summary& summary) {
     archive_.transactions().for_each_known(
         [&](TransactionIndex index, const TransactionFact& fact) {
             const auto found = payments_.find(to_hex_reversed(fact.id.view()));
-            if (found != payments_.end())
-                measurement_.noticed(0, PaymentAccepted{std::nullopt, index}, found->second.first);
+            if (found == payments_.end()) return;
+            std::set<std::pair<Time, ParticipantId>> in_order;  // the first holder has made it
+            for (const auto& [who, at] : found->second) in_order.emplace(at, who);
+            for (const auto& [at, who] : in_order)
+                measurement_.noticed(who, PaymentAccepted{std::nullopt, index}, at);
         });
+    for (const Step& step : connections_)
+        measurement_.payments_arrived(step.who, step.block, step.at);
+    measurement_.add_throughput(summary, common_tip(), started_at_ + elapsed_);
     measurement_.add_payment_times(summary, common_tip(), started_at_ + elapsed_,
                                    sim::stall_min_of(scenario_));
 }

@@ -55,9 +55,9 @@ public:
     [[nodiscard]] Result<void> process(sim::ParticipantId who, const ReportedEvent& event,
                                        const Fetch& fetch);
 
-    /// A node has stopped, or has started again with this tip.
+    /// A node has stopped, or has started again at this moment with this tip.
     void stopped(sim::ParticipantId who);
-    [[nodiscard]] Result<void> started(sim::ParticipantId who, const BlockHash& tip,
+    [[nodiscard]] Result<void> started(sim::ParticipantId who, const BlockHash& tip, Time at,
                                        const Fetch& fetch);
     /// Adds a payment that waits for a block, without checking it.
     TransactionIndex add_payment(Transaction payment);
@@ -71,8 +71,7 @@ public:
     /// Returns the ids of the reported payments that the archive lacks, each with a node that had
     /// it.
     [[nodiscard]] std::vector<std::pair<std::string, sim::ParticipantId>> unknown_payments() const;
-    /// Fills in the times of payments (Measurement::add_payment_times). To be called once, at the
-    /// end.
+    /// Fills in the times of payments and the throughput. To be called once, at the end.
     void add_payment_times(sim::Summary& summary);
     /// Returns whether all running nodes have the same tip, above this height.
     [[nodiscard]] bool all_agree_above(Height height) const;
@@ -124,11 +123,9 @@ private:
     std::vector<Step> steps_;                      ///< not yet passed to observers
     /// Proposals of signers by their hashes, until they are certified. A node serves no others.
     std::map<BlockHash, Step> proposals_;
-    struct ReportedPayment {
-        Time first;  ///< when a node first had it
-        std::set<sim::ParticipantId> holders{};
-    };
-    std::map<std::string, ReportedPayment> payments_;  ///< by id
+    /// When each node first had a payment in its pool, by the payment's id.
+    std::map<std::string, std::map<sim::ParticipantId, Time>> payments_;
+    std::vector<Step> connections_;  ///< of blocks, which may bring a node payments that it lacks
     std::size_t events_ = 0;
     Time started_at_;
     Duration elapsed_;

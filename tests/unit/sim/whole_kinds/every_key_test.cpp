@@ -22,7 +22,8 @@ const std::set<std::string_view> keys_of_no_run{"name",
                                                 "checkers",
                                                 "accept_deviations",
                                                 "finality.confirmations",
-                                                "finality.stall_min"};
+                                                "finality.stall_min",
+                                                "workload.warm_up"};
 
 /// Values for a key. A limit changes a run only where it is reached, so some are extreme.
 std::vector<std::string> values_of(const ScenarioKey& key) {
@@ -39,6 +40,7 @@ std::vector<std::string> values_of(const ScenarioKey& key) {
         {"chaos.until", {"3min"}},
         {"workload.duration", {"30d"}},
         {"workload.duration_min", {"3d"}},
+        {"workload.payment_bytes", {"462"}},
         {"link.bandwidth_bps", {"100000"}},
         {"attack.kind", {"none", "selfish", "withholding"}}};
     static const std::map<std::string_view, std::vector<std::string>> by_type{
