@@ -92,7 +92,8 @@ struct LinkSettings {
     Duration retransmit_after = milliseconds(200);  ///< how much each loss delays the message
     /// How the latency of each message varies around the link's.
     LatencyKind latency_law = LatencyKind::fixed;
-    bool shared_upload = false;  ///< all messages of a sender queue for one upload
+    bool shared_upload = false;        ///< all messages of a sender queue for one upload
+    std::uint32_t overhead_bytes = 0;  ///< added to each message, for the headers of TCP and TLS
 };
 
 /// Who sends a new tip to its peers unasked, in place of an announcement.

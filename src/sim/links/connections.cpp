@@ -170,6 +170,7 @@ std::vector<ConnectedPeer> Connections::peers_of(ParticipantId who) const {
                               .loss = settings_.loss,
                               .retransmit_after = settings_.retransmit_after};
     Random& random = randoms_[from.who];
+    bytes += settings_.overhead_bytes;
     const Time at = uploads_.empty()
                         ? direction.send(leave, bytes, quality, random)
                         : direction.send(uploads_[from.who], leave, bytes, quality, random);

@@ -287,6 +287,8 @@ constexpr std::array rules{
     Rule{"link.shared_upload", is_relay,
          "with model = \"relay\" each participant has one upload for all peers"},
     Rule{"link.shared_upload", has_unlimited_bandwidth, unlimited_links},
+    Rule{"link.overhead_bytes", is_relay, only_ledger},
+    Rule{"link.overhead_bytes", has_unlimited_bandwidth, unlimited_links},
     Rule{"relay.block_bytes", has_unlimited_bandwidth, unlimited_links},
     Rule{"relay.block_bytes_last", has_unlimited_bandwidth, unlimited_links},
     Rule{"relay.compact_bytes", has_unlimited_bandwidth, unlimited_links},

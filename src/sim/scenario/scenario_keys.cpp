@@ -183,6 +183,10 @@ std::vector<KeyEntry> link_keys() {
             "link.shared_upload", yes_or_no(), FIELD(link.shared_upload),
             "All messages of a participant queue for one upload, which is as fast as the link in "
             "use; otherwise each link has its own queue."),
+        key_entry(
+            "link.overhead_bytes", whole_number(0, 1'000'000), FIELD(link.overhead_bytes),
+            "Bytes that a link sends with each message; 92 for a real node's frame, TLS, TCP, "
+            "IPv4 and Ethernet."),
     };
 }
 

@@ -25,7 +25,7 @@ VALUES = {
     "discovery.on": [True], "discovery.anchors": [0],
     "link.latency": ["1 ms", "1 s"], "link.latency_min": ["1 ms"], "link.latency_max": ["1 s", "3 s"], "link.jitter": ["200 ms"],
     "link.bandwidth_bps": [100_000], "link.loss": [0.1], "link.retransmit_after": ["1 s"], "link.latency_law": ["pareto"],
-    "link.shared_upload": [True],
+    "link.shared_upload": [True], "link.overhead_bytes": [92],
     "mining.hash_rate": [500, 4_000], "mining.shares": [[0.6, 0.3, 0.1], [0.05] * 7 + [0.65]],
     "mining.law": ["zipf:1", "normal:0.25"], "mining.miners": [2, 5],
     "mining.switchers": [[1, 2]], "mining.switch_off_above": [1.05], "mining.switch_on_below": [0.9],

@@ -106,6 +106,17 @@ TEST(Connections, HaveTheirOwnUploadOrShareTheSenders) {
     EXPECT_EQ(arrivals_from_the_middle(true, true), (std::array{first, at_once}));
 }
 
+TEST(Connections, SendTheOverheadWithEachMessage) {
+    const auto second_arrival = [](std::size_t bytes, std::uint32_t overhead) {
+        Connections connections{
+            chain_of_three(), {.bandwidth_bps = 8'000, .overhead_bytes = overhead}, Random{5}};
+        const auto end = connections.open(0)[0];
+        (void)connections.send(end, start, bytes);
+        return connections.send(end, start, bytes).at;
+    };
+    EXPECT_EQ(second_arrival(100, 92), second_arrival(192, 0));
+}
+
 TEST(Connections, AddLinksWhoseLatencyDoesNotDependOnWhenTheyAreAdded) {
     Connections first = connections_of(Graph{4, {}});
     Connections second = connections_of(Graph{4, {}});
