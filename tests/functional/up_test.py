@@ -68,6 +68,10 @@ class UpTest(ProgramTest):
                 # A busy machine may make the payments late, and the repair too, but never early.
                 self.assertGreater(run["virtual_seconds"], 6)
                 self.assertGreater(run["finality"]["samples"], 0)
+                load, arrivals, made = run["throughput"], run["payment_propagation"], run["transactions"]["created"]
+                self.assertAlmostEqual(load["offered_per_second"] * load["window_seconds"], made, places=3)
+                self.assertEqual(arrivals["samples"] + sum(arrivals["left_out"].values()), 4 * made)
+                self.assertGreater(arrivals["samples"], 0)
 
     def test_a_repair_is_made_although_miners_have_diverged_again(self):
         faults = ('fault=[{kind="partition", at=0.2, participants=[3]}, {kind="leave", at=2.5, participants=[3]}, '
