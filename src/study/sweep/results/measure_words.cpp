@@ -51,7 +51,7 @@ constexpr std::array key_entries{
     WordsEntry{"churn.share", "Share of participants that leave"},
     WordsEntry{"churn.online_mean", "Mean time online"},
     WordsEntry{"churn.offline_mean", "Mean time offline"},
-    WordsEntry{"network.signers", "Signers"},
+    WordsEntry{"network.signers", "Signers (with 0, blocks are mined)"},
     WordsEntry{"network.currency", "A club's own money"},
     WordsEntry{"participant.round_timeout", "Timeout of a round"},
     WordsEntry{"finality.confirmations", "Confirmations that make a block final"},
