@@ -32,7 +32,8 @@ FAR_APART = {"whole number": [[2, 6], [10_000, 100_000], [0, 1]], "duration": [[
              "true or false": [[False, True]], "list of shares": [[[0.5, 0.5], [0.1, 0.9]]], "list of participants": [[[1], [2]]],
              "hash rate law": [["equal", "zipf:2"]], "list of deviations": [[[], ["load"]]],
              "text": [["ring", "star"], REGIONS[:2]], "list of strings, or a file": [[list("ABCDEFGH"), list("abcdefgh")]]}
-FAR_APART |= {f"whole number, or {other}": FAR_APART["whole number"] for other in ('"auto"', "a list of participants", "a name")}
+FAR_APART |= {f"whole number, or {other}": FAR_APART["whole number"]
+              for other in ('"auto"', "a list of participants", "a name", "a bit rate", "a duration")}
 
 
 def drawn_stream(chance, model):
@@ -254,7 +255,8 @@ class PopulationTest(RunTest):
 
     def test_the_loser_of_a_conflict_does_not_wait(self):
         times = json.loads(self.run_good("simulate", "--attack=double-spend", "--json"))["confirmation"]
-        self.assertEqual((times["censored"], times["left_out"], any(times["more_than"].values())), (0, {"refused": 1}, False))
+        self.assertEqual((times["censored"], times["left_out"], any(times["more_than"].values())),
+                         (0, {"refused": 1, "warm_up": 0}, False))
 
     def test_an_overloaded_median_is_a_bound_in_every_output(self):
         plan = {"measures": ["confirmation.p50_seconds"], "grid.workload.payments_per_1000_seconds": [20, 1_000]}
