@@ -45,8 +45,9 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
         summary.compact_blocks = measurement.compact_blocks();
     if (checkers) summary.checker_steps = checkers->steps();
     if (attack) summary.attack = attack->outcome(self);
-    summary.deviations = deviations_of(
-        {wishes, scenario, census, summary.blocks.main_chain, summary.stalls}, summary.attack);
+    summary.deviations = deviations_of({wishes, scenario, census, summary.blocks.main_chain,
+                                        summary.stalls, summary.throughput.window > Duration{}},
+                                       summary.attack);
     summary.refused_orders = census.orders.refused();
     summary.was_undisturbed =
         !census.have_rates_changed && census.faults.first_disturbance().empty();

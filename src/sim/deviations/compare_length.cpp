@@ -69,6 +69,14 @@ std::optional<Deviation> compare_length(const EndedRun& run) {
         (run.scenario.workload.kind == WorkloadKind::rounds && run.census.rounds == 0))
         return std::nullopt;
     const WorkloadSettings& asked = run.wishes.workload;
+    if (asked.warm_up > Duration{} && !run.has_window) {
+        return Deviation{.kind = DeviationKind::length,
+                         .asked = in_seconds(asked.warm_up),
+                         .happened = 0,
+                         .warning = sentence("the payments ended within the warm-up of {}, so none "
+                                             "is measured; make the workload longer",
+                                             seconds_text(asked.warm_up))};
+    }
     // An attack that replaces the kind of the workload also chooses its length.
     if (asked.kind == run.scenario.workload.kind) {
         if (asked.kind == WorkloadKind::stream) {

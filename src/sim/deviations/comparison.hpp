@@ -19,6 +19,7 @@ struct EndedRun {
     const Census& census;
     std::uint64_t height = 0;  ///< of the main chain
     Summary::Stalls stalls{};
+    bool has_window = true;  ///< the load has lasted longer than the warm-up
 };
 
 // Each of these compares one quantity, and returns nothing if it is as asked.

@@ -34,8 +34,8 @@ public:
     void skipped(Unpaid reason, std::uint64_t count = 1);
     /// Counts the answer to an order, if the notice is one.
     void noticed(const Notice& notice);
-    /// Notes that the workload draws no payments after this moment. Only the first call counts.
-    void close(Time at) { end_ = end_.value_or(at); }
+    /// Notes that the workload draws no payments after this moment. The earliest one counts.
+    void close(Time at) { end_ = std::min(end_.value_or(at), at); }
 
     [[nodiscard]] Tally tally() const;
     [[nodiscard]] std::optional<Time> end() const { return end_; }

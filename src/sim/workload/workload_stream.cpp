@@ -17,6 +17,10 @@ enum StreamStep : std::uint64_t { payment, time_is_up, own_workload };
 /// the payment is left out.
 constexpr int payers_tried_max = 16;
 
+Duration mean_pause_of(const WorkloadSettings& settings) {
+    return Duration{seconds(1'000).microseconds / settings.payments_per_1000_seconds};
+}
+
 }  // namespace
 
 StreamWorkload::StreamWorkload(const Scenario& scenario, PaymentPlanner planner, Engine& engine,
@@ -42,10 +46,7 @@ void StreamWorkload::begin() {
 }
 
 /// Draws the time from one payment to the next.
-Duration StreamWorkload::pause() {
-    const Duration mean{seconds(1'000).microseconds / settings_.payments_per_1000_seconds};
-    return planner_.random().exponential(mean);
-}
+Duration StreamWorkload::pause() { return planner_.random().exponential(mean_pause_of(settings_)); }
 
 void StreamWorkload::schedule_payment() {
     if (settings_.payments_per_1000_seconds == 0) return;
@@ -74,8 +75,9 @@ void StreamWorkload::pay() {
     if (!planned) return host_.load().skipped(planned.error());
     ++payments_;
     host_.load().ordered(host_.pay(planned->payer, planned->payee, planned->sum, {}));
+    // The load lasts until the next payment would be due, so that the last one is within it.
     if (payments_ == settings_.payments_max && !has_own_workload_)
-        host_.load().close(engine_.timeline().now());
+        host_.load().close(engine_.timeline().now() + mean_pause_of(settings_));
 }
 
 Result<StreamWorkload::Planned, Unpaid> StreamWorkload::next_payment() {

@@ -58,7 +58,6 @@ ObservedFleet::ObservedFleet(sim::Scenario scenario, const Preparation& preparat
       tips_(scenario_.participants, genesis_index),
       reported_tips_(scenario_.participants, genesis_index),
       started_at_(started_at) {
-    measurement_.warm_up_until(started_at + scenario_.workload.warm_up);
     for (ParticipantId who = 0; who < scenario_.participants; ++who) {
         agreement_.set(who, genesis_index);
         owners_[public_key_hash(preparation.members[who].miner)] = who;
@@ -216,7 +215,7 @@ void ObservedFleet::add_payment_times(sim::Summary& summary) {
         });
     for (const Step& step : connections_)
         measurement_.payments_arrived(step.who, step.block, step.at);
-    measurement_.add_throughput(summary, common_tip(), started_at_ + elapsed_);
+    measurement_.add_throughput(summary, common_tip(), started_at_ + load_end_.value_or(elapsed_));
     measurement_.add_payment_times(summary, common_tip(), started_at_ + elapsed_,
                                    sim::stall_min_of(scenario_));
 }

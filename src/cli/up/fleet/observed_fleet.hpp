@@ -81,6 +81,11 @@ public:
     [[nodiscard]] const auto& owners() const { return owners_; }
     [[nodiscard]] std::size_t events() const { return events_; }
     void set_elapsed(Duration elapsed) { elapsed_ = elapsed; }
+    /// Notes when the workload has begun and ended, as times since the start of the nodes.
+    void set_load(Duration begin, Duration end) {
+        measurement_.warm_up_until(started_at_ + begin + scenario_.workload.warm_up);
+        load_end_ = end;
+    }
     [[nodiscard]] Time started_at() const { return started_at_; }
 
     [[nodiscard]] const sim::Scenario& scenario() const override { return scenario_; }
@@ -129,6 +134,7 @@ private:
     std::size_t events_ = 0;
     Time started_at_;
     Duration elapsed_;
+    std::optional<Duration> load_end_;
 };
 
 }  // namespace bezant::fleet

@@ -117,12 +117,14 @@ public:
 
     Result<sim::Summary> run() {
         if (auto unlocked = unlock_wallets(fleet_); !unlocked) return unexpected{unlocked.error()};
+        const Duration begun = fleet_.elapsed();
         if (auto paused = pause(has_faults() ? simulated_pause : Duration{}); !paused)
             return unexpected{paused.error()};
         const std::uint32_t rounds = world_.scenario().workload.rounds;
         for (std::uint32_t round = 1; round <= rounds; ++round) {
             if (auto done = run_round(round); !done) return unexpected{done.error()};
         }
+        world_.set_load(begun, fleet_.elapsed());
         if (has_faults()) {
             auto done = wait_until([&] { return !faults_.any_to_come(); });
             if (done) done = is_signed() ? await_signers() : converge();

@@ -66,9 +66,13 @@ TEST(Throughput, EndsItsWindowWithTheLastPayment) {
         summary_with(few + Settings{"workload.duration=10min"}).throughput;
     EXPECT_EQ(longer.window, first.window);
     EXPECT_EQ(longer.confirmed, first.confirmed);
+    EXPECT_EQ(first.offered, 10U);
 
     const Summary late = summary_with(few + Settings{"workload.warm_up=39s"});
     EXPECT_EQ(late.throughput.confirmed_per_second(), std::nullopt);
+    EXPECT_THAT(late.deviations,
+                testing::Contains(
+                    testing::Field(&Deviation::warning, testing::HasSubstr("within the warm-up"))));
     EXPECT_THAT(refusal_with({"workload.warm_up=40s"}), testing::HasSubstr("no time to measure"));
 }
 
