@@ -153,6 +153,8 @@ participants = 6
                                ("--y blocks.invalid --log y", "cannot be logarithmic"), ("--z events", "only a heat map has a z"),
                                ("--y participants", "choose one with --z"), ("--log q", "write x, y, xy or none")):
             self.assert_refused(USAGE, message, "sweep", "--show", "out", "--plot", "a.svg", *flags.split())
+        self.assert_refused(USAGE, "a sweep's table", "sweep", "--show", "out", "--plot", "out/cells.csv")
+        self.assert_refused(USAGE, "a report is HTML", "sweep", "--show", "out", "--report", "small.toml")
         self.assert_refused(USAGE, "a heat map shows two keys, and link.loss varies too", "sweep", "small.sweep.toml",
                             "--grid", "link.loss=0,0.1", "--y", "participants", "--plot", "events.svg")
 

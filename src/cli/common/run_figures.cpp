@@ -73,7 +73,14 @@ Result<void> check_figures(const FigureChoice& choice, std::span<const std::stri
             return unexpected(no_such_chart(plot, names));
         if (auto good = check_writable(plot); !good) return good;
     }
-    return choice.report.empty() ? Result<void>{} : check_writable(choice.report);
+    if (choice.report.empty()) return {};
+    const std::filesystem::path report{choice.report};
+    if (report.extension() == ".toml" || report.extension() == ".sqlite" ||
+        report.extension() == ".csv" || report.extension() == ".pdf") {
+        return unexpected(usage_error(fmt::format("--report {}: a report is HTML", choice.report),
+                                      "write FILE.html; a browser prints it as PDF"));
+    }
+    return check_writable(report);
 }
 
 Result<void> write_plots(const FigureChoice& choice, std::span<const report::Chart> charts) {

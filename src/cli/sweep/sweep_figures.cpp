@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "study/sweep/results/cell_layout.hpp"
 #include "study/sweep/results/result_charts.hpp"
@@ -21,6 +22,7 @@ sweep::Figure figure_with(const sweep::Plan& plan, const sweep::Figure& flags) {
     };
     const bool changes_kind = !flags.y.empty() && is_key(flags.y) != is_key(plan.figure.y);
     sweep::Figure figure = changes_kind ? sweep::Figure{} : plan.figure;
+    if (!flags.x.empty() || !flags.y.empty()) figure.log.clear();
     if (flags.x == figure.series) figure.series.clear();
     if (flags.series == figure.x || flags.y == figure.x) figure.x.clear();
     for (const auto& [name, member] : sweep::figure_parts) {
@@ -30,7 +32,7 @@ sweep::Figure figure_with(const sweep::Plan& plan, const sweep::Figure& flags) {
 }
 
 /// Returns the measure for a file of --plot: that of the flags, else that which it is named after,
-/// else that of the plan's figure, else the only one that the plan names.
+/// else the only one that the plan names, else that of its figure.
 Result<std::string> measure_of_plot(const std::string& plot, const sweep::Plan& plan,
                                     const sweep::Figure& flags) {
     if (auto flagged = drawn_measure(plan, flags); !flagged.empty()) return flagged;
@@ -38,14 +40,20 @@ Result<std::string> measure_of_plot(const std::string& plot, const sweep::Plan& 
     const report::MeasureName known = report::look_up_measure(name);
     if (known.can_be || name.starts_with("own.")) return name;
     const bool is_misspelt = !known.suggestion.empty() && name.find_first_of("._") != name.npos;
-    name = drawn_measure(plan, figure_with(plan, flags));
-    if (name.empty() && plan.measures.size() == 1) name = plan.measures.front();
+    const sweep::Figure figure = figure_with(plan, flags);
+    const bool has_one = plan.measures.size() == 1 && plan.measures.front() != figure.x;
+    name = has_one ? plan.measures.front() : drawn_measure(plan, figure);
     if (!name.empty() && !is_misspelt) return name;
     return unexpected(usage_error(
         fmt::format("--plot {}: there is no such chart", plot),
         fmt::format("name the file after a measure, as in {}.svg, or choose one with {}",
                     known.suggestion.empty() ? "blocks.stale" : known.suggestion,
                     flags.y.empty() ? "--y" : "--z")));
+}
+
+bool is_table_of_sweep(const std::filesystem::path& file) {
+    const auto name = file.filename();
+    return name == "runs.csv" || name == "cells.csv" || name == "differences.csv";
 }
 
 Error at_plot(const std::string& plot, const Error& error) {
@@ -106,6 +114,10 @@ Result<void> SweepFigures::check(const sweep::Plan& plan) const {
         if (auto measure = measure_of_plot(plot, plan, flags); !measure)
             return unexpected(measure.error());
         names.push_back(chart_name(plot));
+        if (is_table_of_sweep(plot)) {
+            return unexpected(usage_error(fmt::format("--plot {}: that is a sweep's table", plot),
+                                          "choose another name"));
+        }
     }
     return check_figures(files, std::vector<std::string_view>{names.begin(), names.end()});
 }
@@ -124,6 +136,7 @@ Result<void> SweepFigures::write(sweep::StoredResults stored, const std::string&
     for (std::size_t i = 0; i < files.plots.size(); ++i) {
         auto chart = sweep::chart_of(plan, results, measures[i]);
         if (!chart) return unexpected(at_plot(files.plots[i], chart.error()));
+        if (!stored.result.is_finished) chart->warning = "The sweep is not finished";
         chart->name = chart_name(files.plots[i]);
         const FigureChoice one{.report = {}, .plots = {files.plots[i]}};
         if (auto done = write_plots(one, {&*chart, 1}); !done) return done;

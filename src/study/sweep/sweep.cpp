@@ -203,12 +203,12 @@ Result<Folder> open_folder(const Task& task, const SweepIdentity& identity) {
     return Folder{*std::move(store), std::move(file), std::move(result), *earlier, had_same_plan};
 }
 
-/// Names the previous results if the new ones do not include them. Otherwise it removes them, but
-/// not while a cell `may_lose_runs` by stopping early.
-void keep_or_drop_previous(const Task& task, Folder& folder, bool may_lose_runs) {
+/// Names the previous results if the new ones do not include them. Otherwise it removes them,
+/// unless they `must_stay` for now.
+void keep_or_drop_previous(const Task& task, Folder& folder, bool must_stay) {
     if (folder.earlier.empty()) return;
     const bool are_included = folder.file.has_all_runs_of(folder.earlier);
-    if (are_included && may_lose_runs) return;
+    if (are_included && must_stay) return;
     const std::string path = std::exchange(folder.earlier, {});
     std::error_code ignored;
     if (are_included) {
@@ -255,7 +255,8 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
     }
     Coordinator coordinator{task.plan, *inputs, store, file, task.report};
     result.runs_reused = coordinator.runs_reused();
-    keep_or_drop_previous(task, *folder, task.plan.stop && !had_same_plan);
+    // Until its end, another plan may be interrupted, or drop runs by stopping early.
+    keep_or_drop_previous(task, *folder, !had_same_plan);
     if (const auto done = work(task, identity, coordinator, port); !done)
         return unexpected(done.error());
     if (const auto good = store.state(); !good) return unexpected(good.error());

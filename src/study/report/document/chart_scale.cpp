@@ -123,11 +123,13 @@ ChartScale scale_for(const ChartAxis& axis, std::vector<double> values,
     const bool is_logarithmic = needs_logarithm(axis, values);
     double low = is_logarithmic ? values.front() : 0;
     double high = low;
-    // An interval that reaches nearly down to 0 must not stretch a logarithmic scale.
+    // An interval that reaches nearly down to 0 must not stretch a logarithmic scale, nor one below
+    // 0 a scale of times or counts.
+    const bool has_floor = values.empty() || values.front() >= 0;
     const double lowest = low / 10;
     values.insert(values.end(), ends.begin(), ends.end());
     for (const double value : values) {
-        if (!is_drawable(value) || (is_logarithmic && value < lowest)) continue;
+        if (!is_drawable(value) || (has_floor && value < lowest)) continue;
         low = std::min(low, value);
         high = std::max(high, value);
     }
