@@ -132,7 +132,7 @@ class ReportTest(ProgramTest):
         self.assertFalse((self.folder / "latency.sweep").exists())
 
     def test_a_chart_that_a_sweep_cannot_have_is_refused_before_the_runs(self):
-        self.assert_refused(USAGE, "name the file after a measure", "sweep", "--plot", "figure.svg")
+        self.assert_refused(USAGE, "write the name of a measure", "sweep", "--plot", "figure.svg")
         for plan, name, message in (("seeds = 1", "events.svg", "only one cell"),
                                     ("grid.participants = [3, 4]", "event.svg", "as in events.svg"),
                                     ("[grid]\nlink.loss = [0, 0.1]\nparticipants = { from = 3, to = 11, step = 1 }", "events.svg",

@@ -149,7 +149,7 @@ participants = 6
         self.assertEqual(drawn("map", "--y", "link.latency_max", "--z", "events"),
                          expected("link.latency_max", "participants", "events"))
         self.assertIn('class="tile"', (self.folder / "map.svg").read_text())
-        for flags, message in (("--y evnts", "did you mean events?"), ("--series loss", "it varies link.latency_max, participants"),
+        for flags, message in (("--y evnts", "did you mean events?"), ("--series loss", "keys: link.latency_max, participants"),
                                ("--y blocks.invalid --log y", "cannot be logarithmic"), ("--z events", "only a heat map has a z"),
                                ("--y participants", "choose one with --z"), ("--log q", "write x, y, xy or none")):
             self.assert_refused(USAGE, message, "sweep", "--show", "out", "--plot", "a.svg", *flags.split())

@@ -44,11 +44,11 @@ Result<std::string> measure_of_plot(const std::string& plot, const sweep::Plan& 
     const bool has_one = plan.measures.size() == 1 && plan.measures.front() != figure.x;
     name = has_one ? plan.measures.front() : drawn_measure(plan, figure);
     if (!name.empty() && !is_misspelt) return name;
-    return unexpected(usage_error(
-        fmt::format("--plot {}: there is no such chart", plot),
-        fmt::format("name the file after a measure, as in {}.svg, or choose one with {}",
-                    known.suggestion.empty() ? "blocks.stale" : known.suggestion,
-                    flags.y.empty() ? "--y" : "--z")));
+    return unexpected(
+        usage_error(fmt::format("--plot {}: there is no such chart", plot),
+                    fmt::format("write the name of a measure, as in {}.svg, or choose one with {}",
+                                known.suggestion.empty() ? "blocks.stale" : known.suggestion,
+                                flags.y.empty() ? "--y" : "--z")));
 }
 
 bool is_table_of_sweep(const std::filesystem::path& file) {
@@ -96,19 +96,26 @@ void SweepFigures::add_flags(CLI::App& app) {
 }
 
 Result<void> SweepFigures::check(const sweep::Plan& plan) const {
-    const bool has_flags = flags != sweep::Figure{};
-    if (has_flags && files.is_empty()) {
-        return unexpected(usage_error("--x, --y, --z, --series and --log need a file to draw in",
-                                      "add --plot FILE.svg or --report FILE.html"));
+    std::string typed;
+    for (const auto& [name, member] : sweep::figure_parts) {
+        if (!(flags.*member).empty())
+            typed += fmt::format("{}--{} {}", typed.empty() ? "" : " ", name, flags.*member);
     }
-    if (files.is_empty()) return {};
+    const auto refusal = [&](const Error& error) {
+        return unexpected(typed.empty() ? error
+                                        : usage_error(typed + ": " + error.what, error.advice));
+    };
+    if (typed.empty() && files.is_empty()) return {};
     const sweep::Figure figure = figure_with(plan, flags);
-    if (auto good = sweep::check_figure(plan, figure); !good)
-        return unexpected(has_flags ? as_kind(ErrorKind::usage, good.error()) : good.error());
+    if (auto good = sweep::check_figure(plan, figure); !good) return refusal(good.error());
+    if (files.is_empty()) {
+        return refusal(input_error("there is no file to draw in",
+                                   "add --plot FILE.svg or --report FILE.html"));
+    }
     const auto layout = sweep::layout_of(plan, figure);
     if (!layout && !files.plots.empty())
         return unexpected(at_plot(files.plots.front(), layout.error()));
-    if (!layout && has_flags) return unexpected(as_kind(ErrorKind::usage, layout.error()));
+    if (!layout && !typed.empty()) return refusal(layout.error());
     std::vector<std::string> names;
     for (const std::string& plot : files.plots) {
         if (auto measure = measure_of_plot(plot, plan, flags); !measure)

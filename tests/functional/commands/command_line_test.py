@@ -284,12 +284,11 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         address = self.join("mia")
         self.wallet("ada/ada", "send", address, 5)
         self.node.stop()
-        (self.folder / "ada/ada.key.votes").unlink()
-        self.start()
+        self.start(signs=False)
         for payer in ("ada/ada", "mia"):
             said = self.wallet(payer, "send", self.join(f"ben{len(payer)}"), 1, "--server", self.invitation).stderr.splitlines()
             self.assertIn("The payment is pending", said[-1])
-            self.assertEqual(len(said), len(set(said)), "the wait repeats no warning")
+            self.assertEqual(len(said), len(set(said)), f"the wait repeats no warning: {said}")
         self.assertIn("of change that is pending", bezant("status", "--data", "ada/data", folder=self.folder).stdout)
 
     def test_a_script_gets_the_receipt_and_the_id_before_any_wait(self):

@@ -165,10 +165,14 @@ class Register(MembersTest):
             reply = ask()
             return reply_of([each for each in proven_payments(reply) if not (each[0][:4] == hidden and board in each[1])])
 
-        self.invitation = WalletProxy(self, url_of(self.node), {3: hide}).url
+        proxy = WalletProxy(self, url_of(self.node), {3: hide, 6: lambda ask: bytes([1, 6, 0])})  # it names no other server
+        self.invitation = proxy.url
         self.restore("laptop", ADA)
         self.assertIn(self.wallet("laptop", "send", "Mia", 30, code=None).returncode, (CHECK_FAILED, INPUT))
-        self.assertEqual(self.balance("Mia"), 20)
+        del proxy.changes[6]
+        self.restore("laptop", ADA)
+        self.wallet("laptop", "send", "Mia", 30)  # now the signer's own server tells the books
+        self.assertEqual((self.balance("Mia"), self.balance("new")), (20, 30))
 
     def test_a_forced_handover_undoes_an_entry_and_the_device_says_so(self):
         self.admit("Mia")

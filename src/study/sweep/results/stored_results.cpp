@@ -78,22 +78,27 @@ void complete_tables(sqlite::Database& database, const std::vector<KnownMeasure>
     database.run("COMMIT");
 }
 
-/// Returns the wanted ones of the stored measures, in the order of `wanted`.
+/// Returns the wanted ones of the stored measures, in the order of `wanted`. If the file `has_all`
+/// measures, an entry of a list of counts that no run has is 0, unless it seems misspelt.
 Result<std::vector<KnownMeasure>> chosen_of(const std::vector<KnownMeasure>& stored,
-                                            const std::vector<std::string>& wanted) {
+                                            const std::vector<std::string>& wanted, bool has_all) {
     std::vector<std::string_view> names;
     for (const KnownMeasure& each : stored) names.emplace_back(each.name);
     std::vector<KnownMeasure> chosen;
     for (const std::string& name : wanted) {
+        if (std::ranges::count(chosen, name, &KnownMeasure::name) > 0) continue;
         const auto found = std::ranges::find(stored, name, &KnownMeasure::name);
-        if (found == stored.end()) {
-            const auto similar = nearest(name, names);
+        const auto similar = found == stored.end() ? nearest(name, names) : std::nullopt;
+        if (found != stored.end()) {
+            chosen.push_back(*found);
+        } else if (has_all && !similar && report::look_up_measure(name).is_count) {
+            chosen.push_back({name, report::MeasureKind::count});
+        } else {
             return unexpected(
                 usage_error(fmt::format("no stored run has the measure {}", name),
                             similar ? fmt::format("did you mean {}?", *similar)
                                     : "'bezant simulate --json' prints those that a run has"));
         }
-        if (std::ranges::count(chosen, name, &KnownMeasure::name) == 0) chosen.push_back(*found);
     }
     return chosen;
 }
@@ -109,17 +114,12 @@ Result<StoredResults> results_in(sqlite::Database& database, const std::string& 
                                           : std::vector<KnownMeasure>{};
     auto measures = measures_in(database);
     measures.insert(measures.end(), made.begin(), made.end());
-    for (const std::string& name : wanted) {
-        // An entry that no run has is 0, unless the file may just not have kept it.
-        if (report::look_up_measure(name).is_count && !stored->fact("kept").empty())
-            measures.push_back({name, report::MeasureKind::count});
-    }
     if (measures.size() > stored_measures_max) {
         return unexpected(
             input_error(fmt::format("{} has more than {} measures", path, stored_measures_max),
                         "name a file that 'bezant sweep' has written"));
     }
-    const auto chosen = !wanted.empty() ? chosen_of(measures, wanted)
+    const auto chosen = !wanted.empty() ? chosen_of(measures, wanted, !stored->fact("kept").empty())
                         : made.empty()  ? named_by_plan(measures, *stored)
                                         : made;
     if (!chosen) return unexpected(chosen.error());
