@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <set>
 #include <thread>
 
 #include <tuple>
@@ -166,8 +167,8 @@ Result<std::string> send_request(rpc::HttpClient& node, const std::string& reque
         return environment(
             fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
             "name the node's address with --host and --rpc-port");
-    static std::string last_warning;  // a command that polls gets the same one with each answer
-    if (!reply->warning.empty() && std::exchange(last_warning, reply->warning) != reply->warning)
+    static std::set<std::string> told;  // a command that polls gets the same ones again and again
+    if (!reply->warning.empty() && told.insert(reply->warning).second)
         print_warning(reply->warning);
     if (!answer->error) return std::move(answer->text);
     const auto& [code, message] = std::tie(answer->error->code, answer->error->message);
