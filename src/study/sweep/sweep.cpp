@@ -204,7 +204,7 @@ Result<Folder> open_folder(const Task& task, const SweepIdentity& identity) {
 }
 
 /// Names the previous results if the new ones do not include them. Otherwise it removes them,
-/// unless they `must_stay` for now.
+/// unless they `must_stay` until the sweep has ended.
 void keep_or_drop_previous(const Task& task, Folder& folder, bool must_stay) {
     if (folder.earlier.empty()) return;
     const bool are_included = folder.file.has_all_runs_of(folder.earlier);
