@@ -186,6 +186,7 @@ void test("a club lives a year without a terminal", async (context) => {
     const nora = await club.newDesk("nora", { viewport: { width: 1100, height: 700 } });
     await nora.at.open(founder.desk);
     await nora.at.press("I am to be the new treasurer");
+    await nora.at.sees(/Choose a password/); // the screen before has fields of the same names
     await nora.at.choosePassword("Create the wallet");
     await nora.at.writeWords();
     await nora.at.sees(/You are not the treasurer yet/, "successor");

@@ -88,6 +88,7 @@ void test("a club has cards", async (context) => {
     const { at } = await club.newDesk("short");
     await at.open(founder.desk);
     await at.press("I am to be the new treasurer");
+    await at.sees(/Choose a password/); // the screen before has fields of the same names
     await at.choosePassword("Create the wallet", "ä".repeat(9));
     await at.sees(/needs at least ten characters/, "short-password");
     await at.choosePassword("Create the wallet", "ä".repeat(10));
