@@ -23,7 +23,6 @@ namespace {
 
 using system::time_of_day;
 
-/// Returns an invitation that names a server that answers, if there is one.
 /// Moves those of the wallet's servers to the front that its owner has chosen.
 void prefer_owners(std::vector<std::string>& urls, const light::LightWallet& wallet) {
     std::ranges::stable_partition(urls, [&](const std::string& url) {
@@ -32,6 +31,7 @@ void prefer_owners(std::vector<std::string>& urls, const light::LightWallet& wal
     });
 }
 
+/// Returns an invitation that names a server that answers, if there is one.
 light::Link invitation_of(const light::LightWallet& wallet) {
     std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
     for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);

@@ -24,7 +24,7 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
 }
 
 /// Only the books know whether a request was paid in cash or by another wallet, or withdrawn. So
-/// paying it without them is a doubt. She can accept that, so no server can stop her payment.
+/// paying it without them is a doubt. The payer can accept that, so no server can stop a payment.
 /// A request that this wallet has paid is not paid again, so it has no doubt.
 Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const Doubts& doubts,
                                 const Error& why) {

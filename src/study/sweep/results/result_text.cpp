@@ -130,7 +130,7 @@ std::string remarks_text(const report::TextStyle& style, const Plan& plan, const
     return text;
 }
 
-/// Returns the measures that the plan names. If it keeps all, returns the usual first results:
+/// Returns the measures that the plan names. If it names none, returns the usual first results:
 /// those of an attack, and those that are not 0 in every cell.
 std::vector<std::size_t> shown_measures(const Plan& plan, const Results& results) {
     std::vector<std::size_t> shown;
