@@ -4,6 +4,7 @@
 
 #include "core/books/club/till.hpp"
 #include "core/books/order_ids.hpp"
+#include "core/books/refunds.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"

@@ -86,6 +86,10 @@ bool is_refund_of_top_up(const PaymentTopic& topic) {
                               refund_topic(id_of_top_up({})).view().first(mark_bytes));
 }
 
+PublicKeyHash board_of(const BlockHash& genesis) {
+    return {tagged_hash("bezant/board", genesis.view()).bytes};
+}
+
 OrderId id_of_entry_after(const Hash256& head) {
     return short_hash<OrderId>("bezant/id/entry", head.view());
 }

@@ -47,6 +47,9 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 [[nodiscard]] bool is_top_up(const OrderId& id);
 [[nodiscard]] bool is_refund_of_top_up(const PaymentTopic& topic);
 
+/// Returns the *board* of a club: an owner without a key, whom the register's entries pay.
+[[nodiscard]] PublicKeyHash board_of(const BlockHash& genesis);
+
 /// Returns the first id of the register's entry that follows this one.
 [[nodiscard]] OrderId id_of_entry_after(const Hash256& head);
 

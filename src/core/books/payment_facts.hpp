@@ -17,6 +17,9 @@
 
 namespace bezant {
 
+/// Blocks of honest clocks differ from a wallet's clock by less.
+inline constexpr Duration sale_clock_error_max = seconds(300);
+
 /// A block in which a transaction was seen, whether that is on the chain now or not.
 struct Sighting {
     Height height;

@@ -7,8 +7,7 @@
 #include <chrono>
 
 #include "core/base/hex.hpp"
-#include "core/books/club/entry.hpp"
-#include "core/books/club/till.hpp"
+#include "core/books/refunds.hpp"
 #include "core/ledger/address.hpp"
 
 namespace bezant {

@@ -44,6 +44,13 @@ struct RequestReport {
     [[nodiscard]] Address address() const { return {owner, topic}; }
 };
 
+/// Returns the note of a member's request for dues, such as "Dues, June: Mia".
+[[nodiscard]] std::string note_of_dues(std::string_view title, std::string_view run,
+                                       std::string_view member);
+/// Returns the note of a request for dues without its run and member. If the owner has changed that
+/// text, it may have a name anywhere, and must not become public; the result is then "Dues".
+[[nodiscard]] std::string title_of_dues(const RequestReport& request);
+
 /// Makes all decisions of a person's wallet, for node, terminal and phone: pay, repeat, abandon,
 /// which address. It changes nothing, and is valid until its books or records change.
 class UserWallet {

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which address a payer gets, and what has become of requests.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <ranges>
 
-#include "core/books/club/till.hpp"
+#include "core/base/text_encoding.hpp"
 #include "core/books/order_ids.hpp"
+#include "core/books/refunds.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/ledger/currency.hpp"
 
@@ -254,6 +257,18 @@ std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
     for (const auto& [place, note, key, is_standing] : listed)
         if (is_standing || singles++ < single_max) keys.push_back(key);
     return reports_on(keys);
+}
+
+std::string note_of_dues(std::string_view title, std::string_view run, std::string_view member) {
+    return fmt::format("{}{}{}: {}", title, run.empty() ? "" : ", ", run, member);
+}
+
+std::string title_of_dues(const RequestReport& request) {
+    constexpr std::size_t public_bytes_max = 200;
+    const std::string ending = note_of_dues({}, request.run, request.member);
+    const bool is_as_made = request.note.ends_with(ending) &&
+                            request.note.size() <= public_bytes_max && is_one_line(request.note);
+    return is_as_made ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
 }
 
 }  // namespace bezant

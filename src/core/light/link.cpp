@@ -8,7 +8,6 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
-#include "core/books/club/dues.hpp"
 #include "core/books/user_wallet.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"

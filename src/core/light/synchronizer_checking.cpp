@@ -2,7 +2,6 @@
 // How a light wallet checks the replies of its servers.
 #include <algorithm>
 
-#include "core/books/club/till.hpp"
 #include "core/light/synchronizer.hpp"
 #include "core/rules/transaction_format.hpp"
 

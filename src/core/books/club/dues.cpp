@@ -8,7 +8,6 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
-#include "core/books/club/entry.hpp"
 #include "core/books/club/member_name.hpp"
 #include "core/books/statement.hpp"
 #include "core/text/table.hpp"
@@ -54,8 +53,7 @@ Error error_of_long_list(std::uint32_t needed, const RunFacts& facts) {
 
 RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run,
                       bool has_currency) {
-    RequestTerms terms{due.amount, fmt::format("{}{}{}: {}", note, run.name.empty() ? "" : ", ",
-                                               run.name, due.member)};
+    RequestTerms terms{due.amount, note_of_dues(note, run.name, due.member)};
     terms.run = run.name;
     terms.member = due.member;
     if (!has_currency) return terms;
@@ -67,14 +65,6 @@ RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& r
 std::string key_of_dues(const MemberId& member, const std::string& note, const std::string& run) {
     return fmt::format("charge\n{}\n{}\n{}", to_hex(member.view()), likeness_of(run_spelling(note)),
                        likeness_of(run_spelling(run)));
-}
-
-std::string title_of_dues(const RequestReport& request) {
-    const std::string ending = terms_of({{}, request.member, {}}, {}, {request.run}).note;
-    const bool is_as_made = request.note.ends_with(ending) &&
-                            request.note.size() <= record_text_bytes_max &&
-                            is_one_line(request.note);
-    return is_as_made ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
 }
 
 Result<DuesPlan> plan_dues(std::span<const Due> dues, std::span<const KnownRequest> known,

@@ -29,7 +29,7 @@ struct KnownRequest {
     bool has_money = false;
 };
 
-/// Returns the terms of a member's request, whose note is such as "Dues, June: Mia".
+/// Returns the terms of a member's request.
 /// With a currency it has a key, which depends on no amount: the same dues have the same topic on
 /// each device, and the member's wallet pays them once.
 [[nodiscard]] RequestTerms terms_of(const Due& due, const std::string& note, const RunTerms& run,
@@ -38,10 +38,6 @@ struct KnownRequest {
 /// Returns the key of the dues of a register's member. It does not reveal her name.
 [[nodiscard]] std::string key_of_dues(const MemberId& member, const std::string& note,
                                       const std::string& run);
-
-/// Returns the note of a request for dues without its run and member. If the owner has changed that
-/// text, it may have a name anywhere, and must not become public; the result is then "Dues".
-[[nodiscard]] std::string title_of_dues(const RequestReport& request);
 
 struct DuesPlan {
     /// For each row the position of the known request that it keeps; nothing if it needs a new one.

@@ -115,10 +115,6 @@ std::optional<RegisterRecord> record_from(std::size_t kind, ByteView body) {
 
 }  // namespace
 
-PublicKeyHash board_of(const BlockHash& genesis) {
-    return {tagged_hash("bezant/board", genesis.view()).bytes};
-}
-
 EntryRows entry_after(const Hash256& head, std::span<const RegisterRecord> records) {
     EntryRows entry;
     Bytes content;

@@ -84,9 +84,6 @@ inline constexpr std::size_t charge_lines_max = 400;
 /// Each row of an entry pays the board so much, which nobody can spend again.
 inline constexpr Amount entry_row_amount = hundredth;
 
-/// Returns the *board* of a club: an owner without a key.
-[[nodiscard]] PublicKeyHash board_of(const BlockHash& genesis);
-
 /// The rows of an entry, and how many records they carry.
 struct EntryRows {
     std::vector<Reference> rows;

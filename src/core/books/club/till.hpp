@@ -14,9 +14,6 @@ namespace bezant {
 // A *sale* is an output of another wallet that pays a standing request. On a network with a
 // currency its topic says so, and has the price. So a second or restored device has the same till.
 
-/// Blocks of honest clocks differ from a wallet's clock by less.
-inline constexpr Duration sale_clock_error_max = seconds(300);
-
 struct Sale {
     const PaymentFacts* payment = nullptr;
     std::size_t output = 0;  ///< among the outputs of `payment->transaction`
@@ -62,15 +59,5 @@ struct Till {
                            const WalletRecords& records,
                            const std::map<Address, Register::Sign>& signs, TillDays days,
                            std::size_t listed_max);
-
-/// Returns the next refund of an output that another wallet has paid; see `refund_of`.
-[[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
-                                               const WalletBooks& books);
-
-/// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
-/// come from the payee of that purchase.
-[[nodiscard]] const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment,
-                                                       std::size_t output,
-                                                       const WalletBooks& books);
 
 }  // namespace bezant

@@ -140,7 +140,7 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
                                                 : RequestState::paid_more_than_once;
     return {.owner = book().treasurer(),
             .request = {charge.line.amount, false, charge.time, {}},
-            .note = terms_of({{}, name, {}}, charge.note, {charge.run}).note,
+            .note = note_of_dues(charge.note, charge.run, name),
             .state = state,
             .received = amount_of(paid),
             .payments = {takings.payments.rbegin(), takings.payments.rend()},
