@@ -65,9 +65,10 @@ if(BEZANT_PROGRAM)
   bezant_layer(web EXCEPT api DEPENDS report version api)
   bezant_layer(class DEPENDS web)
   bezant_layer(lab DEPENDS web)
-  bezant_layer(core/keys DEPENDS ledger LIBRARIES Boost::headers)
-  bezant_layer(core/books DEPENDS keys chain text)
-  bezant_layer(core/light DEPENDS books)
+  bezant_layer(wallet/keys DEPENDS ledger LIBRARIES Boost::headers)
+  bezant_layer(wallet/books DEPENDS keys chain text)
+  bezant_layer(wallet/light DEPENDS books)
+  bezant_layer(club DEPENDS light)
 endif()
 if(is_module)
   include(BezantModule)
@@ -93,7 +94,7 @@ include(BezantPage)
 bezant_layer(cli/view DEPENDS web http)
 # What `wallet`, `verify` and `show` share with a node. It runs on every system.
 bezant_layer(
-  node/shared DEPENDS light http sqlite LIBRARIES CURL::libcurl
+  node/shared DEPENDS club http sqlite LIBRARIES CURL::libcurl
   SOURCES node/node_status node/peers/peer_name node/rpc/client/http_client
           node/rpc/client/http_transfer node/rpc/json/ledger_json node/wallet/legacy/light_import
           node/rpc/json/spent_json node/rpc/json/wallet_json node/wallet/light_store node/wallet/shared_wallet_file

@@ -8,7 +8,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/random.hpp"
-#include "core/keys/coin_choice.hpp"
+#include "wallet/keys/coin_choice.hpp"
 
 namespace bezant::keys {
 namespace {

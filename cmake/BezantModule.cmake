@@ -24,7 +24,7 @@ endfunction()
 # A run has as much memory as it has natively.
 bezant_module(bezant web 1999962112 simulator.cpp)
 bezant_module(phone class 268435456 phone.cpp)
-bezant_module(wallet light 268435456 wallet.cpp wallet_club.cpp wallet_desk.cpp wallet_desk_view.cpp wallet_keys.cpp
+bezant_module(wallet club 268435456 wallet.cpp wallet_club.cpp wallet_desk.cpp wallet_desk_view.cpp wallet_keys.cpp
               wallet_paying.cpp wallet_view.cpp)
 target_link_libraries(wallet.wasm PRIVATE bezant_api)
 
@@ -37,7 +37,7 @@ if(NOT BEZANT_QUICK)
   foreach(target bezant_sim bezant_report bezant_web)
     target_compile_options(${target} PRIVATE -Oz)
   endforeach()
-  foreach(target bezant_keys bezant_books bezant_light wallet.wasm)
+  foreach(target bezant_keys bezant_books bezant_light bezant_club wallet.wasm)
     target_compile_options(${target} PRIVATE -Oz -flto)
   endforeach()
 endif()

@@ -4,7 +4,8 @@
 # Clang: GCC gains little from either.
 option(BEZANT_QUICK "Optimise only hot sources, and precompile the common headers" OFF)
 string(JOIN "|" BEZANT_HOT_SOURCES
-       "src/core/(base|crypto|ledger|keys|rules|chain|mempool|participant)"
+       "src/core/(base|crypto|ledger|rules|chain|mempool|participant)"
+       "src/wallet/keys"
        "src/sim/(checkers|deviations|engine|links|mining|relay|results|workload)"
        "tests/unit/core/crypto/kernels")
 if(NOT BEZANT_QUICK)
@@ -64,7 +65,7 @@ if(NOT is_module)
   list(APPEND headers filesystem fstream mutex sstream thread)
 endif()
 bezant_precompile(cold OPTIONS -O0 HEADERS ${headers} boost/json.hpp fmt/format.h fmt/ranges.h)
-bezant_precompile(core AFTER cold HEADERS core/books/user_wallet.hpp core/light/light_wallet.hpp core/participant/participant.hpp)
+bezant_precompile(core AFTER cold HEADERS wallet/books/user_wallet.hpp wallet/light/light_wallet.hpp core/participant/participant.hpp)
 bezant_precompile(sim AFTER core HEADERS sim/results/wording.hpp sim/scenario_file.hpp sim/world.hpp web/simulated_run.hpp)
 list(TRANSFORM BEZANT_ASIO_DEFINITIONS PREPEND -D OUTPUT_VARIABLE asio_options)
 bezant_precompile(node AFTER sim OPTIONS ${asio_options} HEADERS boost/asio.hpp node/node.hpp system/http/http_server.hpp)
@@ -76,7 +77,7 @@ endforeach()
 # bezant_cold_kind(RESULT NAME): the kind of the units of this name that are not hot. Tests have that of their layer. A name that
 # is missing here only takes longer to compile, so remove one whose sources clash with the headers of its kind.
 function(bezant_cold_kind result name)
-  set(core chain mempool participant books light phone_wallet wallet_module test_store "fuzz_(light_.*|message|signing|store_record)")
+  set(core chain mempool participant books light club phone_wallet wallet_module test_store "fuzz_(light_.*|message|signing|store_record)")
   set(sim sim report fidelity sweep web class lab fleet "simulate.*" "(bezant|lab|phone)_module" test_system
           "example_(adversary|.*_rule|topology)" "fuzz_(class_message|page_request|plan|scenario)")
   set(node shared node stratum rpc serving view live commands bezant bezant_without_nodes python fuzzed_files

@@ -3,9 +3,9 @@
 
 #include <tuple>
 
-#include "core/light/light_wallet.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
-#include "tests/unit/core/light/plain_node.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
+#include "tests/unit/wallet/light/plain_node.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::light {
 

@@ -4,8 +4,8 @@
 #include "core/base/check.hpp"
 
 #include <tuple>
-#include "core/light/header_chain.hpp"
-#include "core/light/link.hpp"
+#include "wallet/light/header_chain.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant {
 

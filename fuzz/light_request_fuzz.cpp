@@ -2,7 +2,7 @@
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a light wallet's request.
 #include "core/base/check.hpp"
-#include "core/light/messages.hpp"
+#include "wallet/light/messages.hpp"
 
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

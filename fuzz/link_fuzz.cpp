@@ -2,7 +2,7 @@
 // Checks that any text is either refused with plain words, or is a link that is read again as it is
 // written.
 #include "core/base/check.hpp"
-#include "core/light/link.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::light {
 

@@ -2,7 +2,7 @@
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // an unsigned payment, whose fee can be computed and whose text form can be read.
 #include "core/base/check.hpp"
-#include "core/keys/unsigned_payment.hpp"
+#include "wallet/keys/unsigned_payment.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;

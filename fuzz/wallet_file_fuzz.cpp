@@ -2,7 +2,7 @@
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a wallet file, whose keyring can be built and whose password check has a bounded cost.
 #include "core/base/check.hpp"
-#include "core/keys/wallet_file.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;

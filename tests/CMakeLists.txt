@@ -75,7 +75,7 @@ file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/core/crypto
 bezant_compile_alone(${kernels})
 set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
 
-foreach(layer ledger keys light participant store node stratum rpc)
+foreach(layer ledger keys light club participant store node stratum rpc)
   set(also_of_${layer} bezant_test_support)
 endforeach()
 # A participant with an archive of its own is tested on a store as it will be deployed.
@@ -84,12 +84,12 @@ list(APPEND also_of_participant bezant_node)
 file(GLOB phone_wallet CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/wasm/wallet*.cpp)
 bezant_units(units phone_wallet ${PROJECT_SOURCE_DIR}/src ${phone_wallet})
 add_library(bezant_phone_wallet STATIC ${units})
-target_link_libraries(bezant_phone_wallet PUBLIC bezant_light bezant_api)
+target_link_libraries(bezant_phone_wallet PUBLIC bezant_club bezant_api)
 list(APPEND also_of_node bezant_phone_wallet)
 # Signatures of a simulated world are verified by workers.
 set(also_of_system bezant_sim bezant_http)
 
-foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/light core/mempool
+foreach(folder core/base core/text core/crypto core/ledger wallet/keys core/rules core/chain wallet/light club core/mempool
                core/participant sim study/statistics study/report study/fidelity study/sweep class lab system node/store
                node/stratum node/rpc cli/view cli/up/fleet cli/up/live)
   bezant_unit_tests(${folder})

@@ -55,7 +55,7 @@ def anchors_of(document):
 def commands_for_light_wallets():
     """Yields the commands of `wallet`, all commands on a line of the manual that names a wallet or its server, and those
     that the warnings of a light wallet name. Each is a place, a name and flags. Starting a node is no task of a wallet."""
-    for file in [*(ROOT / "docs").glob("*.md"), *(ROOT / "src/core/light").rglob("*.cpp")]:
+    for file in [*(ROOT / "docs").glob("*.md"), *(ROOT / "src/wallet/light").rglob("*.cpp")]:
         for number, line in enumerate(file.read_text().splitlines(), 1):
             is_for_wallet = file.suffix == ".cpp" or re.search(r"--(wallet|server)\b", line)
             for name, arguments in COMMAND.findall(line):

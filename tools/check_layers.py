@@ -20,13 +20,14 @@ DIRECTLY_BELOW = {
     "core/text": ["core/base"],
     "core/crypto": ["core/base"],
     "core/ledger": ["core/crypto"],
-    "core/keys": ["core/ledger"],
+    "wallet/keys": ["core/ledger"],
     "core/rules": ["core/ledger"],
     "core/chain": ["core/rules"],
     "core/mempool": ["core/chain"],
     "core/participant": ["core/mempool"],
-    "core/books": ["core/keys", "core/chain", "core/text"],
-    "core/light": ["core/books"],
+    "wallet/books": ["wallet/keys", "core/chain", "core/text"],
+    "wallet/light": ["wallet/books"],
+    "club": ["wallet/light"],
     "sim": ["core/participant", "core/text"],
     "study/statistics": ["core/base"],
     "study/report": ["sim", "study/statistics"],
@@ -39,10 +40,10 @@ DIRECTLY_BELOW = {
     "web": ["study/report", "core/version", "web/api"],
     "class": ["web"],
     "lab": ["web"],
-    "wasm": ["class", "lab", "core/light"],
+    "wasm": ["class", "lab", "club"],
     "system": ["core/participant", "system/os"],
     "node/store": ["core/chain"],
-    "node": ["node/store", "system", "system/sqlite", "core/light"],
+    "node": ["node/store", "system", "system/sqlite", "club"],
     "node/stratum": ["node", "core/text"],
     "node/rpc": ["node/stratum"],
     "node/serving": ["node/rpc"],
@@ -84,7 +85,7 @@ MAY_NAME_SYSTEM = re.compile(r"src/(system/os/(posix|windows)|node/(?!wallet/|rp
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
-    ("src/core/books/statement.cpp", "a clock"): "it takes only the calendar of <chrono>",
+    ("src/wallet/books/statement.cpp", "a clock"): "it takes only the calendar of <chrono>",
     ("src/core/participant/addresses/network_address_text.cpp", "a socket"): "inet_pton and inet_ntop only convert",
     ("src/core/participant/addresses/network_address_text.cpp", "an operating system"): "Windows has them in another header",
     ("src/core/base/file_reader.cpp", "an operating system"): "a scenario names files relative to its own path",
@@ -263,7 +264,7 @@ def layer_of(path):
 
 def forbidden_in(path):
     layer, forbidden = layer_of(path), dict(EVERYWHERE)
-    is_core = layer.startswith("core")
+    is_core = layer.startswith(("core", "wallet", "club"))
     if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "wasm", "class", "lab"):
         forbidden |= OUTSIDE_WORLD
     if is_core or layer == "sim":

@@ -74,16 +74,16 @@ class CheckLayers(unittest.TestCase):
         self.assert_finds("node may not include sim", "src/node/tcp.cpp", LICENCE + '#include "sim/world.hpp"\n')
 
     def test_the_keys_stand_beside_the_rules(self):
-        self.assert_finds("core/keys may not include core/chain", "src/core/keys/keyring.cpp",
+        self.assert_finds("wallet/keys may not include core/chain", "src/wallet/keys/keyring.cpp",
                           LICENCE + '#include "core/chain/archive.hpp"\n')
-        found = findings({"src/core/keys/keyring.hpp": LICENCE + "#pragma once\n",
-                          "src/core/participant/participant.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n',
-                          "src/node/rpc/wallet.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n',
-                          "src/cli/wallet.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n'})
-        self.assertEqual(found, ["src/core/participant/participant.cpp:2: core/participant may not include core/keys "
-                                 "(src/core/keys/keyring.hpp)"])
-        self.assert_names("a random device", "#include <random>\n", "src/core/keys/keyring.cpp")
-        self.assert_names("a file", "#include <fstream>\n", "src/core/keys/wallet_file.cpp")
+        found = findings({"src/wallet/keys/keyring.hpp": LICENCE + "#pragma once\n",
+                          "src/core/participant/participant.cpp": LICENCE + '#include "wallet/keys/keyring.hpp"\n',
+                          "src/node/rpc/wallet.cpp": LICENCE + '#include "wallet/keys/keyring.hpp"\n',
+                          "src/cli/wallet.cpp": LICENCE + '#include "wallet/keys/keyring.hpp"\n'})
+        self.assertEqual(found, ["src/core/participant/participant.cpp:2: core/participant may not include wallet/keys "
+                                 "(src/wallet/keys/keyring.hpp)"])
+        self.assert_names("a random device", "#include <random>\n", "src/wallet/keys/keyring.cpp")
+        self.assert_names("a file", "#include <fstream>\n", "src/wallet/keys/wallet_file.cpp")
 
     def test_one_layer_writes_and_reads_json(self):
         code = LICENCE + "auto text = boost::json::serialize(value);\n"

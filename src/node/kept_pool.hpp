@@ -5,8 +5,8 @@
 #include <functional>
 #include <map>
 
-#include "core/books/node_policy.hpp"
 #include "node/driver/driver.hpp"
+#include "wallet/books/node_policy.hpp"
 
 namespace bezant::node {
 

@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "core/base/hex.hpp"
-#include "core/books/node_policy.hpp"
 #include "core/rules/header_rules.hpp"
 #include "node/signed_advice.hpp"
+#include "wallet/books/node_policy.hpp"
 
 namespace bezant::node {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/books/statement.hpp"
+#include "wallet/books/statement.hpp"
 #include "wasm/module.hpp"
 #include "web/api/json_members.hpp"
 #include "web/api/target.hpp"

@@ -6,12 +6,12 @@
 #include <string_view>
 #include <utility>
 
-#include "core/books/club/club_payment.hpp"
-#include "core/books/club/voucher.hpp"
-#include "core/keys/wallet_file.hpp"
-#include "core/light/club_reader.hpp"
-#include "core/light/light_wallet.hpp"
+#include "club/club_payment.hpp"
+#include "club/club_reader.hpp"
 #include "core/text/json.hpp"
+#include "wallet/books/vouchers/voucher.hpp"
+#include "wallet/keys/wallet_file.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::web::wallet {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the orders of the treasurer's desk, and makes the payments that core/books/club/desk.hpp
+// Reads the orders of the treasurer's desk, and makes the payments that club/desk.hpp
 // decides on.
 #include <algorithm>
 
-#include "core/books/club/desk.hpp"
-#include "core/books/payment_advice.hpp"
+#include "club/desk.hpp"
 #include "core/crypto/aead.hpp"
 #include "core/ledger/currency.hpp"
+#include "wallet/books/payment_advice.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "core/books/club/club_report.hpp"
+#include "club/club_report.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"

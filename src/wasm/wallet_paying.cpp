@@ -2,14 +2,14 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
-#include "core/books/order_ids.hpp"
-#include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
-#include "core/light/link_epoch.hpp"
-#include "core/light/picture.hpp"
-#include "core/light/redemption.hpp"
 #include "core/text/table.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/payment_advice.hpp"
+#include "wallet/light/link_epoch.hpp"
+#include "wallet/light/picture.hpp"
+#include "wallet/light/redemption.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"

@@ -2,11 +2,11 @@
 // What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
 #include <algorithm>
 
-#include "core/books/club/till.hpp"
-#include "core/books/order_ids.hpp"
-#include "core/books/refunds.hpp"
+#include "club/till.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/refunds.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"

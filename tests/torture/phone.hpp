@@ -4,9 +4,9 @@
 #include <deque>
 #include <memory>
 
-#include "core/light/light_wallet.hpp"
 #include "tests/torture/machine/socket.hpp"
 #include "tests/torture/world.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::torture {
 

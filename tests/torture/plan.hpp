@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/random.hpp"
-#include "core/keys/wallet_file.hpp"
 #include "core/ledger/parameters.hpp"
 #include "tests/support/block_builder.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 namespace bezant::torture {
 

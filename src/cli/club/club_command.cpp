@@ -19,13 +19,13 @@
 #include "cli/node/wallet_serving.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
-#include "core/light/link.hpp"
 #include "core/version/version.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "system/file_lock.hpp"
 #include "system/files.hpp"
 #include "system/os/machine.hpp"
 #include "system/private_file.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

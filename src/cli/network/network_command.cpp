@@ -20,7 +20,6 @@
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/ledger/mining_work.hpp"
@@ -32,6 +31,7 @@
 #include "system/os/machine.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
+#include "wallet/keys/coin_choice.hpp"
 
 namespace bezant::cli {
 

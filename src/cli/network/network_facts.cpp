@@ -8,7 +8,6 @@
 
 #include "cli/network/signers/signer_list.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/ledger/mining_work.hpp"
@@ -20,6 +19,7 @@
 #include "system/os/machine.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
+#include "wallet/keys/coin_choice.hpp"
 
 namespace bezant::cli {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "cli/client/web_client.hpp"
 #include "cli/network/network_file.hpp"
-#include "core/light/link.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -9,9 +9,9 @@
 #include <tuple>
 
 #include "core/base/hex.hpp"
-#include "core/light/link.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

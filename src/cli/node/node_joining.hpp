@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cli/node/node_options.hpp"
-#include "core/light/link.hpp"
 #include "node/serving/wallet_server.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

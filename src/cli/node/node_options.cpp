@@ -8,12 +8,12 @@
 
 #include "cli/view/flag_address.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/target.hpp"
 #include "core/version/version.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/listen.hpp"
+#include "wallet/keys/coin_choice.hpp"
 
 namespace bezant::cli {
 

@@ -3,7 +3,7 @@
 
 #include <cctype>
 
-#include "core/light/link.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

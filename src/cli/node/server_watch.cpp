@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "core/light/link.hpp"
 #include "node/serving/wallet_site.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "cli/class/own_addresses.hpp"
-#include "core/light/link.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -16,10 +16,10 @@
 #include "cli/site/static_site.hpp"
 #include "cli/view/flag_address.hpp"
 #include "core/base/result.hpp"
-#include "core/light/link.hpp"
 #include "node/nonblocking_output.hpp"
 #include "node/serving/wallet_files.hpp"
 #include "system/http/listen.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -5,8 +5,8 @@
 
 #include <span>
 #include "cli/wallet/wallet_network.hpp"
-#include "core/keys/wallet_file.hpp"
 #include "core/text/json.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 namespace bezant::cli {
 

@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "cli/common/failure.hpp"
+#include "club/member_name.hpp"
 #include "core/base/hex.hpp"
-#include "core/books/club/member_name.hpp"
 #include "core/text/table.hpp"
 
 namespace bezant::cli {

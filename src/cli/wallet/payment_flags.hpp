@@ -10,9 +10,9 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/backend/wallet_location.hpp"
 #include "core/base/amount.hpp"
-#include "core/books/user_wallet.hpp"
 #include "core/ledger/currency.hpp"
-#include "core/light/link.hpp"
+#include "wallet/books/user_wallet.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -3,9 +3,9 @@
 
 #include <CLI/CLI.hpp>
 
+#include "club/club_report.hpp"
 #include "core/base/error.hpp"
 #include "core/base/result.hpp"
-#include "core/books/club/club_report.hpp"
 
 namespace bezant::cli {
 

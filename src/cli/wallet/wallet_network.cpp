@@ -8,8 +8,8 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/key_path.hpp"
 #include "node/wallet/light_store.hpp"
+#include "wallet/keys/key_path.hpp"
 
 namespace bezant::cli {
 

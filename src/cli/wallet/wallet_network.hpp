@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "cli/common/failure.hpp"
-#include "core/keys/wallet_file.hpp"
 #include "core/ledger/parameters.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 namespace bezant::cli {
 

@@ -17,7 +17,7 @@
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
-#include "core/books/club/dues.hpp"
+#include "club/dues.hpp"
 #include "core/ledger/address.hpp"
 #include "core/text/shell_word.hpp"
 #include "core/text/table.hpp"

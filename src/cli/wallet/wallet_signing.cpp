@@ -11,10 +11,10 @@
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/signed_message.hpp"
-#include "core/keys/signing.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
+#include "wallet/keys/signed_message.hpp"
+#include "wallet/keys/signing.hpp"
 
 namespace bezant::cli {
 

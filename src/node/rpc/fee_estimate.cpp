@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <functional>
 #include <vector>
-#include "core/books/payment_plan.hpp"
+#include "wallet/books/payment_plan.hpp"
 
 namespace bezant::rpc {
 

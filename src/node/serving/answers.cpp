@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "core/ledger/list_codec.hpp"
-#include "core/light/link.hpp"
 #include "node/rpc/fee_estimate.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::serving {
 

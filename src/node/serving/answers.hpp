@@ -3,11 +3,11 @@
 
 #include <optional>
 
-#include "core/light/link.hpp"
-#include "core/light/messages.hpp"
 #include "node/running_node.hpp"
 #include "node/serving/payment_prover.hpp"
 #include "node/serving/pool_index.hpp"
+#include "wallet/light/link.hpp"
+#include "wallet/light/messages.hpp"
 
 namespace bezant::serving {
 

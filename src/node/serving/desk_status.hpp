@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/books/club/club_chain.hpp"
+#include "club/club_chain.hpp"
 #include "node/serving/answers.hpp"
 #include "system/http/http_service.hpp"
 

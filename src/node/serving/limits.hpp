@@ -9,7 +9,7 @@
 namespace bezant::serving {
 
 // What strangers may take from a node that serves wallets (docs/node-reference.md, "Limits for
-// wallets"). core/light/messages.hpp limits the size of requests and replies.
+// wallets"). wallet/light/messages.hpp limits the size of requests and replies.
 
 inline constexpr std::size_t connections_max = 2'000;
 /// Memory for the bodies of all requests and replies that are under way.

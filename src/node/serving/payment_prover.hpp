@@ -3,8 +3,8 @@
 
 #include <list>
 
-#include "core/light/messages.hpp"
 #include "node/store/index/ledger_index.hpp"
+#include "wallet/light/messages.hpp"
 
 namespace bezant::serving {
 

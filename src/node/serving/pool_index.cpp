@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "core/light/messages.hpp"
+#include "wallet/light/messages.hpp"
 
 namespace bezant::serving {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
-#include "core/light/link.hpp"
 #include "node/serving/wallet_service.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::serving {
 

@@ -5,8 +5,8 @@
 #include <memory>
 #include <optional>
 
-#include "core/light/light_wallet.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::node {
 

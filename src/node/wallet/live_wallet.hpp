@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "core/books/user_wallet.hpp"
-#include "core/books/wallet_state.hpp"
 #include "node/wallet/node_ledger_view.hpp"
 #include "node/wallet/wallet_database.hpp"
 #include "node/wallet/wallet_notice.hpp"
+#include "wallet/books/user_wallet.hpp"
+#include "wallet/books/wallet_state.hpp"
 
 namespace bezant::node {
 

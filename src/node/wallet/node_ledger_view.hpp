@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/books/ledger_view.hpp"
-#include "core/books/node_policy.hpp"
-#include "core/books/usual_work.hpp"
 #include "core/mempool/chain_limits.hpp"
 #include "node/driver/driver.hpp"
+#include "wallet/books/ledger_view.hpp"
+#include "wallet/books/node_policy.hpp"
+#include "wallet/books/usual_work.hpp"
 
 namespace bezant::node {
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <tuple>
-#include "core/books/order_ids.hpp"
 #include "node/spawn.hpp"
 #include "node/wallet/legacy/light_import.hpp"
 #include "node/wallet/legacy/store_import.hpp"
@@ -14,6 +13,7 @@
 #include "node/wallet/store_records.hpp"
 #include "node/wallet/wallet_backup.hpp"
 #include "system/private_file.hpp"
+#include "wallet/books/order_ids.hpp"
 
 namespace bezant::node {
 

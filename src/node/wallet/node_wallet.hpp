@@ -10,7 +10,6 @@
 #include <string>
 #include <variant>
 
-#include "core/books/payment_plan.hpp"
 #include "core/mempool/refusal.hpp"
 #include "node/lifetime.hpp"
 #include "node/node_status.hpp"
@@ -19,6 +18,7 @@
 #include "node/wallet/shared_wallet_file.hpp"
 #include "system/file_lock.hpp"
 #include "system/wall_clock.hpp"
+#include "wallet/books/payment_plan.hpp"
 
 namespace bezant::node {
 

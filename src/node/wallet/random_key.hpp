@@ -4,8 +4,8 @@
 #include <string>
 
 #include "core/base/hex.hpp"
-#include "core/books/payment_plan.hpp"
 #include "system/entropy.hpp"
+#include "wallet/books/payment_plan.hpp"
 
 namespace bezant::node {
 

@@ -6,9 +6,9 @@
 #include <functional>
 #include <string_view>
 
-#include "core/keys/wallet_file.hpp"
 #include "node/wallet/wallet_database.hpp"
 #include "system/os/file.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 namespace bezant::node {
 

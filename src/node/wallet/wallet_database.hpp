@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "core/base/uint256.hpp"
-#include "core/books/wallet_records.hpp"
-#include "core/keys/keyring.hpp"
 #include "system/sqlite/database.hpp"
+#include "wallet/books/wallet_records.hpp"
+#include "wallet/keys/keyring.hpp"
 
 namespace bezant::node {
 

@@ -7,9 +7,9 @@
 #include <array>
 
 #include "core/base/hex.hpp"
-#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
+#include "wallet/keys/coin_choice.hpp"
 
 namespace bezant::node {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/books/wallet_meaning.hpp"
 #include "core/ledger/parameters.hpp"
+#include "wallet/books/wallet_meaning.hpp"
 
 namespace bezant::node {
 

@@ -12,9 +12,9 @@
 #include "tests/support/chain_builder.hpp"
 #include "tests/support/full_disk.hpp"
 #include "tests/support/temporary_folder.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
 #include "tests/unit/node/peers/network_sides.hpp"
 #include "tests/unit/node/store/crashed_copy.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
 
 namespace bezant::node {
 namespace {

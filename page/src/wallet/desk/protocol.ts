@@ -53,7 +53,7 @@ export interface Desk {
   payments: DeskPayment[];
 }
 
-/** As DeskOrder in src/core/books/club/desk.hpp. `code` is a card's public code or a successor's; `id` and `output` name a sale. */
+/** As DeskOrder in src/club/desk.hpp. `code` is a card's public code or a successor's; `id` and `output` name a sale. */
 export interface DeskOrder {
   kind: "add" | "replace" | "confirm" | "lose" | "rename" | "leave" | "topUp" | "expense" | "refund" | "cash" | "charge" | "withdraw" | "bar" | "price" | "handOver";
   key: string;

@@ -4,8 +4,8 @@
 #include "cli/client/node_call.hpp"
 #include "cli/client/printed_result.hpp"
 #include "cli/network/signers/signer_list.hpp"
-#include "core/light/light_wallet.hpp"
 #include "core/text/json.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::cli {
 

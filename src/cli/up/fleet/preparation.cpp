@@ -2,13 +2,13 @@
 #include "cli/up/fleet/preparation.hpp"
 
 #include "core/base/check.hpp"
-#include "core/keys/wallet_file.hpp"
 #include "core/ledger/ledger_file.hpp"
 #include "node/driver/signing_files.hpp"
 #include "node/key_file.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "system/entropy.hpp"
 #include "system/private_file.hpp"
+#include "wallet/keys/wallet_file.hpp"
 
 namespace bezant::fleet {
 

@@ -8,14 +8,14 @@
 #include "cli/wallet/club/wallet_server.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "core/base/hex.hpp"
-#include "core/books/order_ids.hpp"
-#include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
-#include "core/light/link_epoch.hpp"
 #include "core/text/shell_word.hpp"
 #include "node/rpc/json/wallet_json.hpp"
 #include "node/wallet/random_key.hpp"
 #include "system/wall_clock.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/payment_advice.hpp"
+#include "wallet/light/link_epoch.hpp"
 
 namespace bezant::cli {
 

@@ -6,10 +6,10 @@
 
 #include <chrono>
 #include "cli/wallet/payment_flags.hpp"
-#include "core/books/club/club_chain.hpp"
-#include "core/books/club/payout_table.hpp"
-#include "core/keys/unsigned_payment.hpp"
+#include "club/club_chain.hpp"
+#include "club/payout_table.hpp"
 #include "node/rpc/json/wallet_json.hpp"
+#include "wallet/keys/unsigned_payment.hpp"
 
 namespace bezant::cli {
 

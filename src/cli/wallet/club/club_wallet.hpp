@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "core/books/club/club_report.hpp"
-#include "core/books/club/treasury.hpp"
+#include "club/club_report.hpp"
+#include "club/treasury.hpp"
 
 namespace bezant::cli {
 

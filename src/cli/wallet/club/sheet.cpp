@@ -9,9 +9,9 @@
 #include "cli/common/flag_values.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
-#include "core/light/picture.hpp"
 #include "study/report/document/markup.hpp"
 #include "system/private_file.hpp"
+#include "wallet/light/picture.hpp"
 
 namespace bezant::cli {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
-#include "core/light/link.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -8,14 +8,14 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "club/member_name.hpp"
 #include "core/base/text_encoding.hpp"
-#include "core/books/club/member_name.hpp"
-#include "core/books/payment_plan.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/text/json.hpp"
 #include "core/text/table.hpp"
 #include "system/files.hpp"
 #include "system/os/terminal.hpp"
+#include "wallet/books/payment_plan.hpp"
 
 namespace bezant::cli {
 

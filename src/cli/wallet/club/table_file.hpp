@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/wallet/backend/wallet_location.hpp"
-#include "core/light/link.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::cli {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/wallet/payment_flags.hpp"
-#include "core/books/club/run.hpp"
+#include "club/run.hpp"
 
 namespace bezant::cli {
 

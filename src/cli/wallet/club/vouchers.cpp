@@ -11,11 +11,11 @@
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
+#include "club/voucher_book.hpp"
 #include "core/base/hex.hpp"
-#include "core/books/club/voucher_book.hpp"
-#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
 #include "system/entropy.hpp"
+#include "wallet/books/order_ids.hpp"
 
 namespace bezant::cli {
 

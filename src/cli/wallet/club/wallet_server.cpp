@@ -3,7 +3,7 @@
 
 #include "cli/client/web_client.hpp"
 #include "cli/wallet/light/joining.hpp"
-#include "core/light/payment_fetch.hpp"
+#include "club/payment_fetch.hpp"
 
 namespace bezant::cli {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/books/club/club_chain.hpp"
-#include "core/light/messages.hpp"
-#include "core/light/redemption.hpp"
+#include "club/club_chain.hpp"
+#include "wallet/light/messages.hpp"
+#include "wallet/light/redemption.hpp"
 
 namespace bezant::cli {
 

@@ -8,8 +8,8 @@
 #include <thread>
 
 #include "cli/common/fitted_text.hpp"
-#include "core/light/problem.hpp"
 #include "system/os/terminal.hpp"
+#include "wallet/light/problem.hpp"
 
 namespace bezant::cli {
 

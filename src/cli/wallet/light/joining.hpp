@@ -8,8 +8,8 @@
 
 #include "cli/client/web_client.hpp"
 #include "cli/common/flag_values.hpp"
-#include "core/light/link.hpp"
-#include "core/light/stored_state.hpp"
+#include "wallet/light/link.hpp"
+#include "wallet/light/stored_state.hpp"
 
 namespace bezant::cli {
 

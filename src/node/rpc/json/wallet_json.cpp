@@ -3,9 +3,9 @@
 
 #include <boost/json.hpp>
 
-#include "core/books/order_ids.hpp"
 #include "core/ledger/address.hpp"
 #include "node/rpc/json/ledger_json.hpp"
+#include "wallet/books/order_ids.hpp"
 
 namespace bezant::rpc {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "core/books/user_wallet.hpp"
-#include "core/light/link.hpp"
 #include "core/text/json.hpp"
+#include "wallet/books/user_wallet.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::rpc {
 

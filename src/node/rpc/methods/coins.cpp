@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-#include "core/books/club/register.hpp"
+#include "club/register.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/ledger/reference.hpp"

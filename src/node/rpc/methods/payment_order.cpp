@@ -5,13 +5,13 @@
 
 #include <boost/json.hpp>
 
-#include "core/books/payment_advice.hpp"
 #include "core/ledger/address.hpp"
 #include "node/rpc/fee_estimate.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 #include "node/rpc/payment_verdict.hpp"
+#include "wallet/books/payment_advice.hpp"
 
 namespace bezant::rpc {
 

@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 
 #include "core/base/hex.hpp"
-#include "core/keys/signing.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
+#include "wallet/keys/signing.hpp"
 
 namespace bezant::rpc {
 

@@ -9,13 +9,13 @@
 
 #include <iterator>
 #include <set>
-#include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_entries.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
+#include "wallet/books/wallet_meaning.hpp"
 
 namespace bezant::rpc {
 

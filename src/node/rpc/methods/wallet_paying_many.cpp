@@ -2,16 +2,16 @@
 // One payment to several addresses.
 #include <fmt/format.h>
 
+#include "club/member_name.hpp"
 #include "core/base/hex.hpp"
-#include "core/books/club/member_name.hpp"
-#include "core/books/order_ids.hpp"
-#include "core/books/statement.hpp"
 #include "core/ledger/address.hpp"
-#include "core/light/link_epoch.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/statement.hpp"
+#include "wallet/light/link_epoch.hpp"
 
 namespace bezant::rpc {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/light/stored_state.hpp"
 #include "node/wallet/wallet_database.hpp"
+#include "wallet/light/stored_state.hpp"
 
 namespace bezant::node {
 

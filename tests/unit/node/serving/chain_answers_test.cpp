@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a server tells of its chain, against what the blocks themselves say.
-#include "core/light/header_chain.hpp"
-#include "core/light/light_wallet.hpp"
 #include "node/serving/answers.hpp"
 #include "tests/support/fake_node.hpp"
 #include "tests/unit/node/serving/served_node.hpp"
+#include "wallet/light/header_chain.hpp"
+#include "wallet/light/light_wallet.hpp"
 
 namespace bezant::test {
 namespace {

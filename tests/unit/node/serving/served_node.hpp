@@ -8,13 +8,13 @@
 #include <boost/beast/http.hpp>
 #include <list>
 
-#include "core/light/link.hpp"
 #include "node/node.hpp"
 #include "node/serving/wallet_server.hpp"
 #include "system/http/endpoint.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/node/loop.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant::test {
 

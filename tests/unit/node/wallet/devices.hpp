@@ -8,8 +8,8 @@
 #include "core/text/json.hpp"
 #include "node/wallet/light_store.hpp"
 #include "system/files.hpp"
-#include "tests/unit/core/light/plain_node.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
+#include "tests/unit/wallet/light/plain_node.hpp"
 #include "wasm/module.hpp"
 
 namespace bezant::node {

@@ -6,8 +6,8 @@
 #include <set>
 #include <vector>
 
-#include "core/books/wallet_books.hpp"
 #include "core/ledger/block.hpp"
+#include "wallet/books/wallet_books.hpp"
 
 namespace bezant::node {
 

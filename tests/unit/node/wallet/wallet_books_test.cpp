@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The answers of a wallet's books that depend on the number of confirmations.
-#include "core/books/wallet_books.hpp"
+#include "wallet/books/wallet_books.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

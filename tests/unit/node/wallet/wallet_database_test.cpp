@@ -12,7 +12,7 @@
 #include "system/private_file.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/support/temporary_folder.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
 
 namespace bezant::node {
 namespace {

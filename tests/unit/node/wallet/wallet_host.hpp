@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
-#include "core/keys/signing.hpp"
 #include "node/wallet/node_wallet.hpp"
 #include "system/private_file.hpp"
 #include "tests/support/branches.hpp"
 #include "tests/support/temporary_folder.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
 #include "tests/unit/node/loop.hpp"
 #include "tests/unit/node/wallet/naive_wallet.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
+#include "wallet/keys/signing.hpp"
 
 namespace bezant::node {
 

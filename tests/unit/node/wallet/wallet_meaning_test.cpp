@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include "node/wallet/wallet_notice.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
 
 namespace bezant::node {
 namespace {

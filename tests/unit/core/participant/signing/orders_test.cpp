@@ -3,12 +3,12 @@
 // and forces handovers. She has two devices, restores them from her words, corrects amounts, and
 // gives payments up. Others bring her old payments back. No chain pays an order twice, and each
 // order is paid in the end, or refused with an error.
-#include "core/books/club/payout_table.hpp"
-#include "core/books/order_ids.hpp"
-#include "core/books/user_wallet.hpp"
+#include "club/payout_table.hpp"
 #include "tests/seeds.hpp"
-#include "tests/unit/core/keys/wallets.hpp"
 #include "tests/unit/core/participant/signing/operators.hpp"
+#include "tests/unit/wallet/keys/wallets.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/user_wallet.hpp"
 
 namespace bezant::test {
 namespace {

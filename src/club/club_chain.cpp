@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "club/club_chain.hpp"
+
+#include <algorithm>
+
+#include "core/ledger/codec.hpp"
+
+namespace bezant {
+
+namespace {
+
+std::set<PublicKeyHash> wanted_owners(const ClubIdentity& club,
+                                      std::span<const ChainPayment> payments, BooksScope scope,
+                                      std::set<PublicKeyHash> wanted) {
+    wanted.insert(board_of(club.genesis));
+    if (scope == BooksScope::board) return wanted;
+    const Register book = Register::of(club, payments);
+    const bool everybody = scope == BooksScope::everybody;
+    wanted.insert(club.own);
+    for (const Register::Term& term : book.terms) wanted.insert(term.treasurer);
+    for (const ChainPayment& payment : payments) {
+        if (payment.payer != club.own && !(everybody && book.is_office(payment.payer))) continue;
+        for (std::size_t i = 0; i < payment.transaction.outputs.size(); ++i)
+            if (const Address paid = address_paid_by(payment.transaction, i);
+                !is_reference(payment.transaction, i) && is_kind(paid.topic, TopicKind::voucher))
+                wanted.insert(paid.owner);
+    }
+    if (!everybody) return wanted;
+    for (const BarRecord& bar : book.bars) wanted.insert(bar.owner);
+    for (const auto& [owner, member] : book.member_at) wanted.insert(owner);
+    return wanted;
+}
+
+void merge_payments(std::vector<ChainPayment>& known, std::vector<ChainPayment> more) {
+    const bool is_in_order =
+        known.empty() || more.empty() || known.back().place() < more.front().place();
+    const std::ptrdiff_t middle = std::ssize(known);
+    std::ranges::move(more, std::back_inserter(known));
+    if (is_in_order) return;
+    std::ranges::inplace_merge(known, known.begin() + middle, {}, &ChainPayment::place);
+    const auto twice = std::ranges::unique(known, {}, &ChainPayment::place);
+    known.erase(twice.begin(), twice.end());
+}
+
+Hash256 checksum_of_cache(ByteView content, const ClubIdentity& club) {
+    return tagged_hasher("bezant/books/1")
+        .update(club.genesis.view())
+        .update(club.own.view())
+        .update(content)
+        .finish();
+}
+
+}  // namespace
+
+Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSource& source,
+                                      const BlockName& last, BooksScope scope,
+                                      const std::set<PublicKeyHash>& further) {
+    const BlockName genesis{Height{0}, club.genesis};
+    if (tip != last && (has_all_owners || !owners.empty())) {
+        auto news = tip.height < last.height
+                        ? source(std::vector(owners.begin(), owners.end()), tip, last)
+                        : FetchedPayments{.is_other_chain = true};
+        if (!news) return unexpected{news.error()};
+        // A source that cannot tell all payments must be asked for each owner.
+        if (news->is_other_chain || (has_all_owners && !news->has_all_owners)) {
+            ClubChain anew;
+            if (auto followed = anew.follow(club, source, last, scope, further); !followed)
+                return followed;
+            const std::vector<TransactionId> before = Register::of(club, payments).entries;
+            *this = std::move(anew);
+            return static_cast<std::size_t>(
+                before.end() -
+                std::ranges::mismatch(before, Register::of(club, payments).entries).in1);
+        }
+        merge_payments(payments, std::move(news->payments));
+    }
+    tip = last;
+    while (!has_all_owners) {
+        std::vector<PublicKeyHash> missing;
+        std::ranges::set_difference(wanted_owners(club, payments, scope, further), owners,
+                                    std::back_inserter(missing));
+        if (missing.empty()) break;
+        auto history = source(missing, genesis, last);
+        if (!history) return unexpected{history.error()};
+        if (history->is_other_chain)
+            return unexpected{
+                environment_error("the chain has changed while it was read", "try again")};
+        merge_payments(payments, std::move(history->payments));
+        owners.insert(missing.begin(), missing.end());
+        has_all_owners = history->has_all_owners;
+    }
+    return 0;
+}
+
+Bytes BooksCache::bytes(const ClubIdentity& club) const {
+    Bytes bytes;
+    Encoder out{bytes};
+    out.fields(keys.term, chain.tip.height.value, chain.tip.hash,
+               static_cast<Byte>(chain.has_all_owners));
+    out.size(keys.keys.size());
+    for (const SealKey& key : keys.keys) out.raw(key.view());
+    out.size(chain.owners.size());
+    for (const PublicKeyHash& owner : chain.owners) out.fields(owner);
+    out.size(chain.payments.size());
+    for (const ChainPayment& each : chain.payments) {
+        out.fields(each.id, each.height.value, each.position, each.time, each.payer);
+        encode(out, each.transaction);
+    }
+    out.fields(checksum_of_cache(bytes, club));
+    return bytes;
+}
+
+BooksCache BooksCache::from_bytes(ByteView bytes, const ClubIdentity& club) {
+    if (bytes.size() < Hash256::size_bytes) return {};
+    const ByteView content = bytes.first(bytes.size() - Hash256::size_bytes);
+    if (checksum_of_cache(content, club) != Hash256::from(bytes.last<Hash256::size_bytes>()))
+        return {};
+    Decoder in{content};
+    BooksCache cache;
+    cache.keys.term = in.fixed<Hash256>("term");
+    cache.chain.tip = {Height{in.u32("height")}, in.fixed<BlockHash>("tip")};
+    cache.chain.has_all_owners = in.u8("all owners") != 0;
+    for (std::size_t left = in.size("keys", sizeof(SealKey)); left > 0; --left)
+        cache.keys.keys.emplace_back(in.fixed<Hash256>("key").bytes);
+    for (std::size_t left = in.size("owners", PublicKeyHash::size_bytes); left > 0; --left)
+        cache.chain.owners.insert(in.fixed<PublicKeyHash>("owner"));
+    cache.chain.payments.resize(in.size("payments", input_bytes));
+    for (ChainPayment& each : cache.chain.payments) {
+        each = {in.fixed<TransactionId>("id"),
+                Height{in.u32("height")},
+                in.u32("position"),
+                in.u32("time"),
+                in.fixed<PublicKeyHash>("payer"),
+                decode_transaction(in)};
+    }
+    return in.finish() ? std::move(cache) : BooksCache{};
+}
+
+}  // namespace bezant

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "club/payment_fetch.hpp"
+#include "club/treasury.hpp"
+#include "wallet/light/synchronizer.hpp"
+
+namespace bezant::light {
+
+/// Keeps a club's books at the tip of a light wallet that cannot wait for a reply, as in a browser.
+/// It reads the register first, and then as much as the wallet's role needs: the dues of a member,
+/// or all balances for the treasurer. Like a Synchronizer it owns no clock, socket or file.
+class ClubReader {
+public:
+    /// Its requests have numbers from this one on, which a Synchronizer never reaches.
+    static constexpr std::uint64_t first_request = std::uint64_t{1} << 40U;
+
+    ClubReader(ClubIdentity club, ClubChain cached);
+    ClubReader(const ClubReader&) = delete;
+    ClubReader& operator=(const ClubReader&) = delete;
+    ~ClubReader() = default;
+
+    /// Returns the next request, unless one is open. `servers` have the wallet's chain up to `tip`.
+    [[nodiscard]] std::optional<Outgoing> request(const BlockName& tip,
+                                                  std::span<const std::string> servers, Time now);
+    /// Takes a reply; no bytes stand for silence.
+    void answered(std::uint64_t request, ByteView reply, Time now);
+    /// Forgets the open request and all failures. The register then counts as unread.
+    void wake();
+    /// Follows the dues from now on, although the wallet's member has none.
+    void follow_dues();
+
+    /// Whether it has read the register since `wake`.
+    [[nodiscard]] bool has_register() const { return register_at_.has_value(); }
+    [[nodiscard]] bool has_register_at(const BlockName& tip) const { return register_at_ == tip; }
+    /// Whether it has all of its scope up to this block.
+    [[nodiscard]] bool is_at(const BlockName& tip) const { return is_whole_ && chain_.tip == tip; }
+    /// Whether a request is open. If none is after `request`, waiting brings nothing new.
+    [[nodiscard]] bool is_reading() const { return is_open_; }
+    /// Says why the last server has failed, until one has not.
+    [[nodiscard]] const std::optional<Error>& failure() const { return failure_; }
+
+    [[nodiscard]] const ClubIdentity& club() const { return club_; }
+    [[nodiscard]] const ClubChain& chain() const { return chain_; }
+    /// Returns the books without names. They are valid until the next `request`.
+    [[nodiscard]] const Treasury& treasury() const { return *treasury_; }
+    /// Returns whether the driver should store the chain again.
+    [[nodiscard]] bool take_changed() { return std::exchange(has_changed_, false); }
+
+private:
+    /// The owners of a fetch, and the block after which it begins.
+    using Asked = std::pair<std::vector<PublicKeyHash>, BlockHash>;
+
+    [[nodiscard]] BooksScope scope() const;
+    [[nodiscard]] bool follow(BooksScope scope);
+    void advance();
+
+    ClubIdentity club_;
+    ClubChain chain_;
+    std::optional<Treasury> treasury_;
+    std::optional<BlockName> target_;  ///< stays the same until it is reached, or a server fails
+    std::optional<BlockName> register_at_;      ///< up to which the register was read since `wake`
+    std::map<Asked, FetchedPayments> fetched_;  ///< on the way to the target
+    std::optional<std::pair<Asked, PaymentFetch>> fetch_;
+    std::string server_;
+    std::map<std::string, Time> resting_;  ///< servers that have failed, and until when
+    std::optional<Error> failure_;
+    std::uint64_t request_ = first_request;
+    std::pair<Height, Hash256> stored_;  ///< the height of the stored chain, and its last entry
+    bool is_open_ = false;
+    bool is_whole_ = false;
+    bool follows_dues_ = false;
+    bool has_begun_anew_ = false;
+    bool has_changed_ = false;
+};
+
+}  // namespace bezant::light

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <variant>
+
+#include "wallet/books/order_ids.hpp"
+
+namespace bezant {
+
+// The entries of a club's register (docs/formats.md, "Register"). Blocks store them, so their
+// format may never change. An *entry* is a payment to the board whose references carry *records*.
+
+/// Admits a member, renames her, or admits her again.
+struct NameRecord {
+    MemberId member;
+    Bytes sealed_name;
+};
+
+/// Says where a member is paid from now on. With zeros she is not paid at all.
+struct PayeeRecord {
+    MemberId member;
+    PublicKeyHash owner;
+};
+
+struct LeaveRecord {
+    MemberId member;
+};
+
+/// Charges dues. Whatever anybody pays a treasurer with a line's topic counts for that line.
+struct ChargeRecord {
+    struct Line {
+        MemberId member;
+        Amount amount;
+        PaymentTopic topic;
+    };
+    std::string note;
+    std::string run;
+    std::vector<Line> lines;
+};
+
+/// Withdraws a charge or a sign.
+struct WithdrawalRecord {
+    Address request;
+};
+
+/// Names the bar's wallet, and withdraws the signs of an earlier one.
+struct BarRecord {
+    PublicKeyHash owner;
+    std::string name;
+};
+
+/// Lists a standing request of the bar or of a treasurer, or puts it into force again.
+struct SignRecord {
+    PublicKeyHash owner;
+    Amount price;
+    std::string note;
+};
+
+/// Says that cash has gone into the cash box or out of it, without a payment in the chain.
+struct CashRecord {
+    MemberId id;  ///< of the record; a second one with this id does not count
+    bool is_out = false;
+    Amount amount;
+    PaymentTopic dues;  ///< the charge that the cash is for; zeros for none
+    Bytes sealed_note;
+};
+
+/// Makes another wallet the treasurer. Only that wallet can open the box.
+struct HandoverRecord {
+    PublicKeyHash successor;
+    Bytes box;
+};
+
+/// A record's kind is its index here, plus 1.
+using RegisterRecord =
+    std::variant<NameRecord, PayeeRecord, LeaveRecord, ChargeRecord, WithdrawalRecord, BarRecord,
+                 SignRecord, CashRecord, HandoverRecord>;
+
+inline constexpr std::size_t record_text_bytes_max = 200;
+
+/// A record has at most so many lines, so that it fits into an entry.
+inline constexpr std::size_t charge_lines_max = 400;
+
+/// Each row of an entry pays the board so much, which nobody can spend again.
+inline constexpr Amount entry_row_amount = hundredth;
+
+/// The rows of an entry, and how many records they carry.
+struct EntryRows {
+    std::vector<Reference> rows;
+    std::size_t records = 0;
+};
+
+/// Returns the entry that follows `head`, with as many of the first records as fit. The same
+/// arguments give the same rows, so a wallet pays for them once.
+[[nodiscard]] EntryRows entry_after(const Hash256& head, std::span<const RegisterRecord> records);
+
+/// What a reader finds in an entry.
+struct EntryContent {
+    std::vector<RegisterRecord> records;
+    std::size_t skipped = 0;  ///< records that are malformed, or of an unknown kind
+    /// An unknown record says that a reader who skips it must not act as the treasurer.
+    bool needs_later_version = false;
+};
+
+/// Reads any payment. It is linear in the payment's size.
+[[nodiscard]] EntryContent content_of(const Transaction& entry);
+
+}  // namespace bezant

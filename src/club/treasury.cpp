@@ -1,0 +1,422 @@
+// SPDX-License-Identifier: Apache-2.0
+// Accounts, and the payments that depend on the register.
+#include "club/treasury.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <ranges>
+
+namespace bezant {
+
+namespace {
+
+/// Returns the payments that have not failed, by their ids.
+std::map<OrderId, const StatementRow*> rows_by_id(const WalletStatement& statement) {
+    std::map<OrderId, const StatementRow*> rows;
+    for (const StatementRow& row : statement)
+        if (row.is_outgoing && !has_failed(row.status) && !row.ids.empty())
+            rows[row.ids.front()] = &row;
+    return rows;
+}
+
+/// Adds a request to its member's account, oldest first.
+void add_request(MemberAccount& account, const RequestReport& request) {
+    const Amount asked =
+        request.state == RequestState::withdrawn ? Amount{} : request.request.amount;
+    if (request.received < asked)
+        account.debts.push_back({request, Amount{asked.value - request.received.value}});
+    if (request.received > asked) add(account.credit, Amount{request.received.value - asked.value});
+}
+
+/// Lets what a member has paid too much cover her oldest debts.
+void use_credit(MemberAccount& account) {
+    for (MemberAccount::Debt& debt : account.debts) {
+        const std::uint64_t covered = std::min(debt.amount, account.credit).value;
+        debt.amount.value -= covered;
+        account.credit.value -= covered;
+    }
+    std::erase_if(account.debts,
+                  [](const MemberAccount::Debt& each) { return each.amount == Amount{}; });
+}
+
+}  // namespace
+
+const StatementRow* twin_of(const Payout& payout, const WalletStatement& history, Time now) {
+    const std::string recent = statement_time(unix_seconds(now - retyped_time));
+    const auto twin = std::ranges::find_if(history, [&](const StatementRow& row) {
+        return row.address == payout.address && row.amount == payout.amount &&
+               !has_failed(row.status) &&
+               (row.time >= recent || row.status == PaymentStatus::waiting);
+    });
+    return twin == history.end() ? nullptr : &*twin;
+}
+
+Treasury::Treasury(const ClubIdentity& club, const ClubChain& chain, RegisterKeys keys,
+                   DeviceRecords device)
+    : payments_(chain.payments),
+      books_(ClubBooks::of(club, payments_)),
+      keys_(std::move(keys)),
+      device_(std::move(device)),
+      members_(books_, keys_, device_) {
+    list_requests();
+}
+
+bool Treasury::may_enter() const {
+    const auto is_open = [](const ClubBooks::Funding& each) { return !each.is_back; };
+    const auto is_due = [](const RequestReport& each) { return !each.member.empty(); };
+    return is_treasurer() &&
+           (!book().entries.empty() ||
+            (members_.all().empty() && std::ranges::none_of(books_.vouchers, is_open) &&
+             std::ranges::none_of(device_.requests, is_due)));
+}
+
+Address Treasury::read_address(const std::string& text) const {
+    return address_from_text(text, books_.club.prefix).value_or(Address{});
+}
+
+std::string Treasury::text_of(const Address& address) const {
+    return address_of(address, books_.club.prefix);
+}
+
+Result<const StatementRow*> Treasury::check(const WalletStatement& statement) const {
+    if (is_treasurer() && book().needs_later_version)
+        return unexpected{
+            input_error(phrase("a later version of this program has written into the register"),
+                        phrase("update it"))};
+    std::set<TransactionId> known{transaction_id(books_.club.first_coins)};
+    for (const ChainPayment& payment : payments_) known.insert(payment.id);
+    const std::string board = text_of({book().board});
+    const StatementRow* pending = nullptr;
+    bool has_gap = books_.has_gap;
+    for (const StatementRow& row : statement) {
+        if (!row.is_outgoing || row.ids.empty()) continue;
+        has_gap =
+            has_gap || (row.status == PaymentStatus::confirmed && !known.contains(row.payment));
+        if (row.address != board || row.status != PaymentStatus::waiting ||
+            known.contains(row.payment))
+            continue;
+        if (row.is_stuck) return unexpected{error_of_stuck(row)};
+        pending = &row;
+    }
+    if (!has_gap) return pending;
+    return unexpected{check_error("the server has left payments of the club out",
+                                  "run 'bezant wallet rescan'; if this stays, use another server")};
+}
+
+// The order of records is public, and must not follow the names or a table. Ids come from a secret
+// key, so their order tells nothing. One member's records keep theirs, and so do all others.
+std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) const {
+    const auto place = [](const auto& record) -> std::pair<bool, MemberId> {
+        if constexpr (requires { record.member; })
+            return {false, record.member};
+        else
+            return {true, {}};
+    };
+    std::ranges::stable_sort(records, {},
+                             [&](const RegisterRecord& each) { return std::visit(place, each); });
+    const EntryRows entry = entry_after(book().head, records);
+    records.erase(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(entry.records));
+    std::vector<Payout> payouts;
+    payouts.reserve(entry.rows.size());
+    for (const auto& [topic, id] : entry.rows)
+        payouts.push_back(
+            {.address = text_of({book().board, topic}), .amount = entry_row_amount, .id = id});
+    return payouts;
+}
+
+RequestReport Treasury::report_on(const Register::Charge& charge) const {
+    const auto found = books_.requests.find(charge.line.topic);
+    const ClubBooks::Takings takings =
+        found == books_.requests.end() ? ClubBooks::Takings{} : found->second;
+    const KnownMember* const person = members_.with_id(charge.line.member);
+    const std::string name = person != nullptr ? person->shown() : "";
+    const Cents paid = takings.paid + takings.in_cash;
+    const Cents asked = cents_of(charge.line.amount);
+    RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
+    if (charge.withdrawn_at) state = RequestState::withdrawn;
+    if (paid >= asked && !charge.withdrawn_at)
+        state = paid - asked < takings.smallest ? RequestState::paid
+                                                : RequestState::paid_more_than_once;
+    return {.owner = book().treasurer(),
+            .request = {charge.line.amount, false, charge.time, {}},
+            .note = note_of_dues(charge.note, charge.run, name),
+            .state = state,
+            .received = amount_of(paid),
+            .payments = {takings.payments.rbegin(), takings.payments.rend()},
+            .topic = charge.line.topic,
+            .run = charge.run,
+            .member = name};
+}
+
+void Treasury::list_requests() {
+    std::map<PaymentTopic, Register::Charge> unlisted;
+    if (is_treasurer()) unlisted = book().charges;
+    std::set<std::string> charged;
+    for (const auto& [topic, charge] : unlisted)
+        charged.insert(key_of_dues(charge.line.member, charge.note, charge.run));
+    for (RequestReport request : device_.requests) {
+        const KnownMember* const person = debtor_of(request);
+        if (const auto charge = unlisted.extract(request.topic)) {
+            RequestReport entered = report_on(charge.mapped());
+            entered.request.time = request.request.time;
+            entered.waiting = request.waiting;
+            // Only this device knows of a withdrawal without the password.
+            if (request.state == RequestState::withdrawn && entered.state < RequestState::paid)
+                entered.state = request.state;
+            if (request.waiting > Amount{}) entered.payments = request.payments;
+            request = std::move(entered);
+        } else if (person != nullptr && request.note.ends_with(": " + request.member)) {
+            // Another device has charged these dues by another link. What this one gets is a
+            // credit.
+            if (person->id &&
+                charged.contains(key_of_dues(*person->id, title_of_dues(request), request.run)))
+                request.state = RequestState::withdrawn;
+            request.note.resize(request.note.size() - request.member.size());
+            request.note += request.member = person->shown();
+        } else if (const auto sign = book().signs.find(request.address());
+                   is_treasurer() && sign != book().signs.end() && sign->second.is_withdrawn) {
+            request.state = RequestState::withdrawn;
+        }
+        requests_.push_back(std::move(request));
+    }
+    for (const auto& [topic, charge] : unlisted) requests_.push_back(report_on(charge));
+    std::ranges::stable_sort(requests_, std::greater{},
+                             [](const RequestReport& each) { return each.request.time; });
+}
+
+const KnownMember* Treasury::debtor_of(const RequestReport& request) const {
+    const auto charge = book().charges.find(request.topic);
+    if (is_treasurer() && charge != book().charges.end())
+        return members_.with_id(charge->second.line.member);
+    return members_.debtor_of(request);
+}
+
+std::map<const KnownMember*, MemberAccount> Treasury::accounts() const {
+    std::map<const KnownMember*, MemberAccount> accounts;
+    for (const RequestReport& request : std::views::reverse(requests_))
+        if (const KnownMember* const person = debtor_of(request))
+            add_request(accounts[person], request);
+    for (auto& [person, account] : accounts) use_credit(account);
+    return accounts;
+}
+
+// Charges of one second have the order that `accounts` gives them.
+MemberAccount Treasury::account_of(const MemberId& member) const {
+    std::multimap<std::uint32_t, const Register::Charge*> by_time;
+    for (const auto& [topic, charge] : std::views::reverse(book().charges))
+        if (charge.line.member == member) by_time.emplace(charge.time, &charge);
+    MemberAccount account;
+    for (const auto& [time, charge] : by_time) add_request(account, report_on(*charge));
+    use_credit(account);
+    return account;
+}
+
+std::vector<RequestReport> Treasury::withdrawn_run(const std::string& run) const {
+    std::vector<RequestReport> open;
+    for (const RequestReport& each : requests_)
+        if (run_spelling(each.run) == run_spelling(run) && each.state < RequestState::paid)
+            open.emplace_back(each).state = RequestState::withdrawn;
+    return open;
+}
+
+RequestReport Treasury::cash_out(Amount amount, std::string_view key) const {
+    return {.owner = book().treasurer(),
+            .request = {amount, false, 0, {}},
+            .note = "Cash out",
+            .topic = topic_of(TopicKind::cash_out, key)};
+}
+
+// The topic of 0.3.0 is kept if it has got money before the register began. Later, anybody could
+// pay it only to see to which member's id it leads.
+RequestTerms Treasury::dues_of(const Due& due, const std::string& note, const RunTerms& run) const {
+    RequestTerms terms = terms_of(due, note, run, true);
+    const KnownMember* const person = members_.once_called(due.member);
+    if (person == nullptr || !person->id) return terms;
+    std::vector<std::string> names = person->former_names;
+    names.push_back(person->name);
+    for (const std::string& name : names) {
+        const std::string released = terms_of({{}, name, {}}, note, run, true).key;
+        const auto paid = books_.requests.find(topic_of(TopicKind::request, released));
+        if (paid == books_.requests.end() || paid->second.first >= book().opened) continue;
+        terms.key = released;
+        return terms;
+    }
+    terms.key = key_of_dues(*person->id, note, run.name);
+    return terms;
+}
+
+Cents Treasury::paid_by_others(const Address& request, const WalletStatement& statement) const {
+    const auto takings = books_.requests.find(request.topic);
+    if (!book().is_office(request.owner) || !book().charges.contains(request.topic) ||
+        takings == books_.requests.end())
+        return {};
+    Cents paid = takings->second.paid + takings->second.in_cash;
+    std::set<std::string> refunds;
+    for (const StatementRow& row : statement) {
+        if (row.status != PaymentStatus::confirmed) continue;
+        if (row.is_outgoing && row.address == text_of(request) && !row.ids.empty()) {
+            paid -= cents_of(row.amount);
+            refunds.insert(text_of({books_.club.own, refund_topic(row.ids.front())}));
+        }
+        if (!row.is_outgoing && refunds.contains(row.address)) paid += cents_of(row.amount);
+    }
+    return paid;
+}
+
+WalletStatement Treasury::with_history(const WalletStatement& statement) const {
+    WalletStatement rows =
+        is_treasurer() ? rows_of_other_treasurers(books_, payments_) : WalletStatement{};
+    rows.insert(rows.end(), statement.begin(), statement.end());
+    for (StatementRow& row : rows) {
+        if (const KnownMember* const holder = row.is_outgoing && row.output
+                                                  ? members_.holder_of({row.payment, *row.output})
+                                                  : nullptr)
+            row.note = std::string{voucher_note} + holder->shown();
+    }
+    return rows;
+}
+
+MemberId Treasury::member_id(const std::string& name) const {
+    const KnownMember* const person = members_.called(name);
+    if (person != nullptr && person->id) return *person->id;
+    for (std::uint32_t number = 0;; ++number)
+        if (const MemberId id = keys_.member_id(folded(name), number); !book().members.contains(id))
+            return id;
+}
+
+std::string Treasury::first_address_of(const std::string& address) const {
+    if (!is_treasurer()) return address;
+    const Address read = read_address(address);
+    const auto member = book().member_at.find(read.owner);
+    if (member == book().member_at.end()) return address;
+    return text_of({book().members.at(member->second).addresses.front(), read.topic});
+}
+
+Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
+                                      const WalletStatement& statement, const RunTerms& run,
+                                      const RunFacts& facts) const {
+    WalletStatement history = with_history(statement);
+    for (StatementRow& row : history)
+        if (row.is_outgoing) row.address = first_address_of(row.address);
+    std::vector<PublicKeyHash> owners;
+    for (ListedPayout& row : table) {
+        owners.push_back(read_address(row.payout.address).owner);
+        row.payout.address = first_address_of(row.payout.address);
+    }
+    auto plan = plan_table(table, history, run, facts);
+    for (const std::size_t at : plan ? plan->rows : std::vector<std::size_t>{}) {
+        const KnownMember* const person = members_.at(owners[at]);
+        if (person != nullptr && person->address != owners[at])
+            return unexpected{Error{table[at].where,
+                                    fmt::format("{} no longer has this address", person->shown()),
+                                    "write her name in its place"}};
+    }
+    return plan;
+}
+
+/// Returns to whom the money goes that an owner has paid.
+Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
+    const auto refusal = [](Phrase why) {
+        return unexpected{
+            input_error(std::move(why), phrase("ask who has paid it, and pay her by name"))};
+    };
+    const Phrase lost = phrase("the wallet that has paid this is lost");
+    const KnownMember* const person = members_.at(payer);
+    if (person != nullptr && person->id)
+        return person->address ? Result<PublicKeyHash>{*person->address} : refusal(lost);
+    if (const auto member = book().member_at.find(payer);
+        member != book().member_at.end() && book().is_bar(books_.club.own)) {
+        const auto& present = book().members.at(member->second).address;
+        return present ? Result<PublicKeyHash>{*present} : refusal(lost);
+    }
+    // It may have been stolen before the treasurer had confirmed it, or never have been hers.
+    for (const ClubBooks::Funding& voucher : books_.vouchers) {
+        const KnownMember* const holder =
+            voucher.user == payer && person == nullptr && book().is_free(payer)
+                ? members_.holder_of(voucher.coin)
+                : nullptr;
+        if (holder != nullptr && holder->address) {
+            return refusal(
+                phrase("the wallet that has paid this has used the voucher of {name}, who now has "
+                       "another one",
+                       {{"name", holder->shown()}}));
+        }
+    }
+    return payer;
+}
+
+Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Amount> total,
+                                      const WalletStatement& history) const {
+    const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
+    SinglePayout plan{.payout = {}, .payee = sale.name.empty() ? sale.payer : sale.name};
+    const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
+        const auto found = paid.find(id);
+        if (found == paid.end()) return std::nullopt;
+        return plan.earlier.emplace(*found->second).amount;
+    };
+    const PublicKeyHash payer = read_address(sale.payer).owner;
+    const auto next = refund_of(
+        payer, {read_address(sale.address).topic, sale.ids.empty() ? OrderId{} : sale.ids.front()},
+        paid_under);
+    if (!next)
+        return unexpected{
+            input_error(phrase("this is a voucher or a refund, or names no order of its payer"),
+                        phrase("ask the payer for her address, and pay that"))};
+    if (total > sale.amount)
+        return unexpected{input_error(fmt::format("this payment has only {}", to_text(sale.amount)),
+                                      "refund at most that")};
+    if (plan.earlier && plan.earlier->is_stuck) return unexpected{error_of_stuck(*plan.earlier)};
+    if (const KnownMember* const person = members_.at(payer)) plan.payee = person->shown();
+    plan.earlier_sum = next->earlier;
+    const Amount rest =
+        checked_subtract(total.value_or(sale.amount), next->earlier).value_or(Amount{});
+    if (rest == Amount{}) return plan;
+    const auto owner = refund_owner(payer);
+    if (!owner) return unexpected{owner.error()};
+    if (*owner != payer && members_.at(payer) == nullptr)
+        plan.payee = "the payer's present wallet, " + text_of({*owner});
+    plan.payout = {.address = text_of({*owner, next->payee.topic}),
+                   .amount = rest,
+                   .note = refund_note(sale.note),
+                   .id = next->id};
+    return plan;
+}
+
+Result<SinglePayout> Treasury::pay_once(const KnownMember& member, Payout payout,
+                                        const PaymentTopic& topic,
+                                        const WalletStatement& history) const {
+    const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
+    const auto found = paid.find(payout.id.value());
+    if (found == paid.end() && !member.address)
+        return unexpected{
+            input_error(phrase("{name} has no wallet now", {{"name", member.shown()}}),
+                        phrase("give the member a new card first"))};
+    if (found == paid.end()) {
+        payout.address = text_of({*member.address, topic});
+        return SinglePayout{.payout = std::move(payout), .payee = member.shown()};
+    }
+    const StatementRow& row = *found->second;
+    if (row.is_stuck) return unexpected{error_of_stuck(row)};
+    if (row.amount != payout.amount || members_.at(read_address(row.address).owner) != &member)
+        return unexpected{input_error(phrase(to_text(SendError::key_of_another)))};
+    return SinglePayout{
+        .payout = {}, .payee = member.shown(), .earlier = row, .earlier_sum = row.amount};
+}
+
+Result<SinglePayout> Treasury::top_up(const KnownMember& member, Amount amount,
+                                      std::string_view key, const WalletStatement& history) const {
+    return pay_once(member,
+                    {.address = {}, .amount = amount, .note = "Top-up", .id = id_of_top_up(key)},
+                    topic_of(TopicKind::top_up, {}), history);
+}
+
+Result<SinglePayout> Treasury::pay_expense(const KnownMember& member, Amount amount,
+                                           const std::string& note, std::string_view key,
+                                           const WalletStatement& history) const {
+    return pay_once(member,
+                    {.address = {}, .amount = amount, .note = note, .id = id_of_key(key, 0)}, {},
+                    history);
+}
+
+}  // namespace bezant

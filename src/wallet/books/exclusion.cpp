@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wallet/books/exclusion.hpp"
+
+#include <algorithm>
+
+namespace bezant {
+
+namespace {
+
+bool is_known_failure(const PaymentFacts* payment, const WalletBooks& books) {
+    return payment != nullptr && has_failed(books.status_of(payment));
+}
+
+/// Returns the coins that a payment and its failed ancestors spend.
+std::vector<OutPoint> coins_needed_by(const PaymentFacts& failed, const WalletBooks& books) {
+    std::vector<OutPoint> coins;
+    std::set listed{&failed};
+    for (std::vector next{&failed}; !next.empty();) {
+        const PaymentFacts* const payment = next.back();
+        next.pop_back();
+        for (const Input& input : payment->transaction.inputs) {
+            const PaymentFacts* const parent = books.graph().find(input.previous.transaction);
+            if (!is_known_failure(parent, books) || parent->transaction.is_coinbase()) {
+                coins.push_back(input.previous);
+            } else if (listed.insert(parent).second) {
+                next.push_back(parent);
+            }
+        }
+    }
+    return coins;
+}
+
+std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
+                                            const WalletBooks& books) {
+    std::optional<keys::SpentCoin> largest;
+    for (const OutPoint& coin : coins) {
+        if (!books.is_usable(coin)) continue;
+        const Output& output = *books.graph().find(coin.transaction)->output(coin.index);
+        if (!largest || output.amount > largest->output.amount)
+            largest = keys::SpentCoin{coin, output};
+    }
+    return largest;
+}
+
+/// Counts from the block that spends the coin or, if its creator has left the chain, from when the
+/// payment was made. Signed blocks measure no time, so there the creator may always come back,
+/// unless it is a coinbase whose height is taken.
+std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
+                             const WalletBooks& books) {
+    Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
+    const PaymentFacts* const creator = books.graph().find(coin.transaction);
+    if (books.are_blocks_final() && is_known_failure(creator, books) &&
+        creator->transaction.is_coinbase())
+        since = creator->transaction.lock_height;
+    for (const PaymentFacts* spender : books.graph().spenders(coin))
+        if (const Sighting* const block = books.on_chain(spender)) since = block->height;
+    return books.next_height().value - std::min(since, books.next_height()).value;
+}
+
+}  // namespace
+
+Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
+    std::vector<OutPoint> coins = coins_needed_by(failed, books);
+    std::uint32_t depth = 0;
+    for (const OutPoint& coin : coins)
+        if (!books.exists(coin)) depth = std::max(depth, blocks_without(coin, failed, books));
+    if (books.weighed(depth) >= final_confirmations) return {{}, depth};
+    std::set<const PaymentFacts*> followed;
+    while (!coins.empty()) {
+        std::vector<OutPoint> descendants;
+        for (const OutPoint& coin : coins) {
+            for (const PaymentFacts* spender : books.graph().spenders(coin)) {
+                if (is_known_failure(spender, books) || !followed.insert(spender).second) continue;
+                for (std::uint32_t i = 0; i < spender->transaction.outputs.size(); ++i)
+                    descendants.push_back(spender->coin_at(i));
+            }
+        }
+        if (const auto coin = largest_free(coins, books)) return {coin, depth};
+        coins = std::move(descendants);
+    }
+    return {{}, depth};
+}
+
+}  // namespace bezant

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+// On a network with a currency, the ledger confirms each id of a payer once.
+#include <algorithm>
+
+#include "core/base/hex.hpp"
+#include "core/rules/flood_price.hpp"
+#include "wallet/books/once_rule.hpp"
+#include "wallet/books/order_ids.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// Returns whether a payment has exactly the payees of an order, in any order.
+bool has_payees_of(const SendOrder& order, const Transaction& payment) {
+    const bool has_row_ids = order.purpose_at(0).id.has_value();
+    const auto row = [&](const Address& payee, Amount amount, const OrderId& id) {
+        return std::tuple{payee, order.meaning == keys::AmountMeaning::all ? Amount{} : amount,
+                          has_row_ids ? id : OrderId{}};
+    };
+    std::multiset<std::tuple<Address, Amount, OrderId>> wanted;
+    std::multiset<std::tuple<Address, Amount, OrderId>> paid;
+    for (std::size_t i = 0; i < order.outputs.size(); ++i)
+        wanted.insert(
+            row(order.payee_at(i), order.outputs[i].amount, references_of(order, i)[0].id));
+    for (std::size_t i = 0; i < payment.outputs.size(); ++i) {
+        const std::vector<OrderId> ids = ids_after(payment, i);
+        if (!is_reference(payment, i) && !ids.empty())
+            paid.insert(row(address_paid_by(payment, i), payment.outputs[i].amount, ids.front()));
+    }
+    // A payment of all has no change, which would come last.
+    return paid == wanted && (order.meaning != keys::AmountMeaning::all ||
+                              is_reference(payment, payment.outputs.size() - 1));
+}
+
+/// Visits the ids of an order, and says of each whether it is that of a request. An order without
+/// an idempotency key gets its other ids only when it is signed.
+void each_id(const SendOrder& order, const std::function<void(const OrderId&, bool)>& visit) {
+    for (std::size_t i = 0; i < order.outputs.size(); ++i) {
+        const std::vector<Reference> references = references_of(order, i);
+        if (order.purpose_at(i).id || !order.idempotency_key.empty())
+            visit(references.front().id, false);
+        if (references.size() > 1) visit(references.back().id, true);
+    }
+}
+
+class OnceByIds final : public OnceRule {
+public:
+    using OnceRule::OnceRule;
+
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
+        const SendOrder& order) const override {
+        const auto found = payment_of(order);
+        if (!found) return unexpected{found.error()};
+        if (*found == nullptr) return std::nullopt;
+        const Transaction& payment = (*found)->transaction;
+        Receipt receipt{(*found)->id, {}, {}};
+        for (std::size_t i = 0; i < payment.outputs.size(); ++i)
+            if (!books_.is_change(*found, i)) add(receipt.paid, payment.outputs[i].amount);
+        return receipt;
+    }
+
+    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& /*order*/) const override {
+        return nullptr;
+    }
+
+    [[nodiscard]] Result<std::set<TransactionId>, SendError> attempts_at(
+        const SendOrder& order) const override {
+        if (const auto known = payment_of(order); !known) return unexpected{known.error()};
+        std::set<TransactionId> users;
+        each_id(order, [&](const OrderId& id, bool /*is_of_request*/) {
+            for (const PaymentFacts* user : users_of(id)) users.insert(user->id);
+        });
+        return users;
+    }
+
+    // Payments to a lasting address without a topic are for anything.
+    [[nodiscard]] bool serves_one_request(const Address& payee) const override {
+        return payee.has_topic();
+    }
+
+    [[nodiscard]] bool is_distinct(const SendOrder& order) const override {
+        return order.requested == Amount{} && (order.has_named_key() || order.purpose_at(0).id);
+    }
+
+    // A failed payment cannot come back either if a confirmed one uses an id of it.
+    [[nodiscard]] bool is_excluded(const PaymentFacts& failed, bool is_attempt) const override {
+        return is_attempt ||
+               std::ranges::any_of(claims_of(failed.transaction), [&](const OutPoint& claim) {
+                   return is_id_coin(claim) && books_.confirmed_spender(claim) != nullptr;
+               });
+    }
+
+    void add_coins(const SendOrder& order, std::vector<keys::SpentCoin>& coins) const override {
+        if (order.meaning == keys::AmountMeaning::all) return;
+        const Purpose first = order.purpose_at(0);
+        if (first.instalment > 0 || is_kind(first.topic, TopicKind::refund))
+            add_change_of_earlier_parts(first.topic, coins);
+        add_change_of_last_entry(coins);
+        add_aged_coins(order.outputs.size(), coins);
+    }
+
+    // The ledger keeps ids apart by the key of the first input. With another key there, an id would
+    // protect nothing.
+    [[nodiscard]] bool needs_sweep(const keys::CoinChoice& choice) const override {
+        const PublicKeyHash lasting = first_owner();
+        return std::ranges::none_of(choice.coins, [&](const keys::SpentCoin& coin) {
+            return coin.output.owner == lasting;
+        });
+    }
+
+    // Each payee's output has a reference, and the change has none. An order without an idempotency
+    // key gets one from its first coin and the time, which no known payment has.
+    [[nodiscard]] Result<Decided<std::vector<Output>>, SendError> lay_out(
+        keys::CoinChoice& choice, SendOrder order, Random /*random*/) const override {
+        const PublicKeyHash lasting = first_owner();
+        std::ranges::stable_partition(
+            choice.coins, [&](const auto& coin) { return coin.output.owner == lasting; });
+        const OutPoint& first = choice.coins.front().coin;
+        for (std::int64_t time = source.now.microseconds; order.idempotency_key.empty(); ++time) {
+            order.idempotency_key = std::string{random_key_prefix} +
+                                    to_hex(first.transaction.view()) + ':' +
+                                    std::to_string(first.index) + ':' + std::to_string(time);
+            if (!users_of(id_of_key(order.idempotency_key, 0)).empty())
+                order.idempotency_key.clear();
+        }
+        std::vector<Output> outputs;
+        for (std::size_t i = 0; i < order.outputs.size(); ++i) {
+            outputs.push_back(order.outputs[i]);
+            if (order.meaning != keys::AmountMeaning::paid) outputs.back().amount = choice.paid;
+            for (const Reference& each : references_of(order, i))
+                outputs.push_back(output_of(each));
+        }
+        if (choice.change > Amount{}) outputs.push_back({choice.change, lasting});
+        return Decided<std::vector<Output>>{std::move(outputs)};
+    }
+
+    void record(const SendOrder& /*order*/, const Receipt& /*receipt*/,
+                WalletRecords& /*changes*/) const override {}
+
+private:
+    [[nodiscard]] PaymentGraph::Payments users_of(const OrderId& id) const {
+        return books_.graph().spenders(id_coin_of(lasting_key_of(keyring_), id));
+    }
+
+    /// Finds the payment of an order from the chain and the mempool alone. It returns null if none
+    /// of its ids is in use: then it may be paid, because the ledger confirms either the new
+    /// payment or an earlier one that has failed or is unknown here. It fails if an id is in use
+    /// for something else.
+    [[nodiscard]] Result<const PaymentFacts*, SendError> payment_of(const SendOrder& order) const {
+        const PaymentFacts* of_key = nullptr;
+        const PaymentFacts* of_request = nullptr;
+        each_id(order, [&](const OrderId& id, bool is_of_request) {
+            const PaymentFacts*& found = is_of_request ? of_request : of_key;
+            if (found == nullptr) found = books_.payment_with(id);
+        });
+        if (of_key != nullptr) {
+            if (has_payees_of(order, of_key->transaction)) return of_key;
+            return unexpected{SendError::key_of_another};
+        }
+        if (of_request == nullptr || has_payees_of(order, of_request->transaction))
+            return of_request;
+        return unexpected{SendError::request_is_paid};
+    }
+
+    /// Returns the free coin into which a payment's change has gone, through any number of later
+    /// payments; nothing if one of them had no change.
+    [[nodiscard]] std::optional<keys::SpentCoin> heir_of(const PaymentFacts* payment) const {
+        while (true) {
+            const std::size_t last = payment->transaction.outputs.size() - 1;
+            if (!books_.is_change(payment, last)) return std::nullopt;
+            const keys::SpentCoin change{payment->coin_at(last),
+                                         payment->transaction.outputs[last]};
+            if (books_.is_usable(change.coin)) return change;
+            const auto spenders = books_.graph().spenders(change.coin);
+            const auto next = std::ranges::find_if(spenders, [&](const PaymentFacts* each) {
+                return !has_failed(books_.status_of(each));
+            });
+            if (next == spenders.end()) return std::nullopt;
+            payment = *next;
+        }
+    }
+
+    void add_heir_of(const PaymentFacts* payment, std::vector<keys::SpentCoin>& coins) const {
+        const auto heir = heir_of(payment);
+        if (heir && std::ranges::count(coins, heir->coin, &keys::SpentCoin::coin) == 0)
+            coins.push_back(*heir);
+    }
+
+    /// From a treasurer's first entry on, each of her payments spends the change of the one before.
+    /// So the ledger refuses a payment that was decided without the newest entries, and an undone
+    /// payment cannot come back beside one that was made in its place.
+    void add_change_of_last_entry(std::vector<keys::SpentCoin>& coins) const {
+        std::vector<WalletBooks::Payment> entries{books_.entry_payments().begin(),
+                                                  books_.entry_payments().end()};
+        books_.sort_newest_first(entries);
+        const auto last = std::ranges::find_if(
+            entries, [&](const PaymentFacts* each) { return !has_failed(books_.status_of(each)); });
+        if (last != entries.end()) add_heir_of(*last, coins);
+    }
+
+    /// A later instalment or refund has another id than the earlier ones, and its amount depends on
+    /// theirs. So it spends their change. After a forced handover it then cannot come back beside a
+    /// larger first part.
+    void add_change_of_earlier_parts(const PaymentTopic& topic,
+                                     std::vector<keys::SpentCoin>& coins) const {
+        for (const PaymentFacts* earlier : books_.own_payments()) {
+            if (address_paid_by(earlier->transaction, 0).topic != topic ||
+                has_failed(books_.status_of(earlier)))
+                continue;
+            add_heir_of(earlier, coins);
+        }
+        std::ranges::sort(coins, {}, &keys::SpentCoin::coin);
+    }
+
+    /// Adds old and large coins until a payment of them is due, so that no flood holds it. They are
+    /// at most 20, of the 100 largest.
+    void add_aged_coins(std::size_t payees, std::vector<keys::SpentCoin>& coins) const {
+        constexpr std::size_t searched_max = 100;
+        constexpr std::size_t added_max = 20;
+        std::vector<std::pair<Wide, keys::SpentCoin>> by_worth;
+        for (const keys::SpentCoin& coin : books_.free_coins()) {
+            if (by_worth.size() == searched_max) break;
+            if (std::ranges::count(coins, coin.coin, &keys::SpentCoin::coin) == 0)
+                by_worth.emplace_back(books_.worth_at(coin.coin, source.now), coin);
+        }
+        std::ranges::stable_sort(by_worth, std::greater{},
+                                 [](const auto& each) { return each.first; });
+        const Wide price = price_of(disk_weight(payees + 1, references_in_a_row_max * payees));
+        Wide worth = 0;
+        for (std::size_t i = 0; i < std::min(by_worth.size(), added_max) && worth < price; ++i) {
+            worth += by_worth[i].first;
+            coins.push_back(by_worth[i].second);
+        }
+    }
+};
+
+}  // namespace
+
+std::shared_ptr<const OnceRule> once_by_ids(WalletBooks& books, const keys::Keyring& keyring,
+                                            const WalletRecords& records, SourceFacts source) {
+    return std::make_shared<OnceByIds>(books, keyring, records, std::move(source));
+}
+
+}  // namespace bezant

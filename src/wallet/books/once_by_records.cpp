@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// Without a currency, only the wallet's records say which order a payment was for.
+#include <algorithm>
+
+#include "core/crypto/hash.hpp"
+#include "wallet/books/orders.hpp"
+
+namespace bezant {
+
+namespace {
+
+class OnceByRecords final : public OnceRule {
+public:
+    using OnceRule::OnceRule;
+
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
+        const SendOrder& order) const override {
+        const auto of_key = records_of(order);
+        // Released programs forgot abandoned payments.
+        const auto status_of = [&](const IdempotencyRecord* record) {
+            const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
+            return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
+        };
+        // The payment that is most likely to reach the payee decides. Among equals, one that was
+        // made for this very order goes first, and then a confirmed one.
+        const auto best =
+            std::ranges::min_element(of_key, {}, [&](const IdempotencyRecord* record) {
+                const PaymentStatus status = status_of(record);
+                return std::tuple{status == PaymentStatus::abandoned, has_failed(status),
+                                  record->order != digest_of(order),
+                                  status != PaymentStatus::confirmed};
+            });
+        if (best == of_key.end()) return std::nullopt;
+        if (status_of(*best) != PaymentStatus::abandoned && (*best)->order != digest_of(order))
+            return unexpected{SendError::key_of_another};
+        if (!has_failed(status_of(*best))) return (*best)->receipt;
+        if (source.lacks_seen_blocks) return unexpected{SendError::scanning};
+        return std::nullopt;
+    }
+
+    // A known key is no exception: another device may have repeated its failed payment. The owner
+    // acknowledges a payment by giving it a comment.
+    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const override {
+        if (!order.has_named_key()) return nullptr;
+        const PaymentFacts* newest = nullptr;
+        for (const TransactionId& id : source.found()) {
+            const PaymentFacts* const payment = books_.graph().find(id);
+            if (payment == nullptr || has_failed(books_.status_of(payment)) ||
+                !repeats(order, *payment) || !concerns({}, payment->spent, keyring_))
+                continue;
+            if (newest == nullptr || payment->seen_height > newest->seen_height) newest = payment;
+        }
+        if (newest == nullptr || !records_.label({LabelKind::payment, newest->id.bytes}).empty())
+            return nullptr;
+        const auto is_its_key = [&](const auto& each) {
+            return each.second.receipt.payment == newest->id;
+        };
+        return std::ranges::any_of(records_.orders, is_its_key) ? nullptr : newest;
+    }
+
+    [[nodiscard]] Result<std::set<TransactionId>, SendError> attempts_at(
+        const SendOrder& order) const override {
+        std::set<TransactionId> attempts;
+        for (const IdempotencyRecord* record : records_of(order))
+            attempts.insert(record->receipt.payment);
+        return attempts;
+    }
+
+    [[nodiscard]] bool serves_one_request(const Address& /*payee*/) const override { return true; }
+    [[nodiscard]] bool is_distinct(const SendOrder& /*order*/) const override { return false; }
+    [[nodiscard]] bool is_excluded(const PaymentFacts& /*failed*/,
+                                   bool /*is_attempt*/) const override {
+        return false;
+    }
+    void add_coins(const SendOrder& /*order*/,
+                   std::vector<keys::SpentCoin>& /*coins*/) const override {}
+    [[nodiscard]] bool needs_sweep(const keys::CoinChoice& /*choice*/) const override {
+        return false;
+    }
+
+    [[nodiscard]] Result<Decided<std::vector<Output>>, SendError> lay_out(
+        keys::CoinChoice& choice, SendOrder order, Random random) const override {
+        Decided<std::vector<Output>> laid{std::move(order.outputs)};
+        std::vector<Output>& outputs = laid.value;
+        if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
+        if (choice.change == Amount{}) return laid;
+        laid.changes.issued = next_change_key();
+        if (!laid.changes.issued) return unexpected{SendError::no_key_for_change};
+        // A random position, so that the order does not reveal which output is change.
+        Random place{random.next() + choice.change.value};
+        const auto index = static_cast<std::ptrdiff_t>(place.below(outputs.size() + 1));
+        outputs.insert(outputs.begin() + index,
+                       {choice.change, public_key_hash(keyring_.public_key(*laid.changes.issued))});
+        return laid;
+    }
+
+    void record(const SendOrder& order, const Receipt& receipt,
+                WalletRecords& changes) const override {
+        if (!order.idempotency_key.empty())
+            changes.orders.insert({key_of(order), {key_of(order), digest_of(order), receipt}});
+    }
+
+private:
+    [[nodiscard]] Hash256 key_of(const SendOrder& order) const {
+        return Sha256{}
+            .update(first_owner().view())
+            .update(as_bytes(order.idempotency_key))
+            .finish();
+    }
+
+    /// A key has several payments if earlier ones have failed, or if released stores were merged.
+    [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const {
+        std::vector<const IdempotencyRecord*> all;
+        if (order.idempotency_key.empty()) return all;
+        for (const Hash256& key : {key_of(order), sha256(as_bytes(order.idempotency_key))}) {
+            for (auto [each, end] = records_.orders.equal_range(key); each != end; ++each)
+                all.push_back(&each->second);
+        }
+        return all;
+    }
+
+    /// The key is new as long as a wallet from the words would find it; after that, keys are
+    /// reused.
+    [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const {
+        constexpr auto branch = keys::KeyBranch::change;
+        const std::uint32_t paid = restorable_keys(branch);
+        if (const auto fresh = keyring_.next_to_issue(branch);
+            fresh && fresh->index < paid + keyring_.gap_limit(branch))
+            return *fresh;
+        if (paid == keyring_.keys().back().keys.size()) return std::nullopt;
+        return keys::KeyPath{branch, paid};
+    }
+};
+
+}  // namespace
+
+std::shared_ptr<const OnceRule> once_by_records(WalletBooks& books, const keys::Keyring& keyring,
+                                                const WalletRecords& records, SourceFacts source) {
+    return std::make_shared<OnceByRecords>(books, keyring, records, std::move(source));
+}
+
+}  // namespace bezant

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "wallet/books/wallet_books.hpp"
+#include "wallet/keys/coin_choice.hpp"
+
+namespace bezant {
+
+/// Limits on the cost of a payment.
+struct FeeOrder {
+    std::uint64_t units_per_byte = 0;
+    Amount fee_max = keys::fee_max_default;
+};
+
+/// Returns the least whole fee rate for each byte that reaches a fee for each kilobyte.
+[[nodiscard]] inline std::uint64_t fee_rate_to_reach(Amount per_kilobyte) {
+    return per_kilobyte.value / 1'000 + (per_kilobyte.value % 1'000 == 0 ? 0 : 1);
+}
+
+/// Peers cannot raise a fee by more than this factor, unless the payer agrees.
+inline constexpr std::uint64_t peers_factor_max = 50;
+
+/// A payment of all money spends at most so many coins.
+inline constexpr std::size_t coins_of_payment_max = 500;
+
+/// An idempotency key that begins so was drawn at random, so no older payment can have had it.
+inline constexpr std::string_view random_key_prefix = "random-";
+
+/// What an order says of one payee on a network with a currency.
+struct Purpose {
+    PaymentTopic topic{};
+    std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
+    bool is_single_request = false;  ///< it is refused if its address has got anything
+    std::uint32_t instalment = 0;    ///< of the order's request; only UserWallet sets it
+};
+
+/// An order to pay.
+struct SendOrder {
+    std::vector<Output> outputs;  ///< exactly one unless `meaning` is `paid`
+    FeeOrder fee;
+    keys::AmountMeaning meaning = keys::AmountMeaning::paid;
+    /// The user's own name for this payment, which is made only once for each name. Empty if
+    /// there is none.
+    std::string idempotency_key{};
+    std::string label{};  ///< of the payment
+    std::string payee{};  ///< a name for who is paid
+    /// What a request for one payment asks for; 0 without one. All payments to its address count.
+    Amount requested{};
+    std::vector<std::string> notes{};  ///< none, or one for each output
+    std::string run{};                 ///< the name under which a table is paid, such as "June"
+    std::vector<Purpose> purposes{};   ///< none, or one for each output
+
+    [[nodiscard]] Purpose purpose_at(std::size_t output) const {
+        return purposes.empty() ? Purpose{} : purposes[output];
+    }
+
+    [[nodiscard]] Address payee_at(std::size_t output) const {
+        return {outputs[output].owner, purpose_at(output).topic};
+    }
+
+    void add_payee(const Address& address, Amount amount) {
+        purposes.resize(outputs.size());
+        purposes.push_back({address.topic});
+        outputs.push_back({amount, address.owner});
+    }
+
+    /// Whether a person or a program has chosen the idempotency key, and so may give it again.
+    [[nodiscard]] bool has_named_key() const {
+        return !idempotency_key.empty() && !idempotency_key.starts_with(random_key_prefix);
+    }
+};
+
+/// Returns the references that follow one output on a network with a currency: the id of its row
+/// or of the idempotency key, and then that of a request for one payment.
+[[nodiscard]] std::vector<Reference> references_of(const SendOrder& order, std::size_t output);
+
+/// The result of an order to pay.
+struct Receipt {
+    TransactionId payment;
+    Amount paid;  ///< to the payees
+    Amount fee;
+
+    friend bool operator==(const Receipt&, const Receipt&) = default;
+};
+
+enum class SendError : std::uint8_t {
+    scanning,            ///< the wallet lacks blocks, so coins may be missing or spent
+    out_of_range,        ///< as ChoiceError
+    insufficient_funds,  ///< as ChoiceError
+    too_many_coins,      ///< as ChoiceError
+    fee_above_amount,    ///< as ChoiceError
+    fee_too_high,        ///< as ChoiceError
+    chain_too_long,      ///< enough money, but it depends on too many waiting payments
+    change_not_held,     ///< enough money, but it is change of payments that are not in the pool
+    no_key_for_change,
+    key_of_another,  ///< the idempotency key was used for a different order
+    locked,
+    not_held,          ///< the payment to speed up is not in the pool
+    no_coin_to_bump,   ///< it has no coin that a child could spend
+    fee_is_enough,     ///< it pays the fee rate already
+    nothing_to_merge,  ///< there are fewer than two such coins
+    not_relayed,       ///< peers refuse the payment to speed up, whatever its child pays
+    cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two rivals
+    lost_key,          ///< the payment of its idempotency key is lost, and not abandoned
+    paid_by_rival,     ///< that payment has failed, and its rival pays the same
+    above_request,     ///< with earlier payments, it gives a request more than that asks for
+    may_be_paid,       ///< see UserWallet::may_have_paid
+    database_locked,
+    dust,
+    voucher_address,  ///< see pays_voucher_address
+                      // Only on a network with a currency.
+    fractional_amount,
+    request_is_paid,  ///< with another amount, or as one of several payees
+    needs_sweep,      ///< a payment to sign elsewhere would have no coin of the lasting key
+    no_fees,          ///< so nothing can be sped up
+};
+[[nodiscard]] std::string_view to_text(SendError error);
+
+/// Chooses the coins of payments. The cost does not depend on the number of coins that are not
+/// spent, unless an order is refused.
+class PaymentPlanner {
+public:
+    using Plan = Result<keys::CoinChoice, SendError>;
+
+    /// The books must be up to date.
+    explicit PaymentPlanner(WalletBooks& books) : books_(books), pool_(books.ledger()) {}
+
+    /// Chooses confirmed coins or, if they are not enough, also change of the wallet's own waiting
+    /// payments, as far as the pool allows chains of payments.
+    /// The `required` coins are spent in any case.
+    [[nodiscard]] Plan choose(const SendOrder& order, Random& random,
+                              std::vector<keys::SpentCoin> required = {});
+    /// Returns whether a payment of these coins depends on no more payments than the pool allows.
+    [[nodiscard]] bool fits_pool(const keys::CoinChoice& choice) const;
+    /// Returns the most that one payment can pay now under this order's conditions, whatever its
+    /// amount.
+    [[nodiscard]] Amount payable(const SendOrder& order);
+    /// Plans a child that brings a payment in the pool and its ancestors to a fee rate. It spends
+    /// the wallet's largest coin in that payment or its descendants and, if that is too small,
+    /// confirmed coins. All but the fee is change.
+    [[nodiscard]] Plan bump(const TransactionId& payment, const FeeOrder& fee,
+                            const keys::Keyring& keyring);
+    /// Plans a payment that turns the smallest confirmed coins into one: as many as fit, of those
+    /// that are worth their fee and at most `amount_max`. All but the fee is change.
+    [[nodiscard]] Plan merge(Amount amount_max, FeeOrder fee);
+
+private:
+    [[nodiscard]] keys::ChoiceOrder choice_order(const SendOrder& order, Amount amount) const;
+    [[nodiscard]] Plan choose_with_change(const keys::ChoiceOrder& order, SendError without,
+                                          Random& random);
+    [[nodiscard]] Result<keys::SpentCoin, SendError> coin_to_bump(
+        const TransactionId& payment, const keys::Keyring& keyring) const;
+    [[nodiscard]] std::uint64_t missing_fee(const TransactionId& payment, std::uint64_t rate) const;
+    [[nodiscard]] bool has_room_for_a_coin(const keys::CoinChoice& choice) const;
+
+    WalletBooks& books_;
+    const LedgerView& pool_;
+};
+
+}  // namespace bezant

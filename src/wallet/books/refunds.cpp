@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wallet/books/refunds.hpp"
+
+#include <algorithm>
+
+namespace bezant {
+
+namespace {
+
+PublicKeyHash payer_of(const PaymentFacts& payment) {
+    return public_key_hash(payment.transaction.inputs.front().public_key);
+}
+
+}  // namespace
+
+std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
+                                 const WalletBooks& books) {
+    const Transaction& sale = payment.transaction;
+    if (output + 1 >= sale.outputs.size() || is_reference(sale, output) ||
+        !is_reference(sale, output + 1))
+        return std::nullopt;
+    const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
+        const PaymentFacts* const refund = books.payment_with(id);
+        if (refund == nullptr) return std::nullopt;
+        const Transaction& paying = refund->transaction;
+        for (std::size_t i = 0; i < paying.outputs.size(); ++i)
+            if (std::ranges::count(ids_after(paying, i), id) > 0) return paying.outputs[i].amount;
+        return Amount{};
+    };
+    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]), paid_under);
+}
+
+// The topic lacks the first byte of the id, so all 256 are tried.
+const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment, std::size_t output,
+                                         const WalletBooks& books) {
+    const PaymentTopic topic = address_paid_by(payment.transaction, output).topic;
+    if (!is_kind(topic, TopicKind::refund)) return nullptr;
+    OrderId id{topic.bytes};
+    for (unsigned first = 0; first <= UINT8_MAX; ++first) {
+        id.bytes.front() = static_cast<Byte>(first);
+        const PaymentFacts* const purchase = books.payment_with(id);
+        if (purchase != nullptr && std::ranges::count(purchase->transaction.outputs,
+                                                      payer_of(payment), &Output::owner) > 0)
+            return purchase;
+    }
+    return nullptr;
+}
+
+}  // namespace bezant

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/wallet_books.hpp"
+
+namespace bezant {
+
+/// Returns the next refund of an output that another wallet has paid; see `refund_of`.
+[[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
+                                               const WalletBooks& books);
+
+/// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
+/// come from the payee of that purchase.
+[[nodiscard]] const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment,
+                                                       std::size_t output,
+                                                       const WalletBooks& books);
+
+}  // namespace bezant

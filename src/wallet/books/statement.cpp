@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wallet/books/statement.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
+#include "wallet/books/refunds.hpp"
+
+namespace bezant {
+
+std::string statement_time(std::int64_t time) {
+    const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{time / 86'400}}};
+    return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", int{date.year()}, unsigned{date.month()},
+                       unsigned{date.day()}, time / 3'600 % 24, time / 60 % 60, time % 60);
+}
+
+namespace {
+
+std::string comment_on(const PaymentFacts& payment, const WalletRecords& records) {
+    std::string comment = records.label({LabelKind::payment, payment.id.bytes});
+    if (!comment.empty() || !payment.transaction.is_coinbase()) return comment;
+    return payment.transaction.lock_height == Height{0} ? "as a first owner" : "for making a block";
+}
+
+std::string note_of_topic(const PaymentTopic& topic) {
+    if (is_kind(topic, TopicKind::top_up)) return "Top-up";
+    return is_kind(topic, TopicKind::cash_out) ? "Cash out" : "";
+}
+
+/// Completes the row of an output that others have paid.
+void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t output,
+               const WalletBooks& books, const WalletRecords& records) {
+    const Parameters& rules = books.ledger().parameters();
+    const Input& first = payment.transaction.inputs.front();
+    const PublicKeyHash payer = public_key_hash(first.public_key);
+    row.payer = address_of(payer, rules.address_prefix);
+    row.coin = coin_text(first.previous);
+    if (!rules.currency) return;
+    row.name = records.label({LabelKind::address, payer.bytes});
+    if (row.name.starts_with('#')) row.name.clear();
+    if (row.note.empty())
+        row.note = note_of_topic(address_paid_by(payment.transaction, output).topic);
+    if (const PaymentFacts* const purchase = purchase_refunded_by(payment, output, books);
+        purchase != nullptr && row.note.empty())
+        row.note = refund_note(comment_on(*purchase, records));
+}
+
+}  // namespace
+
+std::string refund_note(const std::string& purchase) {
+    return purchase.empty() ? "refund" : "refund of " + purchase;
+}
+
+std::string coin_text(const OutPoint& coin) {
+    return fmt::format("{}:{}", to_hex_reversed(coin.transaction.view()), coin.index);
+}
+
+WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
+                             const keys::Keyring& keyring, const WalletRecords& records) {
+    const HistoryItem item = books.item_of(&payment).value();
+    const std::string& prefix = books.ledger().parameters().address_prefix;
+    const bool is_outgoing = item.payment.kind == PaymentKind::ours;
+    const StatementRow common{
+        .payment = payment.id,
+        .time = statement_time(item.time),
+        .status = item.status,
+        .is_stuck = item.status == PaymentStatus::waiting && !books.ledger().holds(payment.id),
+        .is_counted = books.counts(&payment),
+        .note = comment_on(payment, records),
+        .run = is_outgoing ? records.label(run_subject_of(payment.id)) : ""};
+    WalletStatement rows;
+    const auto add_row = [&](Amount amount, bool leaves_wallet) -> StatementRow& {
+        StatementRow& row = rows.emplace_back(common);
+        row.amount = amount;
+        row.is_outgoing = leaves_wallet;
+        return row;
+    };
+    const std::vector<Output>& outputs = payment.transaction.outputs;
+    std::map<PublicKeyHash, std::size_t> rows_of_crumbs;
+    for (std::uint32_t i = 0; i < outputs.size(); ++i) {
+        if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
+            continue;
+        const Address address = address_paid_by(payment.transaction, i);
+        const bool is_entry = is_outgoing && is_kind(address.topic, TopicKind::entry) &&
+                              address.owner == board_of(books.ledger().parameters().genesis_hash);
+        if (is_entry || (!is_outgoing && keys::is_crumb(outputs[i].amount))) {
+            const auto [known, is_new] = rows_of_crumbs.emplace(outputs[i].owner, rows.size());
+            if (!is_new) {
+                add(rows[known->second].amount, outputs[i].amount);
+                continue;
+            }
+        }
+        StatementRow& row = add_row(outputs[i].amount, is_outgoing);
+        row.output = payment.coin_at(i).index;
+        row.address = address_of(is_entry ? Address{address.owner} : address, prefix);
+        row.ids = ids_after(payment.transaction, i);
+        const std::string label = records.label_in(payment, record_key_of(address, keyring));
+        // A label that begins with # is a mark of the wallet's own.
+        if (is_outgoing)
+            row.name = label.empty() || label.starts_with('#')
+                           ? records.label({LabelKind::payee, payment.id.bytes})
+                           : label;
+        const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
+        if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;
+        if (is_outgoing && row.note.empty())
+            row.note = is_kind(address.topic, TopicKind::refund) ? refund_note({})
+                                                                 : note_of_topic(address.topic);
+        if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);
+    }
+    if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
+    if (rows.empty()) add_row(Amount{}, false);
+    if (is_outgoing && common.is_counted && !books.ledger().parameters().currency)
+        rows.front().fee = item.payment.fee;
+    return rows;
+}
+
+WalletStatement wallet_statement(const WalletBooks& books, const keys::Keyring& keyring,
+                                 const WalletRecords& records) {
+    WalletStatement rows;
+    for (const PaymentFacts* payment : books.history())
+        std::ranges::move(statement_of(*payment, books, keyring, records),
+                          std::back_inserter(rows));
+    return rows;
+}
+
+// A partial sum may wrap around, but the whole one does not.
+Amount balance_of(const WalletStatement& statement) {
+    std::uint64_t units = 0;
+    for (const StatementRow& row : statement) {
+        if (!row.is_counted) continue;
+        units = row.is_outgoing ? units - row.amount.value : units + row.amount.value;
+        units -= row.fee.value_or(Amount{}).value;
+    }
+    return Amount{units};
+}
+
+std::set<OrderId> used_ids(const WalletStatement& statement) {
+    std::set<OrderId> used;
+    for (const StatementRow& row : statement)
+        if (row.is_outgoing && !has_failed(row.status)) used.insert(row.ids.begin(), row.ids.end());
+    return used;
+}
+
+std::string_view status_text(const StatementRow& row) {
+    return row.is_stuck ? "stuck" : to_text(row.status);
+}
+
+Error error_of_stuck(const StatementRow& row) {
+    return check_error(
+        "an earlier payment for this is neither confirmed nor in a mempool",
+        fmt::format("wait, or abandon it with 'bezant wallet abandon {}'; then repeat this command",
+                    to_hex_reversed(row.payment.view())));
+}
+
+}  // namespace bezant

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include <set>
+#include "core/text/json.hpp"
+#include "wallet/books/wallet_books.hpp"
+#include "wallet/books/wallet_records.hpp"
+
+namespace bezant {
+
+/// One movement of a wallet's money. A payment of the wallet has a row for each payee, and a
+/// payment of others a row for each output that the wallet gets. Its crumbs to one address
+/// (keys::is_crumb) share the row of the first, and so do the rows of a register's entry. Change
+/// has no row.
+struct StatementRow {
+    TransactionId payment;
+    std::string time;  ///< in UTC, such as "2026-12-31 18:30:00"
+    PaymentStatus status{};
+    bool is_stuck = false;     ///< the payment is pending, but no mempool holds it
+    bool is_counted = false;   ///< the balance includes it (WalletBooks::counts)
+    bool is_outgoing = false;  ///< `amount` leaves the wallet
+    Amount amount{};
+    std::optional<Amount> fee{};  ///< only in the first row of a counted payment of the wallet
+    std::string note{};
+    std::string run{};  ///< see SendOrder::run
+    /// The index of the output. A row without one has what the wallet put into a payment that it
+    /// made together with others, or stands for a payment to itself. It has none of the rest.
+    std::optional<std::uint32_t> output{};
+    std::string address{};       ///< that the output pays
+    std::string name{};          ///< of the payee, or of the payer
+    std::string payer{};         ///< the address of the first input, if others have paid
+    std::vector<OrderId> ids{};  ///< of its references
+    std::string coin{};  ///< that the first input spends, as TXID:OUTPUT, if others have paid
+
+    friend bool operator==(const StatementRow&, const StatementRow&) = default;
+};
+
+/// The rows of all payments, oldest first. Those of one payment are adjacent, in the order of its
+/// outputs.
+using WalletStatement = std::vector<StatementRow>;
+
+/// Returns a time in seconds since 1970 as a row has it. Such texts compare as their times do.
+[[nodiscard]] std::string statement_time(std::int64_t time);
+
+/// Returns the note of a refund, from that of its sale or purchase.
+[[nodiscard]] std::string refund_note(const std::string& purchase);
+
+/// Returns a coin as StatementRow::coin has it.
+[[nodiscard]] std::string coin_text(const OutPoint& coin);
+
+/// Returns the rows of one payment of the history.
+[[nodiscard]] WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
+                                           const keys::Keyring& keyring,
+                                           const WalletRecords& records);
+/// Makes the statement of books that are up to date. It is linear in the history.
+[[nodiscard]] WalletStatement wallet_statement(const WalletBooks& books,
+                                               const keys::Keyring& keyring,
+                                               const WalletRecords& records);
+
+/// Returns the counted income, less the counted expenses and fees. That is the wallet's balance,
+/// with pending and immature coins.
+[[nodiscard]] Amount balance_of(const WalletStatement& statement);
+
+/// Returns the ids that the wallet's payments use, unless those have failed.
+[[nodiscard]] std::set<OrderId> used_ids(const WalletStatement& statement);
+
+/// Returns the status as the statement's formats name it: "stuck", or the text of a PaymentStatus.
+[[nodiscard]] std::string_view status_text(const StatementRow& row);
+
+/// Returns the error for an order that must not go on, because its earlier payment is stuck.
+[[nodiscard]] Error error_of_stuck(const StatementRow& row);
+
+// The formats (statement_formats.cpp) have the columns of docs/wallet-reference.md, all as texts.
+
+/// Returns the result of the method getstatement.
+[[nodiscard]] json::array statement_json(const WalletStatement& statement);
+/// Reads what `statement_json` returns; nothing if a row lacks its id, status or amount.
+[[nodiscard]] std::optional<WalletStatement> statement_from_json(const json::value& rows);
+/// Returns a CSV file, with the byte order mark by which Excel knows UTF-8.
+[[nodiscard]] std::string statement_csv(const WalletStatement& statement);
+
+}  // namespace bezant

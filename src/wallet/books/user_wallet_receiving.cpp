@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which address a payer gets, and what has become of requests.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <ranges>
+
+#include "core/base/text_encoding.hpp"
+#include "core/ledger/currency.hpp"
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/refunds.hpp"
+#include "wallet/books/user_wallet.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// `smallest` is the smallest of the payments that were received.
+RequestState state_of(const RequestReport& report, Amount smallest) {
+    const std::uint64_t wanted = std::max<std::uint64_t>(report.request.amount.value, 1);
+    if (report.received == Amount{}) return RequestState::open;
+    if (report.received.value < wanted) return RequestState::paid_in_part;
+    return report.received.value - smallest.value < wanted ? RequestState::paid
+                                                           : RequestState::paid_more_than_once;
+}
+
+/// Adds the outputs of waiting payments that count or are undone, newest first.
+void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) {
+    std::map<PublicKeyHash, RequestReport*> by_key;
+    for (RequestReport& report : reports) by_key[report.address().key()] = &report;
+    const std::vector<WalletBooks::Payment> waiting = books.waiting();
+    for (const PaymentFacts* payment : std::views::reverse(waiting)) {
+        if (!books.counts(payment) && !books.item_of(payment).value().is_undone) continue;
+        for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const auto address = books.income_at(payment, i);
+            const auto found = address ? by_key.find(address->key()) : by_key.end();
+            if (found == by_key.end() || found->second->request.is_later_than(*payment)) continue;
+            RequestReport& report = *found->second;
+            if (report.payments.empty() || report.payments.back() != payment->id)
+                report.payments.push_back(payment->id);
+            add(report.waiting, payment->transaction.outputs[i].amount);
+        }
+    }
+}
+
+/// Returns how much the wallet has given back of what a payment has paid to a single request.
+Amount refunded_of(const Income& income, const RequestReport& report, const WalletBooks& books) {
+    Amount sum;
+    const Transaction& payment = income.payment->transaction;
+    for (std::size_t i = 0; !report.request.is_standing && i < payment.outputs.size(); ++i)
+        if (books.income_at(income.payment, i) == report.address())
+            add(sum, refund_for(*income.payment, i, books).value_or(Refund{}).earlier);
+    return std::min(sum, income.sum);
+}
+
+/// Adds the confirmed payments, newest first. Those with fewer than `confirmations_min` still wait.
+void add_confirmed(RequestReport& report, const WalletBooks& books,
+                   std::uint32_t confirmations_min) {
+    Amount smallest{UINT64_MAX};
+    for (const Income& income : std::views::reverse(books.incomes_of(report.address()))) {
+        if (report.request.is_later_than(*income.payment)) continue;
+        report.payments.push_back(income.payment->id);
+        const bool counts = books.next_height().value - income.height.value >= confirmations_min;
+        const Amount kept{income.sum.value - refunded_of(income, report, books).value};
+        add(counts ? report.received : report.waiting, kept);
+        if (counts && kept > Amount{}) smallest = std::min({smallest, income.smallest, kept});
+    }
+    report.state = state_of(report, smallest);
+}
+
+/// Returns a known request, and takes its withdrawal back.
+Decided<RequestReport> in_force(RequestReport report) {
+    ChangeSet changes;
+    if (report.state == RequestState::withdrawn) {
+        changes.records.labels[subject_of(report.address().key(), RequestFact::withdrawn)] = "";
+        report.state = RequestState::open;
+    }
+    return {std::move(report), std::move(changes)};
+}
+
+void label_request(WalletRecords& records, const PublicKeyHash& key, const RequestTerms& terms) {
+    if (!terms.note.empty()) records.labels[{LabelKind::address, key.bytes}] = terms.note;
+    if (!terms.run.empty()) records.labels[subject_of(key, RequestFact::run)] = terms.run;
+    if (!terms.member.empty()) records.labels[subject_of(key, RequestFact::member)] = terms.member;
+}
+
+}  // namespace
+
+std::string_view to_text(RequestState state) {
+    constexpr std::array names{"open", "paid_in_part", "paid", "paid_more_than_once", "withdrawn"};
+    return names.at(static_cast<std::size_t>(state));
+}
+
+PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
+    return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
+}
+
+/// The words of an older wallet are restored with the present default.
+std::uint32_t UserWallet::gap_for(AddressUse use) const {
+    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
+    return is_older ? keys::gap_limit_default : keyring_.gap_limit();
+}
+
+// If the records know nothing of the last address, another device or a forgotten past has handed
+// it out, and perhaps the next ones. A server can invent waiting payments, so only the very
+// addresses that they pay are skipped.
+std::uint32_t UserWallet::next_index(AddressUse use) const {
+    const keys::BranchKeys& known = keyring_.keys().front();
+    std::set<PublicKeyHash> paid;
+    for (const PaymentFacts* payment : books_.waiting())
+        for (const Output& output : payment->transaction.outputs) paid.insert(output.owner);
+    const auto unpaid_from = [&](std::uint32_t first) {
+        while (first < known.keys.size() && paid.contains(address_at(first))) ++first;
+        return first;
+    };
+    std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
+    const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
+    if (use == AddressUse::one_payer && index > 0 &&
+        !records_.requests.contains(address_at(index - 1)) &&
+        records_.label({LabelKind::address, address_at(index - 1).bytes}).empty())
+        index = unpaid_from(std::max(index, std::min(index + skip, known.used + gap_for(use) / 2)));
+    return index;
+}
+
+Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
+    constexpr auto branch = keys::KeyBranch::receiving;
+    const std::uint32_t index = next_index(use);
+    if (index >= once_->restorable_keys(branch) + gap_for(use))
+        return unexpected{keys::KeyringError::gap_limit};
+    if (index >= keyring_.keys().front().keys.size())
+        return unexpected{keys::KeyringError::no_key_left};
+    return keys::KeyPath{branch, index};
+}
+
+std::uint32_t UserWallet::requests_left() const {
+    if (currency()) return UINT32_MAX;
+    constexpr auto use = AddressUse::one_payer;
+    const std::uint32_t end = once_->restorable_keys(keys::KeyBranch::receiving) + gap_for(use);
+    return end - std::min(end, next_index(use));
+}
+
+bool UserWallet::needs_keys_to_request() const {
+    const auto path = next_address(AddressUse::one_payer);
+    return !currency() && !path && path.error() == keys::KeyringError::no_key_left;
+}
+
+Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) const {
+    if (!currency() && (has_unread_blocks(source_.state) || source_.lacks_seen_blocks)) {
+        return unexpected{environment_error(
+            phrase("the wallet is not up to date, so it cannot know which addresses were paid"),
+            phrase("try again when it is"))};
+    }
+    if (is_fractional(terms.amount, currency()))
+        return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
+    if (terms.amount > Amount{} && terms.amount < source_.dust_limit)
+        return unexpected{
+            input_error(phrase(to_text(SendError::dust)),
+                        phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
+    const bool is_named = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
+    if (terms.is_standing || (terms.may_repeat_last && !is_named)) {
+        for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
+            if (each.request.is_standing == terms.is_standing &&
+                each.request.amount == terms.amount && each.note == terms.note &&
+                (terms.is_standing || (each.payments.empty() && each.state == RequestState::open)))
+                return in_force(std::move(each));
+            if (!terms.is_standing) break;
+        }
+    }
+    if (currency()) return request_by_topic(terms);
+    const auto path = next_address(AddressUse::one_payer);
+    if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
+    const RequestReport made{
+        .owner = address_at(path->index),
+        .request = {terms.amount, terms.is_standing,
+                    static_cast<std::uint32_t>(unix_seconds(source_.now)), books_.next_height()},
+        .note = terms.note,
+        .run = terms.run,
+        .member = terms.member};
+    ChangeSet changes{.issued = *path};
+    changes.records.requests[made.owner] = made.request;
+    label_request(changes.records, made.owner, terms);
+    return Decided<RequestReport>{made, std::move(changes)};
+}
+
+/// Another device, or this one before it was restored, may have made the same request. So all
+/// payments with its topic count, and it is as old as the first of them.
+Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& terms) const {
+    CHECK(terms.is_standing || !terms.key.empty(), "the caller has named or drawn a key");
+    const Address address =
+        address_for(terms.is_standing ? standing_topic(terms.amount, terms.note)
+                                      : topic_of(TopicKind::request, terms.key));
+    const PublicKeyHash key = address.key();
+    ChangeSet changes;
+    if (const auto known = records_.requests.find(key); known != records_.requests.end()) {
+        if (known->second.amount == terms.amount)
+            return Decided<RequestReport>{reports_on({&key, 1}).front()};
+        return unexpected{input_error("a request with this key asks for another amount",
+                                      "use a new key for each request")};
+    }
+    auto time = static_cast<std::uint32_t>(unix_seconds(source_.now));
+    if (const auto incomes = books_.incomes_of(address); !incomes.empty())
+        time = std::min(time, books_.on_chain(incomes.front().payment)->time);
+    changes.records.requests[key] = {terms.amount, terms.is_standing, time, Height{0}};
+    label_request(changes.records, key, terms);
+    const UserWallet afterwards{books_, keyring_, changes.records, source_};
+    return Decided<RequestReport>{afterwards.reports_on({&key, 1}).front(), changes};
+}
+
+/// The keys are those of requests in the records.
+std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash> keys) const {
+    std::vector<RequestReport> reports;
+    for (const PublicKeyHash& key : keys) {
+        const Address address = currency() ? address_of_record(key, keyring_) : Address{key};
+        reports.push_back({.owner = address.owner,
+                           .request = records_.requests.at(key),
+                           .note = records_.label({LabelKind::address, key.bytes}),
+                           .topic = address.topic,
+                           .run = records_.label(subject_of(key, RequestFact::run)),
+                           .member = records_.label(subject_of(key, RequestFact::member))});
+    }
+    if (reports.empty()) return reports;
+    add_waiting(reports, books_);
+    const std::uint32_t confirmations_min = books_.confirmations_to_weigh(1);
+    for (RequestReport& report : reports) {
+        add_confirmed(report, books_, confirmations_min);
+        if ((report.request.is_standing || report.state < RequestState::paid) &&
+            !records_.label(subject_of(report.address().key(), RequestFact::withdrawn)).empty())
+            report.state = RequestState::withdrawn;
+    }
+    return reports;
+}
+
+Result<ChangeSet> UserWallet::withdraw(const Address& request) const {
+    const PublicKeyHash key = request.key();
+    if (!records_.requests.contains(key))
+        return unexpected{input_error(phrase("this wallet has no such request"))};
+    const RequestReport report = reports_on({&key, 1}).front();
+    if (!report.request.is_standing &&
+        (report.state == RequestState::paid || report.state == RequestState::paid_more_than_once))
+        return unexpected{input_error(phrase("this request is paid, so it cannot be withdrawn"))};
+    return ChangeSet{.records = {.labels = {{subject_of(key, RequestFact::withdrawn), "yes"}}}};
+}
+
+// Addresses are handed out in order. Topics have none, so there the time decides, and then the
+// note.
+std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
+    std::vector<std::tuple<std::uint32_t, std::string, PublicKeyHash, bool>> listed;
+    for (const auto& [key, request] : records_.requests) {
+        listed.emplace_back(
+            currency() ? request.time : keyring_.path_of(key).value_or(keys::KeyPath{}).index,
+            currency() ? records_.label({LabelKind::address, key.bytes}) : "", key,
+            request.is_standing);
+    }
+    std::ranges::sort(listed, std::greater{});
+    std::vector<PublicKeyHash> keys;
+    std::size_t singles = 0;
+    for (const auto& [place, note, key, is_standing] : listed)
+        if (is_standing || singles++ < single_max) keys.push_back(key);
+    return reports_on(keys);
+}
+
+std::string note_of_dues(std::string_view title, std::string_view run, std::string_view member) {
+    return fmt::format("{}{}{}: {}", title, run.empty() ? "" : ", ", run, member);
+}
+
+std::string title_of_dues(const RequestReport& request) {
+    constexpr std::size_t public_bytes_max = 200;
+    const std::string ending = note_of_dues({}, request.run, request.member);
+    const bool is_as_made = request.note.ends_with(ending) &&
+                            request.note.size() <= public_bytes_max && is_one_line(request.note);
+    return is_as_made ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
+}
+
+}  // namespace bezant

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// From chosen coins to a signed payment.
+#include <algorithm>
+#include <utility>
+
+#include "wallet/books/user_wallet.hpp"
+#include "wallet/keys/signing.hpp"
+
+namespace bezant {
+
+UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
+                                     const SendOrder& order) const {
+    if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
+    if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
+    if (!plan) return unexpected{plan.error()};
+    auto made = !order.outputs.empty() && once_->needs_sweep(*plan) ? swept_changes(*plan, order)
+                                                                    : signed_changes(*plan, order);
+    if (!made) return unexpected{made.error()};
+    ChangeSet changes = *std::move(made);
+    const Receipt receipt{.payment = changes.made->id, .paid = plan->paid, .fee = plan->fee};
+    once_->record(order, receipt, changes.records);
+    if (!order.label.empty())
+        changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
+    if (!order.payee.empty())
+        changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
+    if (!order.run.empty()) changes.records.labels[run_subject_of(receipt.payment)] = order.run;
+    // The outputs are those of the order, with change and references somewhere among them.
+    for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
+        if (changes.made->transaction.outputs.at(at) != order.outputs[row]) continue;
+        if (const std::string& note = order.notes[row++]; !note.empty())
+            changes.records.labels[subject_of({receipt.payment, at})] = note;
+    }
+    return Decided<Receipt>{receipt, std::move(changes)};
+}
+
+Result<ChangeSet, SendError> UserWallet::signed_changes(const keys::CoinChoice& choice,
+                                                        const SendOrder& order) const {
+    const auto draft = draw_up(choice, order);
+    if (!draft) return unexpected{draft.error()};
+    const auto done = keys::sign(draft->value, keyring_, books_.ledger().parameters().genesis_hash);
+    CHECK(done && done->is_complete(), "an unlocked wallet signs what it prepared");
+    ChangeSet changes = keep(done->transaction, draft->value.spent);
+    changes.issued = draft->changes.issued;
+    return changes;
+}
+
+/// Signs two payments. The first moves the chosen coins to the lasting key, and the second pays the
+/// order from there. If only the first is confirmed, the wallet has lost nothing.
+Result<ChangeSet, SendError> UserWallet::swept_changes(keys::CoinChoice choice,
+                                                       const SendOrder& order) const {
+    auto changes = signed_changes({choice.coins, {}, {}, choice.sum()}, {});
+    if (!changes) return changes;
+    const PaymentFacts sweep = changes->made.value();
+    choice.coins = {{sweep.coin_at(0), sweep.transaction.outputs.front()}};
+    auto paying = signed_changes(choice, order);
+    if (!paying) return paying;
+    changes->payments.push_back(sweep);
+    changes->made = std::move(paying->made);
+    return changes;
+}
+
+Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::prepare(
+    const SendOrder& order) const {
+    const auto plan = quote(order);
+    if (!plan) return unexpected{plan.error()};
+    if (once_->needs_sweep(*plan) && order.payee_at(0) != address_for({}))
+        return unexpected{SendError::needs_sweep};
+    return draw_up(*plan, order);
+}
+
+Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::draw_up(
+    keys::CoinChoice choice, const SendOrder& order) const {
+    auto outputs = once_->lay_out(choice, as_next_instalment(order), random_for(order));
+    if (!outputs) return unexpected{outputs.error()};
+    auto payment = keys::prepare_payment(choice.coins, std::move(outputs->value), keyring_,
+                                         books_.ledger().parameters().genesis_hash);
+    // Without change it could be the same transaction as one that was abandoned.
+    while (books_.graph().find(transaction_id(payment.transaction)) != nullptr)
+        ++payment.transaction.lock_height.value;
+    return Decided<keys::UnsignedPayment>{std::move(payment), std::move(outputs->changes)};
+}
+
+}  // namespace bezant

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "wallet/books/vouchers/voucher_addresses.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "wallet/books/order_ids.hpp"
+#include "wallet/books/vouchers/voucher.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// A restored wallet has no labels. Without a currency it then goes by the voucher's reserve, which
+/// a round amount shows.
+void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
+                const WalletRecords& records) {
+    for (const PaymentFacts* payment : books.voucher_payments()) {
+        const std::vector<Output>& outputs = payment->transaction.outputs;
+        for (std::uint32_t i = 0; i < outputs.size(); ++i) {
+            if (books.is_change(payment, i) || is_reference(payment->transaction, i)) continue;
+            if (is_kind(address_paid_by(payment->transaction, i).topic, TopicKind::voucher) ||
+                (outputs[i].amount > hundredth &&
+                 outputs[i].amount.value % hundredth.value == voucher_reserve.value) ||
+                records.label(subject_of({payment->id, i})).starts_with(voucher_note))
+                owners.insert(outputs[i].owner);
+        }
+    }
+}
+
+/// Returns the wallet's addresses to which it redeems vouchers.
+std::vector<Address> redeeming_addresses(const WalletBooks& books, const keys::Keyring& keyring,
+                                         const WalletRecords& records) {
+    if (books.ledger().parameters().currency)
+        return {{public_key_hash(lasting_key_of(keyring)), topic_of(TopicKind::redemption, {})}};
+    std::vector<Address> addresses;
+    for (const auto& [subject, text] : records.labels) {
+        if (subject.first != LabelKind::address) break;
+        const PublicKeyHash owner{subject.second};
+        if (text == voucher_label && keyring.path_of(owner) && !records.requests.contains(owner))
+            addresses.push_back({owner});
+    }
+    return addresses;
+}
+
+/// A redemption spends one coin, and has one paying output and no id.
+void add_redeemed(std::set<PublicKeyHash>& owners, const Address& own, const WalletBooks& books) {
+    for (const Income& income : books.incomes_of(own)) {
+        const Transaction& payment = income.payment->transaction;
+        const bool has_form = own.has_topic() ? ids_after(payment, 0) == std::vector{OrderId{}}
+                                              : payment.outputs.size() == 1;
+        if (has_form && payment.inputs.size() == 1 && !payment.is_coinbase())
+            owners.insert(public_key_hash(payment.inputs.front().public_key));
+    }
+}
+
+}  // namespace
+
+bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
+                          const keys::Keyring& keyring, const WalletRecords& records) {
+    std::set<PublicKeyHash> owners;
+    add_funded(owners, books, records);
+    for (const Address& own : redeeming_addresses(books, keyring, records))
+        add_redeemed(owners, own, books);
+    for (std::size_t i = 0; i < order.outputs.size(); ++i) {
+        if (owners.contains(order.outputs[i].owner)) return true;
+        if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
+        const std::optional<OrderId> id = order.purpose_at(i).id;
+        if (order.notes.empty() || !id || !funds_voucher(order.notes[i], *id)) return true;
+    }
+    return false;
+}
+
+}  // namespace bezant

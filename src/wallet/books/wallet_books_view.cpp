@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+// Balance, coins and history.
+#include <algorithm>
+
+#include <ranges>
+#include "wallet/books/usual_work.hpp"
+#include "wallet/books/wallet_books.hpp"
+
+namespace bezant {
+
+WalletBalance WalletBooks::balance() const {
+    WalletBalance balance;
+    balance.spendable = free_.sum();
+    for (const auto& [coin, output] : immature_)
+        if (!reserved_.contains(coin)) add(balance.immature, output.amount);
+    for (const UnspentCoin& coin : waiting_coins()) {
+        if (coin.is_reserved) continue;
+        add(coin.is_change ? balance.waiting_change : balance.waiting_incoming, coin.output.amount);
+    }
+    return balance;
+}
+
+Amount WalletBooks::spendable(std::uint32_t confirmations) const {
+    Amount sum = free_.sum();
+    if (confirmations == 0) add(sum, balance().waiting_change);
+    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
+        if (free_.contains(payment->coin_at(at)))
+            sum.value -= payment->transaction.outputs[at].amount.value;
+    });
+    return sum;
+}
+
+Amount WalletBooks::received_by(const Address& address, std::uint32_t confirmations,
+                                bool with_immature) const {
+    const auto found = received_.find(address.key());
+    Wide sum = found == received_.end() ? 0 : found->second;
+    const auto gives = [&](Payment payment, std::size_t at) {
+        const auto paid = income_at(payment, at);
+        return paid && paid->key() == address.key();
+    };
+    std::map<OutPoint, Output> too_young;
+    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
+        if (gives(payment, at))
+            too_young.emplace(payment->coin_at(at), payment->transaction.outputs[at]);
+    });
+    for (const auto& [coin, output] : immature_)
+        if (!with_immature && output.owner == address.key()) too_young.emplace(coin, output);
+    for (const auto& [coin, output] : too_young) sum -= output.amount.value;
+    if (confirmations > 0) return keys::at_most_largest(sum);
+    for (const auto& [payment, verdict] : verdicts_) {
+        const std::vector<Output>& outputs = payment->transaction.outputs;
+        for (std::size_t at = 0; at < outputs.size(); ++at)
+            if (gives(payment, at) && counts(payment)) sum += outputs[at].amount.value;
+    }
+    return keys::at_most_largest(sum);
+}
+
+std::span<const Income> WalletBooks::incomes_of(const Address& address) const {
+    if (!incomes_) {
+        incomes_.emplace();
+        for (const auto& seen : graph_.seen({}, next_height()))
+            if (is_in_history(seen)) index_incomes(seen.payment, *on_chain(seen.payment));
+    }
+    return incomes_->of(address);
+}
+
+std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
+    if (are_blocks_final()) return blocks_for(confirmations) * signed_confirmations;
+    return weighed_confirmations(confirmations, ledger_.work_of_newest(confirmations),
+                                 ledger_.usual_work());
+}
+
+std::uint32_t WalletBooks::confirmations_to_weigh(std::uint32_t weight) const {
+    const auto counts = std::views::iota(weight, std::max(weight, next_height().value + 1));
+    const auto first = std::ranges::partition_point(
+        counts, [&](std::uint32_t count) { return weighed(count) < weight; });
+    return weight + static_cast<std::uint32_t>(first - counts.begin());
+}
+
+bool WalletBooks::has_cheap_confirmations() const {
+    const std::uint32_t end = next_height().value + 1;
+    const Height first{end - std::min(end, confirmations_to_weigh(safe_confirmations))};
+    return std::ranges::any_of(graph_.seen(first, next_height()), [&](const auto& seen) {
+        const std::uint32_t confirmations = next_height().value - seen.height.value;
+        return seen.position > 0 && weighed(confirmations) < confirmations && is_in_history(seen) &&
+               meaning_of(*seen.payment, graph_, keyring_).kind == PaymentKind::others;
+    });
+}
+
+/// Visits the outputs of the confirmed payments that have fewer confirmations than these.
+void WalletBooks::visit_recent(std::uint32_t confirmations,
+                               const std::function<void(Payment, std::size_t)>& visit) const {
+    const std::uint32_t end = next_height().value + 1;
+    for (const auto& seen :
+         graph_.seen(Height{end - std::min(end, confirmations)}, next_height())) {
+        if (!is_in_history(seen)) continue;
+        for (std::size_t i = 0; i < seen.payment->transaction.outputs.size(); ++i)
+            visit(seen.payment, i);
+    }
+}
+
+/// Returns the wallet's coins in the waiting payments that count. None is marked as usable.
+std::vector<UnspentCoin> WalletBooks::waiting_coins() const {
+    std::vector<UnspentCoin> coins;
+    for (const auto& [payment, verdict] : verdicts_) {
+        if (!counts(payment)) continue;
+        for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i) {
+            const Output& output = payment->transaction.outputs[i];
+            if (!is_ours(output, keyring_)) continue;
+            coins.push_back({.outpoint = payment->coin_at(i),
+                             .output = output,
+                             .is_reserved = reserved_.contains(payment->coin_at(i)),
+                             .is_change = verdict.is_trusted});
+        }
+    }
+    std::ranges::sort(coins, {}, &UnspentCoin::outpoint);
+    return coins;
+}
+
+void WalletBooks::each_coin(const std::function<void(const OutPoint&)>& visit) const {
+    for (const keys::SpentCoin& coin : free_) visit(coin.coin);
+    for (const auto* coins : {&immature_, &mature_and_reserved_})
+        for (const auto& [coin, output] : *coins) visit(coin);
+}
+
+// Sorting payments takes far less time than sorting coins if somebody has sent thousands at once.
+std::vector<UnspentCoin> WalletBooks::unspent() const {
+    std::map<TransactionId, std::vector<std::uint32_t>> confirmed;
+    each_coin([&](const OutPoint& coin) { confirmed[coin.transaction].push_back(coin.index); });
+    std::vector<UnspentCoin> coins = waiting_coins();
+    for (UnspentCoin& coin : coins) coin.is_usable = is_usable(coin.outpoint);
+    const std::ptrdiff_t waiting = std::ssize(coins);
+    coins.reserve(coins.size() + free_.size() + immature_.size() + mature_and_reserved_.size());
+    for (auto& [id, indexes] : confirmed) {
+        const Payment creator = graph_.find(id);
+        const std::uint32_t confirmations = next_height().value - on_chain(creator)->height.value;
+        std::ranges::sort(indexes);
+        for (const std::uint32_t index : indexes) {
+            const bool is_mature = !immature_.contains({id, index});
+            const bool is_reserved = reserved_.contains({id, index});
+            coins.push_back({.outpoint = {id, index},
+                             .output = *creator->output(index),
+                             .confirmations = confirmations,
+                             .is_mature = is_mature,
+                             .is_reserved = is_reserved,
+                             .is_usable = is_mature && !is_reserved});
+        }
+    }
+    std::ranges::inplace_merge(coins, coins.begin() + waiting, {}, &UnspentCoin::outpoint);
+    return coins;
+}
+
+std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
+    if (payment == nullptr || !concerns(payment->transaction, payment->spent, keyring_))
+        return std::nullopt;
+    HistoryItem item{.payment = meaning_of(*payment, graph_, keyring_),
+                     .status = status_of(payment),
+                     .time = unix_seconds(payment->seen_at)};
+    if (const Sighting* const block = on_chain(payment)) {
+        item.block = *block;
+        item.time = block->time;
+        item.confirmations = next_height().value - block->height.value;
+        item.weighed_confirmations = weighed(item.confirmations);
+        item.is_final = are_blocks_final();
+    } else {
+        item.rivals = verdict_of(payment)->rivals;
+        item.is_stuck = is_waiting(payment) && !is_held(payment) && !is_behind_;
+        item.is_undone = item.is_stuck && !payment->sightings.empty();
+        item.is_impossible = verdict_of(payment)->is_impossible;
+    }
+    return item;
+}
+
+WalletBooks::Place WalletBooks::place_of(Payment payment) const {
+    if (const Sighting* const block = on_chain(payment))
+        return {block->height, block->position, {}, {}};
+    const Height height = is_waiting(payment) ? Height{UINT32_MAX} : payment->seen_height;
+    return {height, UINT32_MAX, payment->seen_at, payment->id};
+}
+
+void WalletBooks::sort_newest_first(std::vector<Payment>& payments) const {
+    std::vector<std::pair<Place, Payment>> placed;
+    placed.reserve(payments.size());
+    for (const Payment payment : payments) placed.emplace_back(place_of(payment), payment);
+    std::ranges::sort(placed, std::greater{});
+    std::ranges::copy(std::views::values(placed), payments.begin());
+}
+
+std::map<WalletBooks::Place, WalletBooks::Payment> WalletBooks::unconfirmed_history() const {
+    std::map<Place, Payment> history;
+    for (const Payment payment : unconfirmed_)
+        if (concerns(payment->transaction, payment->spent, keyring_))
+            history.emplace(place_of(payment), payment);
+    return history;
+}
+
+void WalletBooks::visit_history(Payment after, const std::function<bool(Payment)>& visit) const {
+    std::map<Place, Payment> unconfirmed = unconfirmed_history();
+    for (const auto& [reward, verdict] : lost_rewards_)
+        if (concerns(reward->transaction, {}, keyring_))
+            unconfirmed.emplace(place_of(reward), reward);
+    const Place end = after == nullptr ? Place{next_height(), 0, {}, {}} : place_of(after);
+    std::reverse_iterator off{after == nullptr ? unconfirmed.end() : unconfirmed.lower_bound(end)};
+    for (const auto& seen :
+         std::views::reverse(graph_.seen({}, std::get<0>(end), std::get<1>(end)))) {
+        if (!is_in_history(seen)) continue;
+        for (; off != unconfirmed.rend() && off->first > place_of(seen.payment); ++off)
+            if (!visit(off->second)) return;
+        if (!visit(seen.payment)) return;
+    }
+    while (off != unconfirmed.rend() && visit(off->second)) ++off;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::history() const {
+    std::vector<Payment> payments;
+    visit_history(nullptr, [&](Payment payment) {
+        payments.push_back(payment);
+        return true;
+    });
+    std::ranges::reverse(payments);
+    return payments;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::since(Height known, std::uint32_t ahead) const {
+    const Height first = next(known);
+    const Height end{first.value + std::min(ahead, UINT32_MAX - first.value)};
+    std::map<Place, Payment> news;
+    for (const auto& seen : graph_.seen(first, std::max(end, next_height()))) {
+        const Payment payment = seen.payment;
+        if (is_in_history(seen) ||
+            (lost_rewards_.contains(payment) && concerns(payment->transaction, {}, keyring_)))
+            news.emplace(place_of(payment), payment);
+    }
+    for (const auto& [payment, verdict] : verdicts_) {
+        const bool is_old_loss = verdict.lost_at && *verdict.lost_at <= known;
+        if (!is_old_loss && concerns(payment->transaction, payment->spent, keyring_))
+            news.emplace(place_of(payment), payment);
+    }
+    std::vector<Payment> payments;
+    for (const auto& [place, payment] : std::views::reverse(news)) payments.push_back(payment);
+    return payments;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::waiting() const {
+    std::vector<Payment> payments;
+    for (const auto& [place, payment] : unconfirmed_history())
+        if (is_waiting(payment)) payments.push_back(payment);
+    return payments;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::failed() const {
+    std::vector<Payment> payments = failed_;
+    sort_newest_first(payments);
+    std::ranges::reverse(payments);
+    return payments;
+}
+
+}  // namespace bezant

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+
+#include "wallet/light/stored_state.hpp"
+
+namespace bezant::light {
+
+/// A light wallet keeps so many crumbs of others (keys::is_crumb) before it ignores further ones.
+inline constexpr std::size_t crumbs_max = 20'000;
+/// Even then it keeps the first few of each address, so that a request still sees its payments.
+inline constexpr std::size_t crumbs_of_address_min = 10;
+/// A payment of others is kept whole if it has at most so many bytes, or gives the wallet at least
+/// `units_per_kept_byte` for each byte. The wallet can offer only whole payments again.
+inline constexpr std::size_t whole_bytes_max = 1'000;
+inline constexpr std::uint64_t units_per_kept_byte = 1'000;
+
+/// Decides how much a light wallet keeps of a proved payment, so that others cannot decide its
+/// size: beyond `crumbs_max`, it grows only with its own payments and with the money that it gets.
+///
+/// - A payment that spends a coin of the wallet, a reward with one output, and the genesis
+///   transaction stay whole.
+/// - Of a payment that is too long, it keeps an excerpt: the id, the first input, which names the
+///   payer, and the wallet's outputs with their references (PaymentFacts::output_indexes).
+/// - After `crumbs_max` it sets StoredState::ignores_crumbs for good. It then keeps a crumb only if
+///   that is among the first of its address, or an own payment from a node's database spends it.
+///   Other crumbs stay on the chain, where the wallet of a node finds them.
+///
+/// The wallet's keys must be marked as used first, because that may bring further keys. Outputs to
+/// keys that come later return when the servers are asked for those keys.
+class PaymentTrimmer {
+public:
+    /// Both must outlive it. It first trims the stored payments that are on the chain, because
+    /// older releases and a node's database have them whole.
+    PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring);
+
+    /// Whether the constructor has changed the stored state.
+    [[nodiscard]] bool has_trimmed_stored() const { return has_trimmed_stored_; }
+    /// Returns what the wallet must store of a whole payment; nothing if that is nothing. The
+    /// result has all that is stored of it already.
+    [[nodiscard]] std::optional<PaymentFacts> trim(PaymentFacts whole);
+
+private:
+    void trim_stored();
+    [[nodiscard]] bool cut(PaymentFacts& payment, bool keeps_all_crumbs);
+    [[nodiscard]] bool admits(const OutPoint& coin, const PublicKeyHash& owner);
+    [[nodiscard]] bool is_exempt(const PaymentFacts& payment) const;
+
+    StoredState& stored_;
+    const keys::Keyring& keyring_;
+    std::size_t crumbs_ = 0;                                ///< stored at the start, or met since
+    std::map<PublicKeyHash, std::size_t> crumbs_by_owner_;  ///< the same
+    std::optional<std::set<OutPoint>>
+        spent_;  ///< by own payments, once a crumb is beyond the limit
+    bool has_trimmed_stored_ = false;
+};
+
+}  // namespace bezant::light

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <set>
+#include <span>
+
+#include "wallet/books/wallet_books.hpp"
+#include "wallet/light/stored_state.hpp"
+
+namespace bezant::light {
+
+/// What servers say of their mempools.
+struct Hearsay {
+    std::vector<const Transaction*> waiting;
+    std::set<TransactionId> accepted;  ///< further stored payments that a server has taken
+};
+
+/// The books of a light wallet, and the ledger as it knows it.
+///
+/// It follows one chain while that grows; a fork needs a new object. After `update` it equals a new
+/// one that got the same arguments. An update costs what was noted, and a pass over the unconfirmed
+/// payments, which it removes and judges anew: what servers said before leaves no trace.
+class LightLedger final : public LedgerView {
+public:
+    /// Both must outlive it, and no stored payment may be erased. Call `update` before a question.
+    LightLedger(const StoredState& stored, const keys::Keyring& keyring)
+        : stored_(stored), keyring_(keyring) {}
+    LightLedger(const LightLedger&) = delete;
+    LightLedger& operator=(const LightLedger&) = delete;
+    ~LightLedger() override = default;
+
+    /// Notes that an element of StoredState::payments is new, or has changed.
+    void note(const PaymentFacts& stored) { unconfirmed_.push_back(&stored); }
+    /// Follows the stored chain, the keys and the noted payments. It invalidates pointers to
+    /// payments. `is_behind` is as for WalletBooks::update.
+    void update(const Hearsay& hearsay, bool is_behind, Time now);
+
+    [[nodiscard]] WalletBooks& books() { return *books_; }
+    /// Whether a pending payment may spend crumbs that the wallet ignores, so that it cannot check
+    /// the signatures. Another device with its keys may have made it. The books lack it.
+    [[nodiscard]] bool is_unverified(const TransactionId& payment) const {
+        return unverified_.contains(payment);
+    }
+    /// Returns the payees of all such payments.
+    [[nodiscard]] const std::set<PublicKeyHash>& unverified_payees() const {
+        return unverified_payees_;
+    }
+    /// Whether an unconfirmed payment concerns the wallet, and passes all that it can check.
+    [[nodiscard]] bool may_be_valid(const Transaction& payment) const;
+    /// Whether the coins of a payment, as far as they are known, show that it is not signed by
+    /// their owners.
+    [[nodiscard]] bool is_forged(const Transaction& payment) const;
+
+    [[nodiscard]] const Parameters& parameters() const override { return stored_.parameters; }
+    // There is one chain, so its height names a tip.
+    [[nodiscard]] BlockIndex tip() const override { return BlockIndex{height_.value}; }
+    [[nodiscard]] Height height_of(BlockIndex tip) const override { return Height{tip.value}; }
+    [[nodiscard]] Height fork_height(BlockIndex one, BlockIndex other) const override {
+        return height_of(std::min(one, other));
+    }
+    [[nodiscard]] bool has_block(BlockIndex /*tip*/, Height height,
+                                 const BlockHash& block) const override {
+        return stored_.chain.has({height, block});
+    }
+    [[nodiscard]] bool has_coin(const OutPoint& coin) const override;
+    [[nodiscard]] double work_of_newest(std::uint32_t blocks) const override {
+        return stored_.chain.work_from(Height{next(height_).value - blocks});
+    }
+    [[nodiscard]] double usual_work() const override { return stored_.chain.usual_work(); }
+    [[nodiscard]] bool holds(const TransactionId& payment) const override {
+        return held_.contains(payment);
+    }
+    [[nodiscard]] bool allows_child_of(std::span<const TransactionId> parents) const override;
+    [[nodiscard]] Ancestry ancestry_of(const TransactionId& payment) const override;
+    [[nodiscard]] std::vector<TransactionId> descendants_of(
+        const TransactionId& payment) const override;
+    [[nodiscard]] std::vector<keys::SpentCoin> coins_of(
+        const TransactionId& payment) const override;
+
+private:
+    /// A transaction, or an excerpt of one, that a mempool or a block which does not count yet has.
+    struct Pending {
+        TransactionId id;
+        const Transaction* transaction = nullptr;
+    };
+
+    void remove_unconfirmed();
+    [[nodiscard]] std::vector<Pending> add_stored(const std::set<TransactionId>& accepted,
+                                                  Time now);
+    void add_pending(std::vector<Pending> pending, Time now);
+    [[nodiscard]] bool is_own(const Input& input) const;
+    [[nodiscard]] bool fits_held(const Transaction& payment) const;
+    [[nodiscard]] const Output* output_of(const OutPoint& coin) const;
+    [[nodiscard]] bool is_confirmed(const PaymentFacts& payment) const;
+    /// Returns these payments and their ancestors, as far as they are held.
+    [[nodiscard]] std::set<const PaymentFacts*> held_ancestors(
+        std::vector<TransactionId> payments) const;
+
+    const StoredState& stored_;
+    const keys::Keyring& keyring_;
+    Height height_;  ///< of the last block that confirms payments
+    /// Copies of the confirmed payments come first, and stay.
+    PaymentGraph graph_;
+    std::size_t confirmed_count_ = 0;
+    std::vector<const PaymentFacts*> unconfirmed_;  ///< of the stored ones, and those noted since
+    std::set<TransactionId> held_;
+    std::set<TransactionId> unverified_;
+    std::set<PublicKeyHash> unverified_payees_;
+    std::optional<WalletBooks> books_;
+};
+
+}  // namespace bezant::light

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/phrase.hpp"
+#include "wallet/light/messages.hpp"
+
+namespace bezant::light {
+
+enum class ProblemKind : std::uint8_t {
+    // A server cannot help now.
+    silent,
+    busy,
+    not_ready,
+    unknown_version,
+    malformed,
+    other_network,
+    other_rules,
+    lacks_checkpoint,
+    early_block,  ///< its chain is ahead of this device's clock
+    withholds,    ///< it does not deliver the chain that it claims
+    other_signers,
+    other_chain,
+    // It has sent something that no honest server sends, and is no longer believed.
+    too_little_work,
+    invalid_header,
+    false_certificate,
+    false_proof,
+    forged_payment,
+    stale_proof,
+    // It differs from what the wallet knows.
+    lags,
+    weaker_chain,
+    leaves_out,
+    refuses_payment,
+    unverified_payment,
+    waits_for_signers,
+    disputed,
+    // Of the wallet as a whole.
+    no_server,
+    conflict,
+    weak_chain,  ///< the best chain has less work than the invitation's
+    old_tip,
+    cheap_blocks,
+    lacks_keys,
+    // The wallet can be up to date with these.
+    old_conflict,
+    old_gap_limit,
+    cheap_confirmations,
+    undone,
+    ignores_crumbs,
+    held,
+    expired,
+};
+
+/// Returns the name for programs, such as "false_proof".
+[[nodiscard]] std::string_view to_text(ProblemKind kind);
+
+/// Whether a server has sent something that no honest server sends. The wallet then stops asking
+/// it.
+[[nodiscard]] constexpr bool is_lie(ProblemKind kind) {
+    using enum ProblemKind;
+    return kind == too_little_work || kind == invalid_header || kind == false_certificate ||
+           kind == false_proof || kind == forged_payment || kind == stale_proof;
+}
+
+/// Whether a request has merely had no answer, so that all that the server said before still holds.
+[[nodiscard]] constexpr bool is_transient(ProblemKind kind) {
+    return kind == ProblemKind::silent || kind == ProblemKind::busy;
+}
+
+/// Whether a wallet can be up to date although it has this problem.
+[[nodiscard]] constexpr bool is_harmless_to_balance(ProblemKind kind) {
+    using enum ProblemKind;
+    return kind == old_conflict || kind == old_gap_limit || kind == cheap_confirmations ||
+           kind == undone || kind == ignores_crumbs || kind == held || kind == expired;
+}
+
+/// Something that the owner of a wallet should know.
+struct Problem {
+    ProblemKind kind{};
+    std::string server;  ///< its URL; empty if none is to blame
+    std::string text;    ///< says what is wrong and what to do, without a full stop
+    Phrase phrase{};     ///< says the same for a translated page
+
+    friend bool operator==(const Problem&, const Problem&) = default;
+};
+
+/// `detail` is a number, a name or a reason, for the kinds whose sentence has a place for one.
+[[nodiscard]] Problem problem_of(ProblemKind kind, const std::string& server,
+                                 const Phrase::Value& detail = {});
+
+// These return what is wrong with a server that has sent this.
+[[nodiscard]] ProblemKind problem_with(const Refusal& refusal);
+[[nodiscard]] ProblemKind problem_with(const Rejection& of_header);
+
+}  // namespace bezant::light

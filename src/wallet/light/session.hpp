@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "wallet/light/problem.hpp"
+#include "wallet/light/stored_state.hpp"
+
+namespace bezant::light {
+
+/// A status counts for so long after its request: two waiting requests, and a little more.
+inline constexpr Duration status_age_max = seconds(60);
+
+/// Asks one server for the payments of some keys in a range of blocks, a page at a time.
+struct Scan {
+    Height first;
+    BlockName last;
+    KeyCounts keys{};                   ///< how many the server will have been asked for at the end
+    std::vector<PublicKeyHash> owners;  ///< that are left; each request names the last owners_max
+    Place next;                         ///< where the next page begins
+    std::deque<ProvenPayment> page{};   ///< received, and not yet checked
+    bool is_last_page = false;          ///< for these owners
+    std::set<TransactionId> seen{};     ///< for these owners
+    std::set<OutPoint> spent{};         ///< the coins that the payments in `seen` spend
+};
+
+/// What a light wallet knows of one server since its own start.
+struct Session {
+    /// A request that has no reply yet.
+    struct Open {
+        std::uint64_t number = 0;
+        Question question;
+        Time asked_at;
+        KeyCounts keys{};  ///< that the wallet watched then
+    };
+    /// A status after which the wallet had the server's tip, and had asked for all payments.
+    struct Synced {
+        Time asked_at;
+        Height height;
+    };
+
+    std::optional<Open> open;
+    Time resting_until;
+    std::optional<Problem> problem;       ///< a lie stays; all else goes once the server is synced
+    std::uint32_t failures = 0;           ///< since it was last synced
+    std::uint32_t stalls = 0;             ///< replies since then that brought the wallet no further
+    std::uint32_t failed_ancestries = 0;  ///< old blocks in a row that did not lead to the chain
+    Uint256 claimed;                      ///< the most work that it has claimed
+    bool is_ahead = false;  ///< it claims more work than a synced server has, and is not synced
+    Duration ahead_for;     ///< how long it has been ahead; shrinks while it is not
+    Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
+
+    std::optional<Status> status;
+    Time status_at;  ///< of its request, because a reply may have lain there during a sleep
+    KeyCounts status_keys{};
+    bool is_status_old = false;
+    /// What its mempool held before its last block, until the wallet has read that block.
+    std::map<TransactionId, Transaction> leaving;
+    BlockName shared;                   ///< the newest block that is known to be on both chains
+    bool lacks_our_tip = false;         ///< when it gave its status
+    std::optional<HeaderChain> branch;  ///< its fork, for as long as that has not more work
+    Height fork;                        ///< where the branch began
+    /// Its checked epochs. While they differ from the wallet's, its headers go to `branch`.
+    std::optional<Epochs> epochs;
+    bool needs_consent = false;  ///< its branch becomes an Offer
+    std::optional<Scan> scan;
+    std::optional<Synced> synced;  ///< the last one
+    /// It is known to have proved each stored payment of the chain below this height.
+    mutable Height told_below;
+
+    /// Its last answer to GetServers.
+    struct Listed {
+        Time at;
+        EpochId epoch;  ///< of the wallet
+        std::vector<std::string> urls{};
+    };
+    std::optional<Listed> listed;
+
+    // The payments that it was offered since its last block.
+    std::set<TransactionId> offered;
+    std::set<TransactionId> accepted;  ///< since its last status
+    std::map<TransactionId, std::string> refused;
+
+    [[nodiscard]] bool has_lied() const { return problem && is_lie(problem->kind); }
+    /// Whether its open request only waits for news.
+    [[nodiscard]] bool is_waiting() const {
+        const auto* question = open ? std::get_if<GetStatus>(&open->question) : nullptr;
+        return question != nullptr && question->seen.has_value();
+    }
+};
+
+}  // namespace bezant::light

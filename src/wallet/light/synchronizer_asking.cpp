@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a light wallet asks a server next: its status, then headers, then payments. Then it offers
+// waiting payments, and at last waits for news.
+#include <algorithm>
+
+#include "wallet/books/node_policy.hpp"
+#include "wallet/light/synchronizer.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+/// A server has so long to deliver a chain with more work than that of a synced server.
+constexpr Duration claim_time_max = seconds(30);
+/// A server's time ahead shrinks so many times more slowly than it grows.
+constexpr std::int64_t claim_forgetting_factor = 20;
+
+/// Returns the chain, cut below the first handover that only one of the two histories has. A server
+/// then has to show the block of each of its further handovers. Otherwise it could let new signers
+/// sign on top of blocks that their handover has undone, and the owner would not be told of those.
+HeaderChain without_other_handovers(HeaderChain chain, const Epochs& own, const Epochs& theirs) {
+    const auto [mine, other] = std::ranges::mismatch(
+        own.handovers(), theirs.handovers(), {}, &Certificate::decision, &Certificate::decision);
+    const auto cut_below = [&](const Certificate& handover) {
+        const Height height = handover.decision.block.height;
+        if (height <= chain.tip().height()) chain = chain.cut_at(Height{height.value - 1});
+    };
+    if (mine != own.handovers().end()) cut_below(*mine);
+    if (other != theirs.handovers().end()) cut_below(*other);
+    return chain;
+}
+
+}  // namespace
+
+// The wallet goes on asking it, because it may be an honest server on a slow link. The times of its
+// claims add up, or else it could begin a new one after each block.
+void Synchronizer::watch_claim(Server server, Time now) {
+    Session& session = server.session;
+    const Duration passed = std::max(Duration{}, now - std::exchange(session.watched_at, now));
+    const Duration added{session.is_ahead ? passed.microseconds
+                                          : -passed.microseconds / claim_forgetting_factor};
+    session.ahead_for = std::clamp(session.ahead_for + added, Duration{}, claim_time_max * 2);
+    session.is_ahead = session.status && session.status->work > chain().tip().work &&
+                       !is_synced(session, now) && !synced_servers(now).empty();
+    if (!session.is_ahead || session.ahead_for < claim_time_max || session.failures > 0) return;
+    session.problem = problem_of(ProblemKind::withholds, server.known.url);
+    session.failures = 1;
+}
+
+std::optional<Question> Synchronizer::next_question(Server server, Time now) {
+    Session& session = server.session;
+    if (!session.status || session.is_status_old) return status_question(session, false);
+    if (session.status->work > chain().tip().work || session.needs_consent)
+        return headers_question(session);
+    session.branch.reset();
+    if (chain().has(session.status->tip)) session.shared = session.status->tip;
+    if (auto question = payments_question(server)) return question;
+    return closing_question(server, now);
+}
+
+// The server has told all that its status promises.
+std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
+    Session& session = server.session;
+    if (!std::exchange(session.leaving, {}).empty()) is_ledger_old_ = true;
+    // The mempool may have payments of the keys that the scan has brought.
+    if (session.status_keys != watched_in_mempool() && !is_synced(session, now))
+        return status_question(session, false);
+    if (!session.open && has_forged(session)) {
+        set_back(session, problem_of(ProblemKind::forged_payment, server.known.url), now);
+        return std::nullopt;
+    }
+    if (session.shared == chain().tip().name() && is_scanned(server.known))
+        session.synced = {.asked_at = session.status_at, .height = session.shared.height};
+    if (auto question = offer(session, now)) return question;
+
+    if (session.claimed > chain().tip().work) {
+        session.problem = problem_of(ProblemKind::withholds, server.known.url);
+        session.failures = std::max(session.failures, 1U);
+    } else {
+        session.problem.reset();
+        session.failures = session.stalls = 0;
+    }
+    if (is_list_due(session, now)) return GetServers{};
+    // The status must not expire while a request waits.
+    const Duration age_max = session.open ? status_age_max : status_age_max - wait_max - seconds(5);
+    return status_question(session, now - session.status_at <= age_max);
+}
+
+// With more keys than a request may name, the newest ones and standing requests matter most.
+GetStatus Synchronizer::status_question(const Session& session, bool waits) const {
+    const KeyCounts end = watched_in_mempool();
+    KeyCounts first{};
+    for (std::size_t i = 0; i < end.size(); ++i)
+        first.at(i) = end.at(i) - std::min<std::uint32_t>(end.at(i), owners_max / 2);
+    GetStatus question{
+        .locator = chain().locator(), .owners = owners_between(first, end), .seen = {}};
+    std::size_t replaced = 0;
+    for (const auto& [owner, request] : stored_.records.requests) {
+        const auto path = request.is_standing ? keyring_.path_of(owner) : std::nullopt;
+        if (path && path->index < first.front() && replaced < owners_max / 20)
+            question.owners[replaced++] = owner;
+    }
+    if (stored_.finality) question.shown = shown();
+    if (!waits) return question;
+    std::vector<TransactionId> ids;
+    for (const Transaction& payment : session.status->waiting)
+        ids.push_back(transaction_id(payment));
+    question.seen = {.tip = session.status->tip.hash, .waiting = digest_of(std::move(ids))};
+    return question;
+}
+
+std::optional<Question> Synchronizer::headers_question(Session& session) const {
+    const bool has_other_epoch = session.epochs && session.epochs->current().id !=
+                                                       stored_.finality.value().epochs.current().id;
+    if ((session.lacks_our_tip || has_other_epoch) && !session.branch) {
+        session.branch = session.lacks_our_tip ? chain().cut_at(session.shared.height) : chain();
+        if (has_other_epoch) {
+            session.branch = without_other_handovers(
+                *std::move(session.branch), stored_.finality.value().epochs, *session.epochs);
+        }
+        session.fork = session.branch->tip().height();
+    }
+    const Checkpoint& tip = (session.branch ? *session.branch : chain()).tip();
+    return GetHeaders{.after = tip.name(), .count = headers_max};
+}
+
+std::optional<Question> Synchronizer::payments_question(Server server) {
+    std::optional<Scan>& scan = server.session.scan;
+    if (!scan) scan = next_scan(server);
+    if (!scan) return std::nullopt;
+    if (!scan->page.empty()) {
+        // The hash of this payment's block is no longer kept.
+        const ProvenPayment& payment = scan->page.front();
+        return GetHeaders{.after = {payment.height, block_hash(payment.header)},
+                          .count = chain().next_known(payment.height).value - payment.height.value};
+    }
+    const std::span owners{scan->owners};
+    const auto asked = owners.last(std::min(owners.size(), owners_max));
+    return GetPayments{
+        .first = scan->next, .last = scan->last, .owners = {asked.begin(), asked.end()}};
+}
+
+// New keys catch up with the others first, and then all go on to the shared block.
+std::optional<Scan> Synchronizer::next_scan(Server server) {
+    if (chain().tip().work < stored_.least_work) return std::nullopt;
+    KnownServer& known = server.known;
+    const KeyCounts all = watched();
+    const BlockName& shared = server.session.shared;
+    const auto scan = [&](Height after, const BlockName& last, const KeyCounts& from) {
+        return Scan{.first = next(after),
+                    .last = last,
+                    .keys = all,
+                    .owners = owners_between(from, all),
+                    .next = {next(after), 0}};
+    };
+    if (known.height <= stored_.born) {
+        known.keys = all;
+    } else if (!owners_between(known.keys, all).empty()) {
+        const auto hash = chain().hash_at(known.height);
+        if (!hash || shared.height < known.height) return std::nullopt;
+        return scan(stored_.born, {known.height, *hash}, known.keys);
+    }
+    const Height done = std::max(known.height, stored_.born);
+    return shared.height > done ? std::optional{scan(done, shared, {})} : std::nullopt;
+}
+
+std::optional<Question> Synchronizer::offer(Session& session, Time now) const {
+    if (!session.synced) return std::nullopt;
+    std::set<TransactionId> held;
+    for (const Transaction& payment : session.status->waiting) held.insert(transaction_id(payment));
+    for (const PaymentFacts* payment : payments_to_offer(books(), now)) {
+        const auto kept = stored_.payments.find(payment->id);
+        const bool is_in_block = std::ranges::any_of(payment->sightings, [&](const Sighting& seen) {
+            return chain().has({seen.height, seen.block});
+        });
+        if (kept == stored_.payments.end() || is_in_block || held.contains(payment->id) ||
+            payment->transaction.is_coinbase() || payment->is_abandoned || payment->is_excerpt())
+            continue;
+        if (session.offered.insert(payment->id).second) return Submit{kept->second.transaction};
+    }
+    return std::nullopt;
+}
+
+KeyCounts Synchronizer::watched() const {
+    KeyCounts counts{};
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        const keys::BranchKeys& branch = keyring_.keys().at(i);
+        const std::size_t end =
+            std::max(branch.used + keyring_.gap_limit(keys::key_branches.at(i)), branch.issued);
+        counts.at(i) = static_cast<std::uint32_t>(std::min(end, branch.keys.size()));
+    }
+    return counts;
+}
+
+// A request that waits for news is repeated often, and a server keeps its owners in memory. So a
+// payment to an address beyond the next request is seen only in its block.
+KeyCounts Synchronizer::watched_in_mempool() const {
+    KeyCounts counts = watched();
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        const keys::BranchKeys& branch = keyring_.keys().at(i);
+        const std::uint32_t skipped = i == 0 ? addresses_to_skip(keys::gap_limit_default) : 0;
+        counts.at(i) = std::min(counts.at(i), std::max(branch.used, branch.issued) + skipped +
+                                                  keys::gap_limit_of_bip44);
+    }
+    return counts;
+}
+
+std::vector<PublicKeyHash> Synchronizer::owners_between(KeyCounts first, KeyCounts end) const {
+    std::vector<PublicKeyHash> owners;
+    for (std::size_t i = 0; i < end.size(); ++i) {
+        for (std::uint32_t index = first.at(i); index < end.at(i); ++index)
+            owners.push_back(public_key_hash(keyring_.keys().at(i).keys[index]));
+    }
+    return owners;
+}
+
+bool Synchronizer::is_scanned(const KnownServer& server) const {
+    const KeyCounts all = watched();
+    return std::max(server.height, stored_.born) == chain().tip().height() &&
+           chain().tip().work >= stored_.least_work &&
+           (server.height <= stored_.born ||
+            (server.keys[0] >= all[0] && server.keys[1] >= all[1]));
+}
+
+}  // namespace bezant::light

@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+// How a light wallet checks the replies of its servers.
+#include <algorithm>
+
+#include "core/rules/transaction_format.hpp"
+#include "wallet/light/synchronizer.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+/// An honest server stalls when its chain changes between two requests, but not so often in a row.
+constexpr std::uint32_t stalls_max = 5;
+constexpr std::uint32_t failed_ancestries_max = 3;
+
+unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
+                          const std::string& detail = {}) {
+    return unexpected{problem_of(kind, server.url, detail)};
+}
+
+bool is_proved(const ProvenPayment& payment) {
+    return payment.transaction.is_coinbase() == (payment.proof.position == 0) &&
+           proves(payment.proof, full_transaction_id(payment.transaction),
+                  payment.header.merkle_root);
+}
+
+/// Returns when a proved payment was made. That is its block's time. But nothing checks that time
+/// on a signed network, and a small computer may start with a wrong clock. So no block is from the
+/// future, and one that is new since the server's last answer was made after that answer. Many new
+/// blocks at once come from a server that catches up, and keep their times.
+Time time_of(const ProvenPayment& payment, const Session& session, const StoredState& stored,
+             Time now) {
+    constexpr std::uint32_t new_blocks_max = 8;
+    const Time of_block = from_unix_seconds(payment.header.time);
+    if (!stored.parameters.is_signed()) return of_block;
+    if (of_block > now + sale_clock_error_max) return now;
+    const bool is_new =
+        session.synced && payment.height > session.synced->height &&
+        stored.chain.tip().height().value <= session.synced->height.value + new_blocks_max;
+    return is_new && of_block < session.synced->asked_at - sale_clock_error_max ? now : of_block;
+}
+
+Result<void, Rejection> check_format(const Transaction& transaction, const Parameters& rules) {
+    return transaction.is_coinbase()
+               ? check_coinbase_format(transaction, rules, maximum_supply(rules))
+               : check_payment_format(transaction, rules, maximum_supply(rules));
+}
+
+/// Notes the coins of a payment, and returns whether one was spent before. No mempool or chain has
+/// such rivals, and the books take more than quadratic time for them.
+bool is_rival(const Transaction& payment, std::set<OutPoint>& spent) {
+    return !payment.is_coinbase() && std::ranges::any_of(payment.inputs, [&](const Input& input) {
+        return !spent.insert(input.previous).second;
+    });
+}
+
+/// Whether one mempool can hold these payments: none is a coinbase, or the rival of another.
+bool fit_one_mempool(const std::vector<Transaction>& payments) {
+    std::set<OutPoint> spent;
+    return std::ranges::none_of(payments, [&](const Transaction& payment) {
+        return payment.is_coinbase() || is_rival(payment, spent);
+    });
+}
+
+/// Whether a request is for the headers that lead from an old block to a known hash.
+bool asks_for_ancestry(const Question& question) {
+    const auto* headers = std::get_if<GetHeaders>(&question);
+    return headers != nullptr && headers->count < headers_max;
+}
+
+}  // namespace
+
+Synchronizer::Verdict Synchronizer::take(Server server, const Question& question, Reply reply,
+                                         Time now) {
+    if (const auto* refusal = std::get_if<Refusal>(&reply))
+        return take_refusal(server, question, *refusal);
+    if (reply.index() != kind_of(question)) return blame(server.known, ProblemKind::malformed);
+    if (auto* status = std::get_if<Status>(&reply))
+        return take_status(server, std::get<GetStatus>(question), std::move(*status));
+    if (const auto* headers = std::get_if<Headers>(&reply)) {
+        const auto& asked = std::get<GetHeaders>(question);
+        if (headers->headers.size() > asked.count)
+            return blame(server.known, ProblemKind::malformed);
+        if (stored_.finality && !asks_for_ancestry(question))
+            return take_signed_headers(server, asked, *headers);
+        return asks_for_ancestry(question) ? take_old_headers(server, asked.after, *headers)
+                                           : take_headers(server, asked, *headers, now);
+    }
+    if (auto* payments = std::get_if<Payments>(&reply))
+        return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
+    if (const auto* servers = std::get_if<Servers>(&reply)) {
+        take_servers(server.session, *servers);
+        return {};
+    }
+    const TransactionId id = transaction_id(std::get<Submit>(question).payment);
+    server.session.accepted.insert(id);
+    server.session.refused.erase(id);
+    is_ledger_old_ = true;
+    return {};
+}
+
+Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& question,
+                                                 const Refusal& refusal) {
+    const auto* offered = std::get_if<Submit>(&question);
+    if (offered != nullptr && refusal.why == Refusal::Why::payment) {
+        server.session.refused[transaction_id(offered->payment)] = refusal.rule;
+        return {};
+    }
+    if (refusal.why != Refusal::Why::not_on_chain)
+        return blame(server.known, problem_with(refusal));
+    if (asks_for_ancestry(question)) return fail_ancestry(server);
+    server.session.branch.reset();
+    server.session.scan.reset();
+    return stall(server);
+}
+
+// Once proves nothing: the server's chain may have changed since it sent the payment.
+Synchronizer::Verdict Synchronizer::fail_ancestry(Server server) {
+    server.session.scan.reset();
+    if (++server.session.failed_ancestries < failed_ancestries_max) return stall(server);
+    return blame(server.known, ProblemKind::stale_proof);
+}
+
+bool Synchronizer::has_forged(const Session& session) const {
+    return std::ranges::any_of(session.status->waiting, [&](const Transaction& payment) {
+        return !ledger().holds(transaction_id(payment)) && ledger().is_forged(payment);
+    });
+}
+
+Synchronizer::Verdict Synchronizer::stall(Server server) {
+    server.session.is_status_old = true;
+    if (++server.session.stalls < stalls_max) return {};
+    return blame(server.known, ProblemKind::withholds);
+}
+
+Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& question,
+                                                Status status) {
+    Session& session = server.session;
+    if (status.shared >= question.locator.size() || !fit_one_mempool(status.waiting))
+        return blame(server.known, ProblemKind::malformed);
+    if (auto followed = stored_.finality ? take_epochs(server, question, status) : Verdict{};
+        !followed)
+        return followed;
+    if (session.status && session.status->tip != status.tip) {
+        session.offered.clear();
+        for (const Transaction& payment : session.status->waiting)
+            session.leaving.emplace(transaction_id(payment), payment);
+        for (const TransactionId& id : session.accepted)
+            session.leaving.emplace(id, stored_.payments.at(id).transaction);
+    }
+    for (const Transaction& payment : status.waiting)
+        session.refused.erase(transaction_id(payment));
+    session.claimed = std::max(session.claimed, status.work);
+    session.shared = question.locator[status.shared];
+    session.lacks_our_tip = status.shared > 0;
+    if (session.branch && !session.lacks_our_tip) session.branch.reset();
+    session.accepted.clear();
+    session.is_status_old = false;
+    session.status = std::move(status);
+    is_ledger_old_ = true;
+    return {};
+}
+
+Synchronizer::Verdict Synchronizer::take_headers(Server server, const GetHeaders& question,
+                                                 const Headers& reply, Time now) {
+    Session& session = server.session;
+    HeaderChain& extended = session.branch ? *session.branch : stored_.chain;
+    if (extended.tip().name() != question.after) return {};  // another server was faster
+    Result<void, Rejection> valid;
+    for (auto header = reply.headers.begin(); valid && header != reply.headers.end(); ++header)
+        valid = extended.add(*header, now, stored_.parameters);
+    const Checkpoint tip = extended.tip();
+    if (session.branch && tip.work > chain().tip().work) {
+        stored_.chain = *std::move(session.branch);
+        forget_above(session.fork);
+    }
+    if (!session.branch) {
+        change();
+        session.shared = tip.name();
+        session.lacks_our_tip = false;
+    }
+    if (!valid) {
+        return blame(server.known, problem_with(valid.error()),
+                     std::string{to_text(valid.error().reason)});
+    }
+    if (reply.headers.size() < question.count && tip.work < session.status->work)
+        return stall(server);
+    // Its chain has grown meanwhile. To ask for a new status first would never end on a fast chain.
+    if (tip.work > session.status->work) {
+        session.status->tip = tip.name();
+        session.status->work = tip.work;
+    }
+    return {};
+}
+
+Synchronizer::Verdict Synchronizer::take_old_headers(Server server, const BlockName& block,
+                                                     const Headers& reply) {
+    if (!server.session.scan) return {};
+    if (!stored_.chain.link(block, reply.headers)) return fail_ancestry(server);
+    server.session.failed_ancestries = 0;
+    // A fork that takes over later must know these hashes, too, if they are below it.
+    for (Session& session : sessions_) {
+        if (session.branch) (void)session.branch->link(block, reply.headers);
+    }
+    return check_page(server);
+}
+
+Synchronizer::Verdict Synchronizer::take_payments(Server server, const GetPayments& question,
+                                                  Payments reply) {
+    if (!server.session.scan) return {};
+    Scan& scan = *server.session.scan;
+    if (reply.payments.empty() && !reply.is_complete)
+        return blame(server.known, ProblemKind::malformed);
+    for (ProvenPayment& payment : reply.payments) {
+        const Place place{payment.height, payment.proof.position};
+        const PaymentFacts facts = facts_of(payment.transaction, {}, {}, {});
+        if (!is_proved(payment)) return blame(server.known, ProblemKind::false_proof);
+        if (const auto valid = check_format(payment.transaction, stored_.parameters); !valid) {
+            return blame(server.known, ProblemKind::invalid_header,
+                         std::string{to_text(valid.error().reason)});
+        }
+        if (place.height > question.last.height)
+            return blame(server.known, ProblemKind::stale_proof);
+        if (place < scan.next || !scan.seen.insert(facts.id).second ||
+            !concerns(facts.transaction, facts.spent, keyring_))
+            return blame(server.known, ProblemKind::malformed);
+        if (is_rival(payment.transaction, scan.spent)) {
+            return blame(server.known, ProblemKind::invalid_header,
+                         std::string{to_text(Reason::coin_already_spent)});
+        }
+        scan.next = {place.height, place.position + 1};
+        scan.page.push_back(std::move(payment));
+    }
+    scan.is_last_page = reply.is_complete;
+    return check_page(server);
+}
+
+// Stops at a payment whose block's hash is not kept; the next request is for the headers after it.
+Synchronizer::Verdict Synchronizer::check_page(Server server) {
+    Scan& scan = *server.session.scan;
+    for (; !scan.page.empty(); scan.page.pop_front()) {
+        ProvenPayment& payment = scan.page.front();
+        const auto hash = chain().hash_at(payment.height);
+        if (!hash) return {};
+        if (*hash != block_hash(payment.header))
+            return blame(server.known, ProblemKind::stale_proof);
+        PaymentFacts facts = facts_of(payment.transaction, {}, payment.height,
+                                      time_of(payment, server.session, stored_, now_));
+        facts.sightings.insert(
+            {payment.height, payment.proof.position, *hash, payment.header.time});
+        const TransactionId id = facts.id;
+        const PaymentFacts* const kept = learn(std::move(facts));
+        // What the wallet does not keep cannot slow its books, and must not fill its memory here.
+        const std::span inputs{payment.transaction.inputs};
+        for (const Input& input :
+             inputs.subspan(kept == nullptr ? 0 : kept->transaction.inputs.size()))
+            scan.spent.erase(input.previous);
+        if (kept == nullptr) {
+            scan.seen.erase(id);
+            continue;
+        }
+        server.known.told.insert(id);
+        if (stored_.recent) stored_.recent->payments.insert(id);
+        ++unsaved_payments_;
+    }
+    // Saving may write the whole file. Batches that double keep a long scan linear.
+    if (2 * unsaved_payments_ > stored_.payments.size()) change();
+    if (!std::exchange(scan.is_last_page, false)) return {};
+    scan.owners.resize(scan.owners.size() - std::min(scan.owners.size(), owners_max));
+    scan.next = {scan.first, 0};
+    scan.seen.clear();
+    scan.spent.clear();
+    if (!scan.owners.empty()) return {};
+    server.known.keys = scan.keys;
+    server.known.height = scan.last.height;
+    server.session.scan.reset();
+    mark_keys();
+    learn_genesis();
+    change();
+    return {};
+}
+
+}  // namespace bezant::light

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a server can do to a phone that reads the register, and what the till then shows.
+#include <gtest/gtest.h>
+
+#include "club/club_payment.hpp"
+#include "club/desk.hpp"
+#include "tests/unit/club/club_server.hpp"
+
+namespace bezant::test {
+namespace {
+
+/// Wallet 1 is the bar's, and wallet 2 is Mia's, with 20.00.
+class ClubWithBar : public testing::Test {
+public:
+    using enum DeskOrder::Kind;
+
+    ClubWithBar() {
+        order({.kind = bar, .text = "The bar", .card = club_keys(1).owner});
+        order({.kind = add, .text = "Mia", .card = club_keys(2).owner});
+        order({.kind = top_up,
+               .members = {book().member_at.begin()->second},
+               .amount = 2'000,
+               .key = "random-1"});
+        order({.kind = price, .text = "Beer", .amount = 200});
+    }
+
+    void order(const DeskOrder& given) {
+        ClubSitting at{club, treasurer};
+        const auto step =
+            next_desk_step(given, {*at.treasury, at.statement, at.keys.seed, at.facts()});
+        ASSERT_TRUE(club.confirm(at.sign(step.value().payment).value()));
+    }
+    Register book() { return ClubSitting{club, treasurer}.treasury->book(); }
+    static Address beer(Cents cents) {
+        return {club_keys(1).owner, standing_topic(amount_of(cents), "Beer")};
+    }
+
+    PlainClub club;
+    ClubDevice treasurer{0};
+    ClubDevice mia{2};
+    light::ClubReader reader{club.identity(club_keys(2)), {}};
+};
+
+TEST(ClubWithoutBar, ASignOfTheTreasurerNeverReachedTheTillOfTheFirstCard) {
+    PlainClub club;
+    ClubDevice treasurer{0};
+    const auto sign_of = [](std::uint8_t wallet) {
+        return Address{club_keys(wallet).owner, standing_topic(amount_of(150), "Beer")};
+    };
+    const auto step_of = [](const ClubSitting& at) {
+        return next_desk_step(
+                   {.kind = DeskOrder::Kind::bar, .text = "Bar", .card = club_keys(1).owner},
+                   {*at.treasury, at.statement, at.keys.seed, at.facts()})
+            .value();
+    };
+    {
+        ClubSitting at{club, treasurer};
+        const PublicKeyHash own = club_keys(0).owner;
+        auto listed = at.treasury->name_bar({own, {}}, SignRecord{own, amount_of(150), "Beer"});
+        ASSERT_TRUE(club.confirm(at.sign(at.treasury->entry_of(listed.value().records)).value()));
+    }
+    ClubSitting at{club, treasurer};
+    const DeskStep step = step_of(at);
+    EXPECT_EQ(step.warnings.size(), 1U);
+    ASSERT_TRUE(club.confirm(at.sign(step.payment).value()));
+    const Register book = ClubSitting{club, treasurer}.treasury->book();
+    EXPECT_TRUE(book.signs.at(sign_of(0)).is_withdrawn);
+    EXPECT_FALSE(book.signs.at(sign_of(1)).is_withdrawn);
+}
+
+TEST_F(ClubWithBar, AnEntryThatOneServerHidesComesFromAnother) {
+    order({.kind = price, .text = "Beer", .amount = 300});
+    ClubServer server{club};
+    server.node.page_size = 100;
+    const auto hide = [](light::Reply& reply) {
+        if (auto* const page = std::get_if<light::Payments>(&reply))
+            std::erase_if(page->payments, [](const auto& each) { return each.height.value == 5; });
+    };
+    server.serve(reader, {"liar", "honest"}, hide);
+    EXPECT_FALSE(reader.treasury().book().signs.at(beer(200)).is_withdrawn);
+    order({.kind = price, .text = "Cola", .amount = 100});
+    server.follow(club);
+    server.serve(reader, {"liar", "honest"}, hide);
+    EXPECT_EQ(reader.treasury().book().head, book().head);
+    EXPECT_TRUE(reader.treasury().book().signs.at(beer(200)).is_withdrawn);
+}
+
+TEST_F(ClubWithBar, AnEntryOfAnotherChainIsRefused) {
+    ClubServer server{club};
+    ClubServer other = server;
+    server.serve(reader);
+    order({.kind = price, .text = "Beer", .amount = 900});
+    other.follow(club);
+    server.node.mine_to(7);
+    const auto graft = [&](light::Reply& reply) {
+        if (auto* const page = std::get_if<light::Payments>(&reply))
+            page->payments = {other.node.proof_of(5, 1)};
+    };
+    for (const bool is_new : {false, true}) {
+        light::ClubReader phone{reader.club(), is_new ? ClubChain{} : reader.chain()};
+        server.serve(phone, {"liar"}, graft);
+        EXPECT_TRUE(phone.failure() && !phone.has_register());
+        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+        server.serve(phone, {"liar", "honest"}, graft);
+        EXPECT_TRUE(phone.is_at(server.node.tip().name()) && !phone.failure());
+    }
+}
+
+TEST_F(ClubWithBar, ARegisterThatIsBehindDoesNotCountAsRead) {
+    ClubServer server{club};
+    server.serve(reader);
+    order({.kind = price, .text = "Beer", .amount = 300});
+    server.follow(club);
+    server.serve(reader, {"liar"}, [](light::Reply& reply) { reply = light::Accepted{}; });
+    EXPECT_FALSE(reader.has_register_at(server.node.tip().name()));
+}
+
+TEST_F(ClubWithBar, OneWaivedChargeDoesNotRefuseItsRunForANewMember) {
+    const MemberId first = book().member_at.at(club_keys(2).owner);
+    order({.kind = charge, .members = {first}, .text = "2027", .amount = 500});
+    order({.kind = withdraw, .members = {first}, .text = "2027"});
+    order({.kind = add, .text = "Ben", .card = club_keys(3).owner});
+    const MemberId second = book().member_at.at(club_keys(3).owner);
+    order({.kind = charge, .members = {first, second}, .text = "2027", .amount = 500});
+    const ClubSitting at{club, mia};
+    EXPECT_TRUE(at.treasury->account_of(first).debts.empty());
+    const Address link = at.treasury->account_of(second).debts.at(0).request.address();
+    EXPECT_TRUE(
+        club_payment(*at.treasury, link, bezants(5), 1, *at.wallet, [&] { return at.statement; })
+            .value()
+            .is_for_other);
+}
+
+TEST_F(ClubWithBar, TheBarCannotBuyFromItself) {
+    ClubDevice phone{1};
+    const ClubSitting at{club, phone};
+    EXPECT_FALSE(club_payment(*at.treasury, beer(200), {}, 1, *at.wallet, {}));
+}
+
+TEST_F(ClubWithBar, TheTillMarksOnlySalesAfterANewPrice) {
+    const auto buy = [&](const std::string& key) {
+        SendOrder sale{.outputs = {}, .fee = {}, .idempotency_key = key};
+        sale.add_payee(beer(200), amount_of(200));
+        ASSERT_TRUE(club.confirm(ClubSitting{club, mia}.sign(sale).value()));
+    };
+    buy("random-1");
+    order({.kind = price, .text = "Beer", .amount = 300});
+    buy("random-2");
+    ClubDevice phone{1};
+    const ClubSitting at{club, phone};
+    const Till till = at.till();
+    ASSERT_EQ(till.newest.size(), 2U);
+    EXPECT_TRUE(till.newest[0].is_outdated);
+    EXPECT_FALSE(till.newest[1].is_outdated || till.newest[1].is_foreign);
+    EXPECT_EQ(till.newest[1].note, "Beer");
+}
+
+}  // namespace
+}  // namespace bezant::test

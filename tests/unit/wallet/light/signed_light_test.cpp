@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+// A light wallet on a signed network, and servers that have any amount of work, but no quorum.
+#include "core/ledger/parameters_codec.hpp"
+#include "tests/seeds.hpp"
+#include "tests/unit/wallet/light/light_world.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+using Voters = std::vector<std::size_t>;
+
+const test::Person& signer_number(std::size_t number) {
+    static const std::array all{test::Person{"a"}, test::Person{"b"}, test::Person{"c"},
+                                test::Person{"d"}, test::Person{"e"}};
+    return all.at(number);
+}
+
+Signers signer_list(const Voters& numbers) {
+    Signers keys;
+    for (const std::size_t each : numbers) keys.push_back(signer_number(each).public_key);
+    return keys;
+}
+
+Parameters network_of_four_signers() {
+    Parameters rules = local_network();
+    const std::vector<Output> allocation = rules.genesis.transactions.front().outputs;
+    set_signers(rules, signer_list({0, 1, 2, 3}));
+    set_genesis(rules, rules.genesis.header.time, rules.first_target(), allocation);
+    return rules;
+}
+
+/// Ada and Eve serve chains with whatever certificates a test makes.
+class SignedWorld : public LightWorld {
+public:
+    explicit SignedWorld(std::uint64_t seed = 1) : LightWorld(network_of_four_signers(), seed) {
+        add_host(eve);
+        for (const std::string& url : {ada, eve})
+            hosts.at(url).lie = [this, url](const Question& question, Reply& reply) {
+                complete(url, question, reply);
+            };
+    }
+
+    /// Adds a block of the mempool. The voters sign for the first positions of the list.
+    Certificate& sign(const std::string& url, const Voters& voters, const Voters& list = {},
+                      bool is_forced = false) {
+        PlainNode& server = node(url);
+        Certificate made{
+            {epochs_of(url).current().id, {next(server.tip().height()), {}}, signer_list(list)}};
+        if (is_forced) made.decision.kept = {server.tip().name()};
+        server.mine();
+        Block block = server.chain.back()->block;
+        server.chain.pop_back();
+        block.header.nonce = 0;
+        bind_block(block, made.decision);
+        server.append(block);
+        for (std::size_t i = 0; i < voters.size(); ++i)
+            made.votes[i] = signer_number(voters[i]).key.sign(vote_message(made.decision).view());
+        return certificates_[made.decision.block.hash] = made;
+    }
+
+    /// Lets all servers say where a signer serves wallets from now on.
+    void announce(std::size_t signer, const std::string& url) {
+        notices_.push_back(ServerNotice::signed_by(
+            signer_number(signer).key, node().parameters.genesis_hash, notices_.size() + 1, url));
+    }
+
+    [[nodiscard]] Names servers() const {
+        Names urls;
+        for (const KnownServer& each : wallet->stored().servers) urls.insert(each.url);
+        return urls;
+    }
+
+    Epochs epochs_of(const std::string& url) {
+        if (url == eve && eves_claim) return *eves_claim;
+        Epochs epochs{node().parameters};
+        for (const auto& each : node(url).chain) epochs.add(certificates_[each->checkpoint.hash]);
+        return epochs;
+    }
+
+    std::optional<Epochs> eves_claim;  ///< what she names, instead of the epochs of her chain
+
+private:
+    void complete(const std::string& url, const Question& question, Reply& reply) {
+        if (std::holds_alternative<GetServers>(question)) reply = Servers{notices_};
+        if (auto* headers = std::get_if<Headers>(&reply);
+            headers != nullptr && !headers->headers.empty())
+            headers->certificate = certificates_.at(block_hash(headers->headers.back()));
+        auto* const status = std::get_if<Status>(&reply);
+        if (status == nullptr) return;
+        status->signing = Status::Signing{.handovers = epochs_of(url).handovers()};
+        for (const Certificate& shown : std::get<GetStatus>(question).shown.value().certificates) {
+            if (const std::uint32_t at = shown.decision.block.height.value;
+                at <= node(url).height())
+                status->signing->evidence.push_back(
+                    certificates_.at(node(url).chain[at]->checkpoint.hash));
+        }
+    }
+
+    std::map<BlockHash, Certificate> certificates_;
+    std::vector<ServerNotice> notices_;
+};
+
+/// Eve has two keys of the four, and one of her own.
+void forge_block(SignedWorld& world, const Certificate& honest) {
+    Random& random = world.random;
+    const std::array<Voters, 5> voters{{{}, {0, 1}, {0, 1, 1}, {0, 1, 4, 4}, {4}}};
+    const std::uint64_t trick = random.below(10);
+    if (trick == 0) return void(world.sign(eve, {4}, {4}, true));
+    Certificate& made = world.sign(eve, random.pick(voters), trick == 1 ? Voters{4} : Voters{});
+    if (trick == 2) made.votes = honest.votes;
+    if (trick == 3) made = honest;
+}
+
+TEST(SignedLightWallets, AServerWithAnyWorkButNoQuorumConfirmsNothing) {
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(200) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        SignedWorld world{seed};
+        world.node().pay(mine_at(0), bezants(1));
+        const Certificate honest = world.sign(ada, {0, 1, 2});
+        if (world.random.chance(1, 2)) world.node(eve) = world.node();
+        world.node(eve).pay(mine_at(1), bezants(50));
+        for (auto left = world.random.between(1, 4); left > 0; --left) forge_block(world, honest);
+        while (seed % 20 == 0 && world.node(eve).height() < 300) world.sign(eve, {});
+        world.watch = [&] { EXPECT_LE(world.balance().spendable, bezants(1)); };
+        world.join(KeyAge::fresh, 0, eve);
+        world.run_for(seconds(20));
+        EXPECT_NE(world.state(), WalletState::up_to_date);
+        world.use(ada);
+        world.run_for(seconds(20));
+        world.expect_recount();
+    }
+}
+
+TEST(SignedLightWallets, WhoseServersAreOffKeepOnlyWhatSignersHaveSignedOfALinksServers) {
+    const std::string ben = "http://ben";
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(100) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        SignedWorld world{seed};
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.join(KeyAge::fresh);
+        world.settle();
+        // While the wallet is away, the key 4 becomes a signer: by a quorum, by force, or by two
+        // keys.
+        const std::uint64_t way = world.random.below(3);
+        world.sign(ada,
+                   way == 0   ? Voters{0, 1, 2}
+                   : way == 1 ? Voters{4}
+                              : Voters{0, 1},
+                   {4}, way == 1);
+        world.node(eve) = world.node();
+        world.add_host(ben).lie = world.hosts.at(ada).lie;
+        world.announce(4, ben);
+        world.announce(3, "http://retired");
+        std::size_t asked = 0;
+        world.hosts.at(eve).ignores = [&](const Question& question) {
+            const auto* const status = std::get_if<GetStatus>(&question);
+            EXPECT_TRUE(status != nullptr ? status->owners.empty()
+                                          : std::holds_alternative<GetServers>(question));
+            return ++asked == 0;
+        };
+        const bool is_off = world.random.chance(3, 4);
+        if (is_off && world.random.chance(1, 2))
+            world.hosts.at(ada).is_down = true;
+        else if (is_off)
+            world.hosts.at(ada).ignores = [](const Question&) { return true; };
+        if (!is_off && way != 0) continue;
+        world.restart();
+        Link link = world.wallet->source().invitation(ada);
+        link.further_servers = {eve};
+        world.wallet->source().note_leads(link);
+        world.turn();
+        world.run_for(seconds(4));
+        EXPECT_EQ(asked > 0, is_off);
+        EXPECT_EQ(world.servers(), (way == 0 ? Names{ada, ben} : Names{ada}));
+        EXPECT_EQ(world.state() == WalletState::up_to_date, way == 0);
+    }
+}
+
+TEST(SignedLightWallets, FollowAHandoverAndAreNotStoppedByItsRetiredKeys) {
+    SignedWorld world;
+    world.join(KeyAge::fresh);
+    world.sign(ada, {0, 1, 2}, {4});
+    world.node().pay(mine_at(0), bezants(1));
+    world.sign(ada, {4});
+    world.settle();
+    world.restart();
+    world.node(eve).pay(mine_at(1), bezants(50));
+    for (int block = 0; block < 5; ++block) world.sign(eve, {0, 1, 2});
+    world.use(eve);
+    world.run_for(seconds(20));
+    world.sign(ada, {4});
+    world.run_for(seconds(20));
+    world.expect_recount();
+    EXPECT_EQ(world.problems(), (Names{"old_conflict", "other_chain " + eve}));
+}
+
+// Eve's handover replaces a block of the wallet, but her new list signs on top of the wallet's tip.
+TEST(SignedLightWallets, AServerHidThatItsHandoverUndoesAPayment) {
+    for (const bool is_forced : {true, false}) {
+        for (std::uint32_t replaced = 1; replaced <= 3; ++replaced) {
+            SCOPED_TRACE(testing::Message{} << is_forced << ' ' << replaced);
+            SignedWorld world;
+            for (std::uint32_t height = 1; height <= 3; ++height) {
+                if (height == replaced) world.node(eve) = world.node();
+                world.node().pay(mine_at(height), bezants(1));
+                world.sign(ada, {0, 1, 2});
+            }
+            world.join(KeyAge::used);
+            world.settle();
+            world.sign(eve, is_forced ? Voters{4} : Voters{0, 1, 2}, {4}, is_forced);
+            world.eves_claim = world.epochs_of(eve);
+            world.node(eve) = world.node();
+            world.sign(eve, {4});
+            world.use(eve);
+            Synchronizer& source = world.wallet->source();
+            source.consider(epoch_name(world.epochs_of(eve).current().id));
+            world.run_for(seconds(20));
+            EXPECT_FALSE(source.handover());
+            EXPECT_EQ(source.progress().checked, Height{3});
+        }
+    }
+}
+
+/// A wallet with 1 BZT, whose owner has chosen Ada. It has added Eve's server for the second
+/// signer.
+struct SignersServers : testing::Test {
+    SignersServers() {
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.node(eve) = world.node();
+        world.announce(1, eve);
+        world.join(KeyAge::used);
+        world.run_for(seconds(10));
+        EXPECT_EQ(world.servers(), (Names{ada, eve}));
+    }
+
+    SignedWorld world;
+};
+
+TEST_F(SignersServers, AnEmptyNoticeTakesOneAway) {
+    world.announce(1, "");
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), Names{ada});
+}
+
+TEST_F(SignersServers, TheLastOneThatWorksStaysUntilAnotherDoes) {
+    world.hosts.at(ada).is_down = true;
+    world.announce(1, "");
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), (Names{ada, eve}));
+    EXPECT_EQ(world.state(), WalletState::up_to_date);
+    world.hosts.at(ada).is_down = false;
+    world.run_for(seconds(400));
+    EXPECT_EQ(world.servers(), Names{ada});
+}
+
+TEST_F(SignersServers, AnAbandonedPaymentComesBackWhileOneIsOff) {
+    world.hosts.at(eve).is_down = true;
+    world.hosts.at(ada).is_down = true;
+    const Receipt paid = world.wallet->pay(order_of(Amount{50'000}), world.now).value();
+    const Transaction payment = world.wallet->stored().payments.at(paid.payment).transaction;
+    ASSERT_TRUE(world.wallet->abandon(paid.payment, world.now));
+    world.turn();
+    world.restart();
+    world.node().mempool = {payment};
+    world.hosts.at(ada).is_down = false;
+    world.run_for(seconds(10));
+    EXPECT_EQ(world.status_of(paid.payment), PaymentStatus::waiting);
+}
+
+TEST(SignedLightWallets, StopAtAConflictUntilTheirOwnerAcceptsAnEpochByItsName) {
+    SignedWorld world;
+    const TransactionId undone = world.node().pay(mine_at(0), bezants(1));
+    world.sign(ada, {0, 1, 2});
+    world.node(eve).pay(mine_at(0), bezants(2));
+    world.sign(eve, {0, 1, 2, 3}).votes.erase(2);
+    world.join(KeyAge::fresh);
+    world.settle();
+    world.use(eve);
+    world.run_for(seconds(20));
+    world.sign(ada, {0, 1, 2});
+    world.sign(eve, {4}, {4}, true);
+    world.restart();
+    Synchronizer& source = world.wallet->source();
+    source.consider(std::string(32, '0'));
+    world.settle();
+    EXPECT_EQ(source.proof().value().culprits(), signer_list({0, 1}));
+    EXPECT_EQ(source.progress().checked, Height{1});
+    EXPECT_FALSE(source.handover());
+    source.consider(epoch_name(world.epochs_of(eve).current().id));
+    world.settle();
+    EXPECT_EQ(source.handover().value().undone, std::vector{undone});
+    EXPECT_FALSE(source.accept_handover(0));
+    EXPECT_EQ(world.balance().spendable, bezants(1));
+    ASSERT_TRUE(source.accept_handover(1));
+    world.settle();
+    EXPECT_EQ(world.balance().spendable, bezants(2));
+}
+
+}  // namespace
+
+}  // namespace bezant::light
