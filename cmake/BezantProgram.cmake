@@ -31,7 +31,7 @@ set(command_layers bezant_simulate_command bezant_view bezant_sweep bezant_class
 bezant_units(units commands ${PROJECT_SOURCE_DIR}/src ${sources})
 add_library(bezant_commands OBJECT ${units})
 target_compile_options(bezant_commands PUBLIC ${program_options})
-target_link_libraries(bezant_commands PUBLIC PkgConfig::qrcodegencpp ${command_layers})
+target_link_libraries(bezant_commands PUBLIC PkgConfig::qrcodegencpp cctz::cctz ${command_layers})
 bezant_embed_starters(bezant_commands)
 
 # bezant_program(NAME [LAYERS target...] SOURCES file...)

@@ -108,6 +108,13 @@ if(NOT BEZANT_SANITIZE)
   add_test(NAME unit.memory COMMAND test_memory)
 endif()
 
+# With only this source of the commands, the test does not wait for the whole program.
+add_executable(test_zones unit/cli/wallet/zones_test.cpp ${PROJECT_SOURCE_DIR}/src/cli/wallet/zones.cpp)
+target_compile_options(test_zones PRIVATE ${test_options})
+target_link_libraries(test_zones PRIVATE bezant_os cctz::cctz GTest::gtest GTest::gtest_main)
+add_dependencies(unit_tests test_zones)
+add_test(NAME unit.zones COMMAND test_zones)
+
 # It replaces functions of glibc, as sanitizers do.
 if(NOT BEZANT_SANITIZE)
   add_subdirectory(torture)

@@ -40,6 +40,10 @@ std::size_t allow_open_files(std::size_t wanted);
 /// Returns this user's name or, if she has none, her number. Only for nodes, so Windows lacks it.
 [[nodiscard]] std::string user_name();
 
+/// Returns the time zone that the system is set to: its IANA name, or the path of its file in a
+/// zoneinfo folder. It is empty if the system does not tell it.
+[[nodiscard]] std::string time_zone_setting();
+
 /// The command that starts Python 3.
 [[nodiscard]] const char* python_command();
 

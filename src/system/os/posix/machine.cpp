@@ -15,6 +15,7 @@
 #include <climits>
 #include <cstdlib>
 #include <cstring>
+#include <fstream>
 #include <functional>
 #include <thread>
 #include "core/base/check.hpp"
@@ -108,6 +109,13 @@ std::filesystem::path home_folder() {
 std::string user_name() {
     const passwd* const user = getpwuid(getuid());
     return user != nullptr ? user->pw_name : std::to_string(getuid());
+}
+
+std::string time_zone_setting() {
+    std::error_code error;
+    std::string setting = std::filesystem::read_symlink("/etc/localtime", error).string();
+    if (error) std::ifstream{"/etc/timezone"} >> setting;
+    return setting;
 }
 
 const char* python_command() { return "python3"; }

@@ -55,6 +55,18 @@ std::filesystem::path home_folder() {
     return home != nullptr ? home : L".";
 }
 
+// Windows has its own names for zones. Its ICU, which it has since version 1903, knows those of
+// IANA.
+std::string time_zone_setting() {
+    const Result<void*> function = load_function("icu.dll", "ucal_getDefaultTimeZone");
+    if (!function) return {};
+    std::array<char16_t, 128> name{};
+    int status = 0;
+    const int size = reinterpret_cast<int (*)(char16_t*, int, int*)>(*function)(
+        name.data(), static_cast<int>(name.size()), &status);
+    return status > 0 ? std::string{} : std::string(name.begin(), name.begin() + size);
+}
+
 const char* python_command() { return "python"; }
 
 Result<void*> load_function(const std::filesystem::path& library, const char* name) {
