@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # What Bezant needs, from conda-forge, for users who cannot install packages. `./run` makes this environment in
-# build/conda by itself; see docs/install.md. React comes from npm (tools/react), and qrcodegen from its repository.
+# build/conda by itself; see docs/install.md. React comes from npm (tools/react), and qrcodegen and cctz from their repositories.
 name: bezant
 channels:
   - conda-forge

@@ -14,8 +14,8 @@ bezant_install_for_debian(${BEZANT_TEXTS}/debian/bezant.toml /etc/bezant)
 bezant_install_for_debian(${BEZANT_TEXTS}/debian/changelog.gz /usr/share/doc/bezant)
 
 # The component `licences`, of all whose headers the program includes. It is not among the documents, which slim images leave out.
-set(headers CLI boost/version.hpp expat.h fast_float fmt mimalloc.h openssl qrcodegen rocksdb sodium.h spdlog sqlite3.h stdio.h
-            toml++ utf8proc.h ${CMAKE_LIBRARY_ARCHITECTURE}/curl)
+set(headers CLI boost/version.hpp cctz expat.h fast_float fmt mimalloc.h openssl qrcodegen rocksdb sodium.h spdlog sqlite3.h
+            stdio.h toml++ utf8proc.h ${CMAKE_LIBRARY_ARCHITECTURE}/curl)
 list(TRANSFORM headers PREPEND /usr/include/)
 foreach(name vector stddef.h)  # the standard library and the compiler
   find_file(path_of_${name} ${name} PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} NO_DEFAULT_PATH NO_CACHE)
@@ -41,7 +41,7 @@ thousandfold, in a simulated world that one seed repeats.
 The service is not started before its administrator has looked at
 /etc/bezant/bezant.toml.")
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, tzdata")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

@@ -33,6 +33,9 @@ add_library(bezant_commands OBJECT ${units})
 target_compile_options(bezant_commands PUBLIC ${program_options})
 target_link_libraries(bezant_commands PUBLIC PkgConfig::qrcodegencpp cctz::cctz ${command_layers})
 bezant_embed_starters(bezant_commands)
+if(WIN32)  # which has no zoneinfo
+  bezant_embed(bezant_commands built_in_zones.cpp embed_zones.cmake "Embedding the time zones" INPUT /usr/share/zoneinfo/tzdata.zi)
+endif()
 
 # bezant_program(NAME [LAYERS target...] SOURCES file...)
 function(bezant_program name)

@@ -37,9 +37,7 @@ if(NOT TARGET PkgConfig::qrcodegencpp)
   add_library(PkgConfig::qrcodegencpp ALIAS qrcodegen)
 endif()
 
-find_library(BEZANT_CCTZ cctz REQUIRED)
-add_library(cctz::cctz INTERFACE IMPORTED)
-target_link_libraries(cctz::cctz INTERFACE ${BEZANT_CCTZ})
+include(BezantZones)
 
 # Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/system/http) and not
 # with each file.

@@ -240,7 +240,7 @@ class ReleaseTest(FolderTest):
         bundled = {portable.PREFIX / "lib" / name for name in os.listdir(self.archive / "lib/bezant")}
         used = conda_packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
         self.assertLessEqual({"cli11", "rocksdb", "snappy"}, used)
-        used |= {"mimalloc", "utf8proc", "qr-code-generator", "node-react", "node-qrcode-generator"}
+        used |= {"cctz", "mimalloc", "utf8proc", "qr-code-generator", "node-react", "node-qrcode-generator"}
         self.assertEqual(used - libraries_in(self.archive / "share/bezant/licences.txt"), set())
 
     def test_the_site_has_the_licence_of_every_library(self):

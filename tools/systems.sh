@@ -137,7 +137,7 @@ simulator_libraries() {
     local entry names=()
     for entry in $(packages_of run); do names+=("$(offered_package "$entry")"); done
     apt-cache "$@" depends --recurse --important "${names[@]}" |
-        grep -E '^(lib(boost|cli11|curl4|expat|fast-float|fmt|mimalloc|qrcodegen|sodium|spdlog|sqlite3|ssl|tomlplusplus|utf8proc|zstd)|zlib1g)' | sort -u
+        grep -E '^(lib(boost|cctz|cli11|curl4|expat|fast-float|fmt|mimalloc|qrcodegen|sodium|spdlog|sqlite3|ssl|tomlplusplus|utf8proc|zstd)|zlib1g)' | sort -u
 }
 
 # fetch_arm_libraries FOLDER: unpacks the libraries into FOLDER/libraries. The lists of packages are kept in the folder, too,
@@ -169,13 +169,14 @@ build_and_compare_arm() {
     compare_digests qemu-aarch64 -L /usr/$machine -E "LD_LIBRARY_PATH=/usr/$machine/lib:$folders" "$1/build/bezant_simulate"
 }
 
-# Debian's libraries in C++ are built for GCC's standard library. So the program takes their code from their headers.
+# Debian's libraries in C++ are built for GCC's standard library. So the program takes their code from their headers, and
+# compiles cctz.
 try_libcxx() {
     local from_headers="-DFMT_HEADER_ONLY -UFMT_SHARED"
     printf '#include <%s>\n' boost/json/src.hpp toml++/toml.h |
         clang++-19 -stdlib=libc++ -std=c++23 -O1 -DTOML_HEADER_ONLY=0 -DTOML_IMPLEMENTATION -c -x c++ - -o "$1/libraries.o"
     build_without_nodes "$1/build" bezant -DCMAKE_CXX_COMPILER=clang++-19 -DCMAKE_CXX_FLAGS="-stdlib=libc++ $from_headers" \
-        -DCMAKE_EXE_LINKER_FLAGS="-Wl,--as-needed $1/libraries.o"
+        -DCMAKE_EXE_LINKER_FLAGS="-Wl,--as-needed $1/libraries.o" -DBEZANT_CCTZ=OFF
     compare_digests "$1/build/bezant"
 }
 

@@ -80,7 +80,7 @@ add_windows_program() {
         install -D "$environments/zig/lib/zig/libcxx/LICENSE.TXT" "$runtime/libc++/LICENSE" &&
         install -D "$environments/zig/lib/zig/libc/mingw/COPYING" "$runtime/mingw-w64/LICENSE" &&
         "$root/tools/licences.sh" "$1/licences.txt" "${dlls[@]}" "${@:2}" "$runtime"/* "$zig" \
-            "$windows_build"/libraries/{mimalloc,utf8proc,qr-code-generator} \
+            "$windows_build"/libraries/{cctz,mimalloc,utf8proc,qr-code-generator} /usr/share/zoneinfo/tzdata.zi \
             "$portable"/include/{boost/version.hpp,fast_float/fast_float.h,fmt/format.h,toml++/toml.h,CLI/CLI.hpp} \
             "$system_react"/{react,react-dom,scheduler}
 }
