@@ -9,6 +9,9 @@
 
 namespace bezant {
 
+/// The height of a payment's block, and its position there.
+using ChainPlace = std::pair<Height, std::uint32_t>;
+
 /// A confirmed payment of anybody.
 struct ChainPayment {
     TransactionId id;
@@ -18,7 +21,7 @@ struct ChainPayment {
     PublicKeyHash payer;         ///< the owner of its first input
     Transaction transaction;
 
-    [[nodiscard]] std::pair<Height, std::uint32_t> place() const { return {height, position}; }
+    [[nodiscard]] ChainPlace place() const { return {height, position}; }
 };
 
 /// The transaction must have an input.

@@ -2,251 +2,330 @@
 #include "club/club_books.hpp"
 
 #include <algorithm>
-#include <boost/unordered/unordered_flat_map.hpp>
-
-#include "core/rules/coin_view.hpp"
+#include <ranges>
 
 namespace bezant {
 
 namespace {
 
-/// Visits the paying outputs of a payment, each with its first reference; zeros if it has none.
-void each_payee(const Transaction& payment, const auto& visit) {
-    const std::vector<Output>& outputs = payment.outputs;
-    for (std::uint32_t i = 0; i < outputs.size(); ++i) {
-        if (is_reference(payment, i)) continue;
-        const bool has_reference = i + 1 < outputs.size() && is_reference(payment, i + 1);
-        visit(i, outputs[i], has_reference ? reference_in(outputs[i + 1]) : Reference{});
-    }
+bool may_change_the_past(const RegisterRecord& record) {
+    return std::visit(
+        []<class Kind>(const Kind&) {
+            return !std::same_as<Kind, NameRecord> && !std::same_as<Kind, LeaveRecord> &&
+                   !std::same_as<Kind, WithdrawalRecord> && !std::same_as<Kind, SignRecord> &&
+                   !std::same_as<Kind, CashRecord> && !std::same_as<Kind, PurposeRecord>;
+        },
+        record);
 }
 
-class Bookkeeper {
-public:
-    explicit Bookkeeper(ClubBooks& books) : books_(books), book_(books.book) {
-        for (const auto& [owner, member] : book_.member_at)
-            holders_[owner] = book_.members.at(member).address == owner ? Heading::members
-                                                                        : Heading::lost_wallets;
-        for (const Register::Term& term : book_.terms)
-            holders_[term.treasurer] = Heading::former_treasurers;
-        for (const BarRecord& bar : book_.bars) holders_[bar.owner] = Heading::bar;
-        holders_[book_.treasurer()] = Heading::treasurer;
-        holders_[book_.board] = Heading::board;
-    }
-
-    void read(std::span<const ChainPayment> payments) {
-        const Transaction& first = books_.club.first_coins;
-        for (OutPoint coin{transaction_id(first), 0}; coin.index < first.outputs.size();
-             ++coin.index)
-            create(coin, first.outputs[coin.index], 0);
-        for (const ChainPayment& payment : payments) {
-            if (holder_of(payment.payer) == Heading::bar || book_.is_official(payment))
-                note_refunds(payment);
-        }
-        for (const ChainPayment& payment : payments) {
-            for (const Input& input : payment.transaction.inputs) spend(input, payment);
-            each_payee(payment.transaction, [&](std::uint32_t at, const Output& output,
-                                                const Reference& reference) {
-                note_voucher(payment, {payment.id, at}, output, reference);
-                create({payment.id, at}, output, payment.time);
-                if (is_club(payment.payer) && !is_club(output.owner))
-                    book_outgoing(payment, output, reference);
-                if (!is_club(payment.payer) && is_club(output.owner))
-                    book_incoming(payment, output, reference);
-                if (book_.is_office(output.owner) && is_kind(reference.topic, TopicKind::request) &&
-                    (book_.is_bar(payment.payer) || book_.is_official(payment)))
-                    note_takings(payment, reference, cents_of(output.amount));
-            });
-        }
-        read_register();
-    }
-
-private:
-    struct GivenBack {
-        std::uint32_t time = 0;
-        Amount amount;
-    };
-
-    [[nodiscard]] std::optional<Heading> holder_of(const PublicKeyHash& owner) const {
-        const auto found = holders_.find(owner);
-        return found == holders_.end() ? std::nullopt : std::optional{found->second};
-    }
-
-    [[nodiscard]] bool is_club(const PublicKeyHash& owner) const {
-        return holder_of(owner).value_or(Heading::members) <= Heading::board;
-    }
-
-    void enter(std::uint32_t time, Heading heading, Cents amount) {
-        books_.bookings.push_back({time, heading, amount});
-    }
-
-    void hold(const Output& coin, Cents sign, std::uint32_t time) {
-        books_.balances[coin.owner] += sign * cents_of(coin.amount);
-        if (const auto holder = holder_of(coin.owner))
-            enter(time, *holder, sign * cents_of(coin.amount));
-    }
-
-    void create(const OutPoint& coin, const Output& output, std::uint32_t time) {
-        coins_.emplace(coin, output);
-        hold(output, 1, time);
-    }
-
-    void spend(const Input& input, const ChainPayment& payment) {
-        const auto coin = coins_.find(input.previous);
-        if (coin == coins_.end()) {
-            books_.has_gap = books_.has_gap || book_.is_office(public_key_hash(input.public_key));
-            return;
-        }
-        hold(coin->second, -1, payment.time);
-        coins_.erase(coin);
-        const auto funded = voucher_at_.find(input.previous);
-        if (funded == voucher_at_.end()) return;
-        ClubBooks::Funding& voucher = books_.vouchers[funded->second];
-        const PublicKeyHash& user = payment.transaction.outputs.front().owner;
-        voucher.user = user;
-        voucher.is_back = user == voucher.issuer || (voucher.is_official && book_.is_office(user));
-        if (!voucher.is_official) return;
-        enter(payment.time, Heading::vouchers, -cents_of(voucher.output.amount));
-        if (voucher.is_back)
-            enter(payment.time, Heading::starting_money, -cents_of(voucher.output.amount));
-    }
-
-    void note_voucher(const ChainPayment& payment, const OutPoint& coin, const Output& output,
-                      const Reference& reference) {
-        if (!is_kind(reference.topic, TopicKind::voucher) || !book_.is_free(output.owner)) return;
-        const bool is_official = book_.is_official(payment);
-        if (!is_official && payment.payer != books_.club.own) return;
-        voucher_at_[coin] = books_.vouchers.size();
-        books_.vouchers.push_back({coin, output, reference.id, payment.payer, is_official});
-        if (is_official) enter(payment.time, Heading::vouchers, cents_of(output.amount));
-    }
-
-    /// Only its id says which sale a refund is of, because a payer can choose the id that gives its
-    /// topic. The bar cannot refund what a treasurer has got, or the other way round.
-    void note_refunds(const ChainPayment& payment) {
-        each_payee(payment.transaction, [&](std::uint32_t /*at*/, const Output& output,
-                                            const Reference& reference) {
-            if (!is_kind(reference.topic, TopicKind::refund)) return;
-            refund_topics_.insert(reference.topic);
-            refunds_[{book_.is_bar(payment.payer), reference.id}] = {payment.time, output.amount};
-        });
-    }
-
-    /// Returns the refunds of a sale.
-    [[nodiscard]] std::vector<GivenBack> refunds_of(const ChainPayment& payment,
-                                                    const PublicKeyHash& seller,
-                                                    const Reference& sale) const {
-        std::vector<GivenBack> all;
-        if (!refund_topics_.contains(refund_topic(sale.id))) return all;
-        std::ignore =
-            refund_of(payment.payer, sale, [&](const OrderId& id) -> std::optional<Amount> {
-                const auto found = refunds_.find({book_.is_bar(seller), id});
-                if (found == refunds_.end()) return std::nullopt;
-                return all.emplace_back(found->second).amount;
-            });
-        return all;
-    }
-
-    /// A refund counts as an expense here, until its sale is known.
-    void book_outgoing(const ChainPayment& payment, const Output& output,
-                       const Reference& reference) {
-        Heading heading = Heading::expenses;
-        if (book_.is_official(payment) && is_kind(reference.topic, TopicKind::voucher))
-            heading = Heading::starting_money;
-        if (book_.is_official(payment) && is_top_up(reference.id)) heading = Heading::top_ups;
-        enter(payment.time, heading, cents_of(output.amount));
-    }
-
-    void book_incoming(const ChainPayment& payment, const Output& output,
-                       const Reference& reference) {
-        const bool is_to_office = book_.is_office(output.owner);
-        if (is_to_office && is_kind(reference.topic, TopicKind::request))
-            note_takings(payment, reference, cents_of(output.amount));
-        std::optional<Heading> heading;
-        if (output.owner != book_.board && is_kind(reference.topic, TopicKind::standing))
-            heading = Heading::takings;
-        if (is_to_office && is_kind(reference.topic, TopicKind::cash_out))
-            heading = Heading::cash_outs;
-        if (is_to_office && book_.charges.contains(reference.topic)) heading = Heading::dues;
-        if (heading) enter(payment.time, *heading, cents_of(output.amount));
-        if (is_to_office && is_refund_of_top_up(reference.topic))
-            enter(payment.time, Heading::top_ups, -cents_of(output.amount));
-        for (const auto& [time, amount] : refunds_of(payment, output.owner, reference)) {
-            enter(time, Heading::expenses, -cents_of(amount));
-            if (heading) enter(time, *heading, -cents_of(amount));
-        }
-    }
-
-    void note_takings(const ChainPayment& payment, const Reference& reference, Cents paid) {
-        for (const GivenBack& refund : refunds_of(payment, book_.treasurer(), reference))
-            paid -= cents_of(refund.amount);
-        ClubBooks::Takings& takings = books_.requests[reference.topic];
-        takings.paid += paid;
-        if (paid > 0) takings.smallest = std::min(takings.smallest, paid);
-        takings.first = std::min(takings.first, payment.height);
-        if (takings.payments.empty() || takings.payments.back() != payment.id)
-            takings.payments.push_back(payment.id);
-    }
-
-    void read_register() {
-        for (const auto& [topic, charge] : book_.charges) {
-            enter(charge.time, Heading::charged, cents_of(charge.line.amount));
-            if (charge.withdrawn_at)
-                enter(*charge.withdrawn_at, Heading::charged, -cents_of(charge.line.amount));
-        }
-        for (const auto& [id, cash] : book_.cash) {
-            const Cents amount = cents_of(cash.record);
-            enter(cash.time,
-                  cash.record.dues.is_zero() ? Heading::other_cash : Heading::dues_in_cash, amount);
-            if (!cash.record.dues.is_zero()) books_.requests[cash.record.dues].in_cash += amount;
-        }
-    }
-
-    ClubBooks& books_;
-    const Register& book_;
-    std::map<PublicKeyHash, Heading> holders_;
-    boost::unordered_flat_map<OutPoint, Output, OutPointHasher>
-        coins_;  ///< unspent, as far as known
-    std::map<OutPoint, std::size_t> voucher_at_;
-    std::map<std::pair<bool, OrderId>, GivenBack> refunds_;  ///< by whether a bar has paid them
-    std::set<PaymentTopic> refund_topics_;
-};
+JournalRow row_of_cash(const CashRecord& cash) {
+    JournalRow row{.kind = cash.is_out ? RowKind::cash_spent : RowKind::cash_in,
+                   .amount = cents_of(cash.amount),
+                   .reference = {cash.dues, {}}};
+    std::ranges::copy(cash.id.bytes, row.reference.id.bytes.begin());
+    if (cash.id == id_of_cash(opening_cash_key, 0)) row.kind = RowKind::opening_cash;
+    if (!cash.dues.is_zero()) row.kind = RowKind::dues_in_cash;
+    row.is_reversal = cash.is_out && row.kind != RowKind::cash_spent;
+    return row;
+}
 
 }  // namespace
 
-ClubBooks ClubBooks::of(const ClubIdentity& club, std::span<const ChainPayment> payments) {
-    ClubBooks books{club, Register::of(club, payments)};
-    Bookkeeper{books}.read(payments);
-    return books;
+ClubBooks::ClubBooks(ClubIdentity identity, const ClubChain& chain)
+    : club(std::move(identity)),
+      payments(chain.payments),
+      book(Register::of(club, payments)),
+      undone(chain.undone),
+      revision_(chain.revision) {
+    for (const auto& [owner, member] : book.member_at)
+        wallets_[owner] =
+            book.members.at(member).address == owner ? Account::members : Account::lost_wallets;
+    for (const Register::Term& term : book.terms)
+        wallets_[term.treasurer] = Account::former_treasurers;
+    for (const BarRecord& bar : book.bars) wallets_[bar.owner] = Account::bar;
+    wallets_[book.treasurer()] = Account::treasurer;
+    wallets_[book.board] = Account::board;
+    const std::vector<Output>& first = club.first_coins.outputs;
+    for (OutPoint coin{transaction_id(club.first_coins), 0}; coin.index < first.size();
+         ++coin.index) {
+        const auto& [amount, owner] = first[coin.index];
+        coins_[coin] = cents_of(amount);
+        add({.kind = book.is_club(owner) ? RowKind::transfer : RowKind::first_coins,
+             .to = wallet_of(owner, coin),
+             .amount = cents_of(amount),
+             .member = member_with(owner),
+             .payee = owner,
+             .coin = coin});
+    }
+    append(payments);
 }
 
-WalletStatement rows_of_other_treasurers(const ClubBooks& books,
-                                         std::span<const ChainPayment> payments) {
-    const ClubIdentity& club = books.club;
-    WalletStatement rows;
-    for (const ChainPayment& payment : payments) {
-        if (payment.payer == club.own) continue;
-        const bool is_outgoing = books.book.is_official(payment);
-        each_payee(payment.transaction, [&](std::uint32_t at, const Output& output,
-                                            const Reference& reference) {
-            if (output.owner == payment.payer || output.owner == club.own ||
-                output.owner == books.book.board ||
-                (!is_outgoing && !books.book.is_office(output.owner)))
-                return;
-            rows.push_back(
-                {.payment = payment.id,
-                 .time = statement_time(payment.time),
-                 .status = PaymentStatus::confirmed,
-                 .is_outgoing = is_outgoing,
-                 .amount = output.amount,
-                 .output = at,
-                 .address = address_of(Address{output.owner, reference.topic}, club.prefix),
-                 .payer = is_outgoing ? "" : address_of(payment.payer, club.prefix),
-                 .ids = ids_after(payment.transaction, at),
-                 .coin =
-                     is_outgoing ? "" : coin_text(payment.transaction.inputs.front().previous)});
-        });
+void ClubBooks::follow(const ClubChain& chain) {
+    const std::size_t booked = std::exchange(payments, chain.payments).size();
+    if (chain.revision == revision_ && booked <= payments.size() &&
+        read_entries(payments.subspan(booked)))
+        return append(payments.subspan(booked));
+    *this = ClubBooks{club, chain};
+}
+
+/// Brings the register up to date, unless that may change earlier rows. An entry may also make an
+/// older one count, which has come back before it.
+bool ClubBooks::read_entries(std::span<const ChainPayment> news) {
+    std::set<TransactionId> entries;
+    for (const ChainPayment& each : news) {
+        if (each.transaction.outputs.front().owner != book.board || !book.is_office(each.payer))
+            continue;
+        if (std::ranges::any_of(content_of(each.transaction).records, may_change_the_past))
+            return false;
+        entries.insert(each.id);
+    }
+    if (entries.empty()) return true;
+    const std::size_t known = std::exchange(book, Register::of(club, payments)).entries.size();
+    return std::ranges::all_of(std::span{book.entries}.subspan(known),
+                               [&](const TransactionId& id) { return entries.contains(id); });
+}
+
+void ClubBooks::append(std::span<const ChainPayment> news) {
+    if (news.empty()) return;
+    const std::size_t first_new = journal.size();
+    const std::multimap<ChainPlace, JournalRow> entered = register_rows(news.front().place());
+    for (const ChainPayment& payment : news) {
+        add_payment(payment);
+        for (auto [each, end] = entered.equal_range(payment.place()); each != end; ++each) {
+            JournalRow row = each->second;
+            std::tie(row.height, row.time, row.coin) =
+                std::tuple{payment.height, payment.time, OutPoint{payment.id, 0}};
+            add(row);
+        }
+    }
+    match_refunds(first_new);
+    if (undone.empty()) return;
+    std::set<decltype(undone[0].identity())> present;
+    for (const JournalRow& row : std::span{journal}.subspan(first_new))
+        present.insert({row.identity(), row.identity(false)});
+    std::erase_if(undone, [&](const JournalRow& row) { return present.contains(row.identity()); });
+}
+
+std::multimap<ChainPlace, JournalRow> ClubBooks::register_rows(ChainPlace first) const {
+    std::multimap<ChainPlace, JournalRow> rows;
+    for (const auto& [topic, charge] : book.charges) {
+        JournalRow row{.kind = RowKind::charge,
+                       .amount = cents_of(charge.line.amount),
+                       .member = charge.line.member,
+                       .reference = {topic, {}}};
+        if (charge.place >= first) rows.emplace(charge.place, row);
+        row.is_reversal = true;
+        if (charge.withdrawn_at >= first) rows.emplace(*charge.withdrawn_at, row);
+    }
+    for (const auto& [id, cash] : book.cash) {
+        if (cash.place < first || cash.record.amount == Amount{}) continue;
+        JournalRow& row = rows.emplace(cash.place, row_of_cash(cash.record))->second;
+        if (row.kind == RowKind::dues_in_cash)
+            row.member = book.charges.at(cash.record.dues).line.member;
     }
     return rows;
+}
+
+void ClubBooks::add(const JournalRow& row) {
+    if (row.from != Account::none) balances_[row.payer] -= row.amount;
+    if (row.to != Account::none) balances_[row.payee] += row.amount;
+    const bool may_pay_request = row.kind == RowKind::dues || row.kind == RowKind::dues_by_club ||
+                                 row.kind == RowKind::dues_in_cash ||
+                                 (row.kind == RowKind::unexplained_in && is_office(row.to));
+    if (may_pay_request) requests_.emplace(row.reference.topic, journal.size());
+    // The outputs of an entry are one row.
+    if (row.to == Account::board && row.from != Account::none && journal.back().to == row.to &&
+        journal.back().coin.transaction == row.coin.transaction)
+        journal.back().amount += row.amount;
+    else
+        journal.push_back(row);
+}
+
+Account ClubBooks::wallet_of(const PublicKeyHash& owner, const OutPoint& coin) const {
+    if (const auto known = wallets_.find(owner); known != wallets_.end()) return known->second;
+    const auto voucher = voucher_at_.find(coin);
+    return voucher != voucher_at_.end() && vouchers[voucher->second].is_official
+               ? Account::vouchers
+               : Account::other_wallets;
+}
+
+MemberId ClubBooks::member_with(const PublicKeyHash& owner) const {
+    const auto found = book.member_at.find(owner);
+    return found == book.member_at.end() ? MemberId{} : found->second;
+}
+
+/// The payer is the owner of the first input. She gets the other inputs, and pays all outputs.
+void ClubBooks::add_payment(const ChainPayment& payment) {
+    const Transaction& paying = payment.transaction;
+    JournalRow row{.from = wallet_of(payment.payer, paying.inputs.front().previous),
+                   .height = payment.height,
+                   .time = payment.time,
+                   .payer = payment.payer,
+                   .coin = {payment.id, 0}};
+    add_inputs(payment, row);
+    for (std::uint32_t at = 0; at < paying.outputs.size(); ++at) {
+        if (is_reference(paying, at)) continue;
+        const bool has_reference = at + 1 < paying.outputs.size() && is_reference(paying, at + 1);
+        row.reference = has_reference ? reference_in(paying.outputs[at + 1]) : Reference{};
+        row.coin.index = at;
+        row.payee = paying.outputs[at].owner;
+        coins_[row.coin] = row.amount = cents_of(paying.outputs[at].amount);
+        add_output(payment, row);
+    }
+    for (const Input& input : paying.inputs) {
+        const auto funded = voucher_at_.find(input.previous);
+        if (funded == voucher_at_.end()) continue;
+        Funding& voucher = vouchers[funded->second];
+        voucher.user = paying.outputs.front().owner;
+        if (!voucher.is_official) voucher.is_back = voucher.user == voucher.issuer;
+    }
+}
+
+/// A payment has no fee, so the coins that these books lack have the rest of its outputs.
+void ClubBooks::add_inputs(const ChainPayment& payment, JournalRow row) {
+    const Account payers = row.from;
+    const auto add_share = [&](const PublicKeyHash& owner, Account wallet, Cents amount) {
+        if (owner == payment.payer && wallet == payers) return;
+        row.kind = is_club(payers) ? RowKind::unexplained_in : RowKind::unexplained_out;
+        if (is_club(wallet) == is_club(payers)) row.kind = RowKind::transfer;
+        std::tie(row.from, row.payer, row.to, row.payee) =
+            std::tie(wallet, owner, payers, payment.payer);
+        row.amount = amount;
+        row.coin.index = UINT32_MAX;
+        add(row);
+    };
+    Cents rest = 0;
+    for (const Output& output : payment.transaction.outputs) rest += cents_of(output.amount);
+    std::optional<PublicKeyHash> stranger;
+    const PublicKey& first_key = payment.transaction.inputs.front().public_key;
+    for (const Input& input : payment.transaction.inputs) {
+        const PublicKeyHash owner =
+            input.public_key == first_key ? payment.payer : public_key_hash(input.public_key);
+        const auto coin = coins_.find(input.previous);
+        if (coin == coins_.end()) {
+            has_gap = has_gap || book.is_office(owner);
+            stranger = stranger.value_or(owner);
+            continue;
+        }
+        rest -= coin->second;
+        add_share(owner, wallet_of(owner, input.previous), coin->second);
+        coins_.erase(coin);
+    }
+    if (stranger && rest > 0) add_share(*stranger, wallet_of(*stranger, {}), rest);
+}
+
+void ClubBooks::add_output(const ChainPayment& payment, JournalRow row) {
+    const PaymentTopic& topic = row.reference.topic;
+    const bool is_official = is_office(row.from) && book.is_official(payment);
+    const bool acts_for_club = is_official || row.from == Account::bar;
+    if (is_kind(topic, TopicKind::voucher) && book.is_free(row.payee) &&
+        (is_official || row.payer == club.own)) {
+        voucher_at_[row.coin] = vouchers.size();
+        vouchers.push_back({row.coin, payment.transaction.outputs[row.coin.index], row.reference.id,
+                            row.payer, is_official});
+    }
+    row.to = wallet_of(row.payee, row.coin);
+    row.member = member_with(is_club(row.from) ? row.payee : row.payer);
+    const auto charge = is_office(row.to) ? book.charges.find(topic) : book.charges.end();
+    if (charge != book.charges.end() && (acts_for_club || !is_club(row.from))) {
+        row.kind = acts_for_club ? RowKind::dues_by_club : RowKind::dues;
+        row.member = charge->second.line.member;
+    } else if (row.payee == row.payer && row.to == row.from) {
+        return;
+    } else if (is_club(row.from) && !is_club(row.to)) {
+        row.kind = is_official ? kind_of_spending(row.reference) : RowKind::unexplained_out;
+        if (row.kind == RowKind::voucher)
+            row.member = member_in(row.reference.id).value_or(row.member);
+    } else if (!is_club(row.from) && is_club(row.to)) {
+        explain_income(payment, row);
+    }
+    if (acts_for_club && is_kind(topic, TopicKind::refund) && row.to != Account::board)
+        refunds_.emplace(topic, journal.size());
+    add(row);
+}
+
+/// Decides what a payment to the club is, unless it pays dues. Its payer has chosen its topic, so
+/// that alone no longer moves the cash box.
+void ClubBooks::explain_income(const ChainPayment& payment, JournalRow& row) {
+    const PaymentTopic& topic = row.reference.topic;
+    const bool is_strict = book.strict_from && payment.place() > book.strict_from;
+    const bool is_entered =
+        is_office(row.to) && !row.reference.id.is_zero() &&
+        book.cash_outs.contains({row.payer, row.reference.id, amount_of(row.amount)});
+    const bool was_counted =
+        !is_strict && row.asks_for_cash() && row.payee == book.treasurer_at(payment.place());
+    Funding* const voucher =
+        row.from == Account::vouchers
+            ? &vouchers[voucher_at_.at(payment.transaction.inputs.front().previous)]
+            : nullptr;
+    row.kind = RowKind::unexplained_in;
+    if (row.to == Account::board) return;
+    if (is_kind(topic, TopicKind::standing) ||
+        (is_strict && row.to == Account::bar && is_kind(topic, TopicKind::request))) {
+        row.kind = RowKind::sale;
+    } else if (is_entered || was_counted) {
+        row.is_reversal = is_refund_of_top_up(topic);
+        row.kind = row.is_reversal ? RowKind::top_up : RowKind::cash_out;
+    } else if (voucher != nullptr && !voucher->is_back && is_office(row.to) &&
+               row.amount == cents_of(voucher->output.amount)) {
+        row.kind = RowKind::voucher;
+        row.is_reversal = voucher->is_back = true;
+        row.member = member_in(voucher->id).value_or(MemberId{});
+    }
+}
+
+/// Turns the club's payments with the topic of a refund into reversals of their sales, in whichever
+/// order the two have come. Only its id says which sale a refund is of, because a payer can choose
+/// the id that gives its topic. The bar cannot refund what a treasurer has got, or the other way
+/// round. A refund beyond its sale stays unexplained.
+void ClubBooks::match_refunds(std::size_t first_new) {
+    std::set<PaymentTopic> touched;
+    for (const JournalRow& row : std::span{journal}.subspan(first_new))
+        for (const PaymentTopic& topic : {row.reference.topic, refund_topic(row.reference.id)})
+            if (refunds_.contains(topic)) touched.insert(topic);
+    for (std::uint32_t at = 0; at < journal.size() && !touched.empty(); ++at) {
+        JournalRow& sale = journal[at];
+        const PaymentTopic topic = refund_topic(sale.reference.id);
+        if (!is_club(sale.to) || sale.to == Account::board || sale.is_reversal ||
+            !touched.contains(topic))
+            continue;
+        sale.refunded = 0;
+        const auto match = [&](const OrderId& id) -> std::optional<Amount> {
+            for (auto [each, end] = refunds_.equal_range(topic); each != end; ++each) {
+                JournalRow& row = journal[each->second];
+                if (row.reference.id != id ||
+                    (row.from == Account::bar) != (sale.to == Account::bar) ||
+                    is_club(row.to) != is_club(sale.from) ||
+                    row.amount > sale.amount - sale.refunded)
+                    continue;
+                std::tie(row.kind, row.member, row.refunds) = std::tie(sale.kind, sale.member, at);
+                row.is_reversal = true;
+                sale.refunded += row.amount;
+                return amount_of(row.amount);
+            }
+            return std::nullopt;
+        };
+        std::ignore = refund_of(sale.payer, sale.reference, match);
+    }
+}
+
+std::vector<const JournalRow*> ClubBooks::paid_for(const PaymentTopic& request) const {
+    std::vector<const JournalRow*> rows;
+    for (auto [each, end] = requests_.equal_range(request); each != end; ++each)
+        rows.push_back(&journal[each->second]);
+    return rows;
+}
+
+std::vector<const JournalRow*> ClubBooks::paid_to(const Address& address) const {
+    std::vector<const JournalRow*> rows;
+    for (const JournalRow& row : journal)
+        if (Address{row.payee, row.reference.topic} == address) rows.push_back(&row);
+    return rows;
+}
+
+const JournalRow* ClubBooks::row_of(const OutPoint& coin) const {
+    const auto found = std::ranges::find(journal.rbegin(), journal.rend(), coin, &JournalRow::coin);
+    return found == journal.rend() ? nullptr : &*found;
 }
 
 }  // namespace bezant

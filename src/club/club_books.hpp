@@ -1,67 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "club/register.hpp"
-#include "wallet/books/statement.hpp"
+#include <boost/unordered/unordered_flat_map.hpp>
+
+#include "club/club_chain.hpp"
+#include "core/rules/coin_view.hpp"
 
 namespace bezant {
 
-/// An amount of a club's money that may be negative, in hundredths.
-using Cents = std::int64_t;
+/// The id of the cash record with a cash box's opening sum follows from this key.
+inline constexpr const char* opening_cash_key = "opening sum";
 
-[[nodiscard]] inline Cents cents_of(Amount amount) {
-    return static_cast<Cents>(amount.value / hundredth.value);
-}
-/// Returns what goes into the cash box.
-[[nodiscard]] inline Cents cents_of(const CashRecord& cash) {
-    return cash.is_out ? -cents_of(cash.amount) : cents_of(cash.amount);
-}
-/// Returns 0 for less.
-[[nodiscard]] inline Amount amount_of(Cents cents) {
-    return Amount{static_cast<std::uint64_t>(std::max<Cents>(cents, 0)) * hundredth.value};
+/// Returns the id of one record of the cash with an idempotency key.
+[[nodiscard]] inline MemberId id_of_cash(std::string_view key, std::uint32_t part) {
+    return MemberId::from(id_of_key(key, part).view().first<MemberId::size_bytes>());
 }
 
-/// Returns such as "-2.50".
-[[nodiscard]] inline std::string cents_text(Cents cents) {
-    return std::string{cents < 0 ? "-" : ""}.append(to_text(amount_of(std::abs(cents))));
-}
-[[nodiscard]] inline json::value cents_in_json(Cents cents) {
-    return difference_in_json(amount_of(cents), amount_of(-cents));
-}
-
-/// The lines of a report that sums of bookings give.
-enum class Heading : std::uint8_t {
-    // Who holds the money.
-    treasurer,
-    former_treasurers,
-    bar,
-    board,
-    members,       ///< at their present addresses
-    lost_wallets,  ///< members' other addresses
-    vouchers,
-    // What has moved between the club, which is its treasurers and bars, and all others. Refunds
-    // and vouchers that came back are subtracted.
-    starting_money,
-    top_ups,
-    expenses,  ///< all else that the club has paid
-    takings,
-    dues,
-    cash_outs,
-    // What only the register says.
-    charged,
-    dues_in_cash,
-    other_cash,
-};
-inline constexpr std::size_t heading_count = static_cast<std::size_t>(Heading::other_cash) + 1;
-
-/// What a club's confirmed payments and its register mean together. It needs no secret, and is a
-/// function of the chain alone.
-struct ClubBooks {
-    struct Booking {
-        std::uint32_t time = 0;  ///< of its block
-        Heading heading{};
-        Cents amount = 0;
-    };
+/// A club's register and journal (docs/design/journal.md). They need no secret, and are a function
+/// of the chain alone: any sequence of `follow` gives what one call on new books gives.
+class ClubBooks {
+public:
     /// A voucher of a treasurer, or of the reading wallet.
     struct Funding {
         OutPoint coin;
@@ -70,39 +28,58 @@ struct ClubBooks {
         PublicKeyHash issuer;
         bool is_official = false;             ///< see Register::is_official
         std::optional<PublicKeyHash> user{};  ///< to whom its coin has gone
-        bool is_back = false;                 ///< that is its issuer, or a later treasurer
-    };
-    /// What treasurers have got under one topic of a request.
-    struct Takings {
-        Cents paid = 0;              ///< less refunds
-        Cents smallest = INT64_MAX;  ///< of the payments that were not wholly refunded
-        Cents in_cash = 0;
-        Height first{UINT32_MAX};
-        std::vector<TransactionId> payments{};  ///< oldest first
+        bool is_back = false;  ///< that is its issuer or a treasurer, and it has paid for nothing
     };
 
-    /// The payments are those of a ClubChain. The cost is linear in them.
-    [[nodiscard]] static ClubBooks of(const ClubIdentity& club,
-                                      std::span<const ChainPayment> payments);
+    /// Books all of a chain; see `follow`.
+    ClubBooks(ClubIdentity identity, const ClubChain& chain);
+
+    /// Catches up with a chain, which must then stay as it is while the books are read. New
+    /// payments are appended. After a reorganisation, and after an entry that may change what
+    /// earlier payments mean, it books all again, in linear time.
+    void follow(const ClubChain& chain);
 
     /// Returns what an owner has. That is right only if she is followed.
     [[nodiscard]] Amount balance_of(const PublicKeyHash& owner) const {
-        return balances.contains(owner) ? amount_of(balances.at(owner)) : Amount{};
+        return balances_.contains(owner) ? amount_of(balances_.at(owner)) : Amount{};
     }
+    /// Returns what treasurers have got under the topic of a request, also in cash, oldest first.
+    [[nodiscard]] std::vector<const JournalRow*> paid_for(const PaymentTopic& request) const;
+    /// Returns all that an address has got, also from the club, oldest first. It reads the journal.
+    [[nodiscard]] std::vector<const JournalRow*> paid_to(const Address& address) const;
+    /// Returns the row of an output; null if there is none. It reads the journal from its end.
+    [[nodiscard]] const JournalRow* row_of(const OutPoint& coin) const;
 
     ClubIdentity club;
+    std::span<const ChainPayment> payments;
     Register book;
-    std::map<PublicKeyHash, Cents> balances{};
-    std::vector<Funding> vouchers{};  ///< in the order of the chain
-    std::map<PaymentTopic, Takings> requests{};
-    std::vector<Booking> bookings{};
+    std::vector<JournalRow> journal;  ///< in the order of the chain
+    std::vector<JournalRow> undone;   ///< those of ClubChain::undone that have not come back
+    std::vector<Funding> vouchers;    ///< in the order of the chain
     /// A treasurer has spent a coin that these payments lack, so a server has left one out.
     bool has_gap = false;
-};
 
-/// Returns the rows that the statements of the other treasurers have: what they paid in office, and
-/// all that they got. None counts for a balance, and none has a note.
-[[nodiscard]] WalletStatement rows_of_other_treasurers(const ClubBooks& books,
-                                                       std::span<const ChainPayment> payments);
+private:
+    [[nodiscard]] bool read_entries(std::span<const ChainPayment> news);
+    void append(std::span<const ChainPayment> news);
+    void add(const JournalRow& row);
+    void add_payment(const ChainPayment& payment);
+    void add_inputs(const ChainPayment& payment, JournalRow row);
+    void add_output(const ChainPayment& payment, JournalRow row);
+    void explain_income(const ChainPayment& payment, JournalRow& row);
+    void match_refunds(std::size_t first_new);
+    [[nodiscard]] Account wallet_of(const PublicKeyHash& owner, const OutPoint& coin) const;
+    [[nodiscard]] MemberId member_with(const PublicKeyHash& owner) const;
+    [[nodiscard]] std::multimap<ChainPlace, JournalRow> register_rows(ChainPlace first) const;
+
+    std::uint64_t revision_ = 0;
+    std::map<PublicKeyHash, Account> wallets_;
+    std::map<PublicKeyHash, Cents> balances_;
+    boost::unordered_flat_map<OutPoint, Cents, OutPointHasher> coins_;  ///< unspent, if known
+    // These give positions in `vouchers` and in `journal`.
+    std::map<OutPoint, std::size_t> voucher_at_;
+    std::multimap<PaymentTopic, std::size_t> requests_;
+    std::multimap<PaymentTopic, std::size_t> refunds_;
+};
 
 }  // namespace bezant

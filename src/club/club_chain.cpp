@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "club/club_books.hpp"
 #include "core/ledger/codec.hpp"
 
 namespace bezant {
@@ -31,15 +32,27 @@ std::set<PublicKeyHash> wanted_owners(const ClubIdentity& club,
     return wanted;
 }
 
-void merge_payments(std::vector<ChainPayment>& known, std::vector<ChainPayment> more) {
+void merge_payments(ClubChain& chain, std::vector<ChainPayment> more) {
+    std::vector<ChainPayment>& known = chain.payments;
     const bool is_in_order =
         known.empty() || more.empty() || known.back().place() < more.front().place();
     const std::ptrdiff_t middle = std::ssize(known);
     std::ranges::move(more, std::back_inserter(known));
     if (is_in_order) return;
+    ++chain.revision;
     std::ranges::inplace_merge(known, known.begin() + middle, {}, &ChainPayment::place);
     const auto twice = std::ranges::unique(known, {}, &ChainPayment::place);
     known.erase(twice.begin(), twice.end());
+}
+
+/// Keeps what the books file stores of each row. The rest has no meaning on another chain.
+void keep_rows(std::span<const JournalRow> journal, std::vector<JournalRow>& kept) {
+    for (JournalRow row : journal) {
+        if (row.kind == RowKind::transfer || row.time == 0) continue;
+        row.from = row.to = Account::none;
+        row.refunded = row.refunds = 0;
+        kept.push_back(row);
+    }
 }
 
 Hash256 checksum_of_cache(ByteView content, const ClubIdentity& club) {
@@ -63,16 +76,21 @@ Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSourc
         if (!news) return unexpected{news.error()};
         // A source that cannot tell all payments must be asked for each owner.
         if (news->is_other_chain || (has_all_owners && !news->has_all_owners)) {
-            ClubChain anew;
-            if (auto followed = anew.follow(club, source, last, scope, further); !followed)
+            const ClubBooks before{club, *this};
+            ClubChain anew{.revision = revision + 1, .undone = before.undone};
+            const bool is_office = before.book.is_office(club.own);
+            if (auto followed = anew.follow(club, source, last,
+                                            is_office ? BooksScope::everybody : scope, further);
+                !followed)
                 return followed;
-            const std::vector<TransactionId> before = Register::of(club, payments).entries;
+            if (news->is_other_chain && is_office) keep_rows(before.journal, anew.undone);
+            const ClubBooks after{club, anew};
+            anew.undone = after.undone;
             *this = std::move(anew);
-            return static_cast<std::size_t>(
-                before.end() -
-                std::ranges::mismatch(before, Register::of(club, payments).entries).in1);
+            const auto gone = std::ranges::mismatch(before.book.entries, after.book.entries).in1;
+            return static_cast<std::size_t>(before.book.entries.end() - gone);
         }
-        merge_payments(payments, std::move(news->payments));
+        merge_payments(*this, std::move(news->payments));
     }
     tip = last;
     while (!has_all_owners) {
@@ -85,7 +103,7 @@ Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSourc
         if (history->is_other_chain)
             return unexpected{
                 environment_error("the chain has changed while it was read", "try again")};
-        merge_payments(payments, std::move(history->payments));
+        merge_payments(*this, std::move(history->payments));
         owners.insert(missing.begin(), missing.end());
         has_all_owners = history->has_all_owners;
     }
@@ -105,6 +123,12 @@ Bytes BooksCache::bytes(const ClubIdentity& club) const {
     for (const ChainPayment& each : chain.payments) {
         out.fields(each.id, each.height.value, each.position, each.time, each.payer);
         encode(out, each.transaction);
+    }
+    for (const JournalRow& row : chain.undone) {
+        out.fields(static_cast<Byte>(row.kind), static_cast<Byte>(row.is_reversal), row.time,
+                   row.member, row.payer, row.payee, row.reference.topic, row.reference.id,
+                   row.coin.transaction);
+        out.size(static_cast<std::uint64_t>(row.amount));
     }
     out.fields(checksum_of_cache(bytes, club));
     return bytes;
@@ -132,6 +156,18 @@ BooksCache BooksCache::from_bytes(ByteView bytes, const ClubIdentity& club) {
                 in.u32("time"),
                 in.fixed<PublicKeyHash>("payer"),
                 decode_transaction(in)};
+    }
+    while (in.left() > 0 && !in.failed()) {
+        JournalRow& row = cache.chain.undone.emplace_back(
+            JournalRow{.kind = static_cast<RowKind>(in.u8("kind") % row_rules.size()),
+                       .is_reversal = in.u8("reversal") != 0,
+                       .time = in.u32("time"),
+                       .member = in.fixed<MemberId>("member"),
+                       .payer = in.fixed<PublicKeyHash>("payer"),
+                       .payee = in.fixed<PublicKeyHash>("payee"),
+                       .reference = {in.fixed<PaymentTopic>("topic"), in.fixed<OrderId>("id")},
+                       .coin = {in.fixed<TransactionId>("payment"), 0}});
+        row.amount = static_cast<Cents>(in.number("amount", INT64_MAX));
     }
     return in.finish() ? std::move(cache) : BooksCache{};
 }

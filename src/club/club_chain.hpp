@@ -4,6 +4,7 @@
 #include <functional>
 #include <set>
 
+#include "club/journal.hpp"
 #include "club/register_keys.hpp"
 #include "core/base/error.hpp"
 #include "core/ledger/certificate.hpp"
@@ -42,6 +43,10 @@ struct ClubChain {
     std::set<PublicKeyHash> owners{};
     bool has_all_owners = false;
     std::vector<ChainPayment> payments{};
+    std::uint64_t revision = 0;  ///< rises whenever `payments` changes before its end
+    /// A treasurer's device keeps the journal's rows of undone blocks, except for transfers. Only
+    /// it may still know them.
+    std::vector<JournalRow> undone{};
 };
 
 /// What a device keeps between two commands (docs/formats.md, "Books file").

@@ -35,26 +35,43 @@ Result<ClubPayment> payment_of_sign(const Register& book, const Register::Sign& 
 }
 
 /// The member owes the charge, less what anybody has paid for it, less her credit from other dues.
-/// The wallet counts its own payments itself, so the order asks for the rest with these.
+/// The wallet counts its own payments itself, so the order asks for the rest with those. Those that
+/// the books lack are on their way, and are not paid again.
 ClubPayment payment_of_dues(const Treasury& treasury, const Address& payee,
-                            const MemberAccount& account, const UserWallet& wallet,
-                            const WalletStatement& statement) {
+                            const MemberAccount& account, const WalletStatement& statement) {
+    const ClubIdentity& club = treasury.books().club;
     const Register::Charge& charge = treasury.book().charges.at(payee.topic);
-    ClubPayment dues{.kind = ClubPayment::Kind::dues, .note = charge.note, .run = charge.run};
-    for (const auto& [request, debt] : account.debts) {
-        if (request.topic != payee.topic) continue;
-        const Cents requested =
-            cents_of(debt) + cents_of(request.received) - treasury.paid_by_others(payee, statement);
-        dues.requested = amount_of(requested);
-        dues.amount = std::min(debt, amount_of(requested - cents_of(wallet.paid_to(payee).sum)));
+    Cents debt = 0;
+    for (const auto& [request, amount] : account.debts)
+        if (request.topic == payee.topic) debt = cents_of(amount);
+    std::set<TransactionId> booked;
+    for (const JournalRow* row : treasury.books().paid_for(payee.topic))
+        booked.insert(row->coin.transaction);
+    const std::string address = address_of(payee, club.prefix);
+    Cents paid = 0;
+    Cents pending = 0;
+    std::set<std::string> refunds;
+    for (const StatementRow& row : statement) {
+        if (row.is_outgoing && row.address == address && !has_failed(row.status) &&
+            !row.ids.empty()) {
+            (booked.contains(row.payment) ? paid : pending) += cents_of(row.amount);
+            refunds.insert(address_of({club.own, refund_topic(row.ids.front())}, club.prefix));
+        }
+        if (!row.is_outgoing && row.status == PaymentStatus::confirmed &&
+            refunds.contains(row.address))
+            paid -= cents_of(row.amount);
     }
-    return dues;
+    return {.kind = ClubPayment::Kind::dues,
+            .amount = amount_of(debt - pending),
+            .requested = amount_of(debt + paid),
+            .note = charge.note,
+            .run = charge.run};
 }
 
 }  // namespace
 
 Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee, Amount amount,
-                                 std::uint32_t quantity, const UserWallet& wallet,
+                                 std::uint32_t quantity,
                                  const std::function<WalletStatement()>& statement) {
     const Register& book = treasury.book();
     const PublicKeyHash& own = treasury.books().club.own;
@@ -72,7 +89,7 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
         return unexpected{
             input_error(phrase("the club has withdrawn these dues"), phrase("do not pay them"))};
     ClubPayment dues = payment_of_dues(
-        treasury, payee, treasury.account_of(charge->second.line.member), wallet, statement());
+        treasury, payee, treasury.account_of(charge->second.line.member), statement());
     dues.amount = std::min(dues.amount, amount);
     const auto payer = book.member_at.find(own);
     dues.is_for_other =
@@ -81,8 +98,7 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
 }
 
 std::vector<std::pair<Address, ClubPayment>> own_dues(
-    const Treasury& treasury, const UserWallet& wallet,
-    const std::function<WalletStatement()>& statement) {
+    const Treasury& treasury, const std::function<WalletStatement()>& statement) {
     const Register& book = treasury.book();
     const auto own = book.member_at.find(treasury.books().club.own);
     std::vector<std::pair<Address, ClubPayment>> all;
@@ -92,8 +108,7 @@ std::vector<std::pair<Address, ClubPayment>> own_dues(
     const WalletStatement rows = account.debts.empty() ? WalletStatement{} : statement();
     for (const MemberAccount::Debt& debt : account.debts) {
         const Address payee = debt.request.address();
-        if (auto dues = payment_of_dues(treasury, payee, account, wallet, rows);
-            dues.amount > Amount{})
+        if (auto dues = payment_of_dues(treasury, payee, account, rows); dues.amount > Amount{})
             all.emplace_back(payee, std::move(dues));
     }
     return all;

@@ -24,17 +24,15 @@ struct ClubPayment {
 };
 
 /// Judges the payment of an address. It refuses a sign or a charge that is withdrawn, and the
-/// wallet's own sign. For dues, the books must have BooksScope::office, and be at the tip of the
-/// wallet's statement; the wallet's pending payments count as paid.
+/// wallet's own sign. For dues, the books must have BooksScope::office; the wallet's pending
+/// payments count as paid.
 [[nodiscard]] Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
                                                Amount amount, std::uint32_t quantity,
-                                               const UserWallet& wallet,
                                                const std::function<WalletStatement()>& statement);
 
 /// Returns what the wallet's member still has to pay, oldest first, each with its address. The same
 /// holds for the books. A wallet that the register has replaced has no dues.
 [[nodiscard]] std::vector<std::pair<Address, ClubPayment>> own_dues(
-    const Treasury& treasury, const UserWallet& wallet,
-    const std::function<WalletStatement()>& statement);
+    const Treasury& treasury, const std::function<WalletStatement()>& statement);
 
 }  // namespace bezant

@@ -14,8 +14,8 @@ constexpr std::uint32_t unstored_blocks_max = 100;
 }  // namespace
 
 ClubReader::ClubReader(ClubIdentity club, ClubChain cached)
-    : club_(std::move(club)), chain_(std::move(cached)) {
-    treasury_.emplace(club_, chain_, RegisterKeys{}, DeviceRecords{});
+    : club_(std::move(club)), chain_(std::move(cached)), books_(club_, chain_) {
+    treasury_.emplace(books_, RegisterKeys{}, DeviceRecords{});
     stored_ = {chain_.tip.height, treasury_->book().head};
 }
 
@@ -33,24 +33,29 @@ BooksScope ClubReader::scope() const {
 /// Lets the chain follow as far as the fetched payments allow. If it needs more, this begins their
 /// fetch, and returns false.
 bool ClubReader::follow(BooksScope scope) {
-    bool has_new_payments = false;
     const ChainSource source = [&](std::span<const PublicKeyHash> owners, const BlockName& after,
                                    const BlockName& last) -> Result<FetchedPayments> {
         const Asked asked{{owners.begin(), owners.end()}, after.hash};
-        if (const auto found = fetched_.find(asked); found != fetched_.end()) {
-            has_new_payments =
-                has_new_payments || !found->second.payments.empty() || found->second.is_other_chain;
-            return found->second;
-        }
+        if (const auto found = fetched_.find(asked); found != fetched_.end()) return found->second;
         const PaymentFetch& fetch = fetch_.emplace(asked, PaymentFetch{owners, after, last}).second;
         if (fetch.question()) return unexpected{Error{}};
         return std::exchange(fetch_, std::nullopt).value().second.result();
     };
-    const std::size_t before = chain_.payments.size();
+    const std::pair before{chain_.revision, chain_.payments.size()};
     const auto followed = chain_.follow(club_, source, target_.value(), scope);
-    if (has_new_payments || chain_.payments.size() != before || (followed && *followed > 0))
-        treasury_.emplace(club_, chain_, RegisterKeys{}, DeviceRecords{});
+    // Only a stored row can be listed once it is undone, so a treasurer stores her own at once.
+    if (before.first != chain_.revision ||
+        (books_.book.is_office(club_.own) &&
+         std::ranges::count(std::span{chain_.payments}.subspan(before.second), club_.own,
+                            &ChainPayment::payer) > 0))
+        stored_.second = {};
+    if (before != std::pair{chain_.revision, chain_.payments.size()}) read_books();
     return followed.has_value();
+}
+
+void ClubReader::read_books() {
+    books_.follow(chain_);
+    treasury_.emplace(books_, RegisterKeys{}, DeviceRecords{});
 }
 
 // A payment that a server has left out would be missing from the cache for ever. So a reader that
@@ -66,7 +71,8 @@ void ClubReader::advance() {
     if (has_gap && !std::exchange(has_begun_anew_, true)) {
         resting_[server_] = {};
         stored_.second = {};
-        treasury_.emplace(club_, chain_ = {}, RegisterKeys{}, DeviceRecords{});
+        chain_ = {.revision = chain_.revision + 1, .undone = books_.undone};
+        read_books();
         register_at_.reset();
         return advance();
     }

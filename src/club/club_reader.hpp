@@ -53,10 +53,12 @@ private:
 
     [[nodiscard]] BooksScope scope() const;
     [[nodiscard]] bool follow(BooksScope scope);
+    void read_books();
     void advance();
 
     ClubIdentity club_;
     ClubChain chain_;
+    ClubBooks books_;
     std::optional<Treasury> treasury_;
     std::optional<BlockName> target_;  ///< stays the same until it is reached, or a server fails
     std::optional<BlockName> register_at_;      ///< up to which the register was read since `wake`

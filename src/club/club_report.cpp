@@ -1,85 +1,127 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "club/club_report.hpp"
 
-#include <algorithm>
+#include "core/base/phrase.hpp"
 
 namespace bezant {
 
-namespace {
-
-/// Returns the report of all that was booked before a time. The first coins are older than any.
-ClubReport totals_before(const ClubBooks& books, std::uint64_t end) {
-    using enum Heading;
-    ClubReport report;
-    for (const auto& [time, heading, amount] : books.bookings)
-        if (time < end || time == 0) report.sums.at(static_cast<std::size_t>(heading)) += amount;
-    for (const Output& coin : books.club.first_coins.outputs) report.owed += cents_of(coin.amount);
-    report.owed -= report[treasurer] + report[former_treasurers] + report[bar] + report[board];
-    report.cash_box =
-        report[top_ups] + report[dues_in_cash] + report[other_cash] - report[cash_outs];
-    return report;
+void JournalSums::add(const JournalRow& row) {
+    kinds_.at(std::to_underlying(row.kind)) += row.signed_amount();
+    accounts_.at(std::to_underlying(row.from)) -= row.amount;
+    accounts_.at(std::to_underlying(row.to)) += row.amount;
+    for (const auto& [account, amount] :
+         {std::pair{row.debit(), row.amount}, {row.credit(), -row.amount}}) {
+        if (account >= Account::cash_box) accounts_.at(std::to_underlying(account)) += amount;
+        if (account == Account::dues_owed) dues_[row.member] += amount;
+    }
 }
 
-}  // namespace
-
-ClubReport ClubReport::of(const ClubBooks& books, Period period) {
-    using enum Heading;
-    const ClubReport before = totals_before(books, period.since);
-    ClubReport report = totals_before(books, std::uint64_t{period.until} + 1);
-    for (auto i = static_cast<std::size_t>(starting_money); i < heading_count; ++i)
-        report.sums.at(i) -= before.sums.at(i);
-    report.owed_before = before.owed;
-    report.cash_box_before = before.cash_box;
-    report.other_wallets = report.owed - report[members] - report[lost_wallets] - report[vouchers];
-    report.other_income = before.owed + report[starting_money] + report[top_ups] +
-                          report[expenses] - report[takings] - report[dues] - report[cash_outs] -
-                          report.owed;
-    return report;
+Cents JournalSums::owed() const {
+    using enum Account;
+    return (*this)[members] + (*this)[lost_wallets] + (*this)[vouchers] + (*this)[other_wallets];
 }
 
-std::vector<ReportLine> lines_of(const ClubReport& report) {
-    using enum Heading;
+std::pair<Cents, Cents> JournalSums::open_and_overpaid_dues() const {
+    std::pair<Cents, Cents> sums;
+    for (const auto& [member, debt] : dues_)
+        (debt > 0 ? sums.first : sums.second) += std::abs(debt);
+    return sums;
+}
+
+JournalSums sums_of(const ClubBooks& books) {
+    JournalSums sums;
+    for (const JournalRow& row : books.journal) sums.add(row);
+    return sums;
+}
+
+std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) {
+    using enum Account;
+    using Kind = RowKind;
+    JournalSums start;
+    JournalSums during;
+    JournalSums end;
+    for (const JournalRow& row : books.journal) {
+        if (period.begins_after(row)) start.add(row);
+        if (period.contains(row)) during.add(row);
+        if (period.begins_after(row) || period.contains(row)) end.add(row);
+    }
+    const Cents income =
+        -during[takings] - during[dues] - during[cash_income] - during[unexplained_income];
+    const Cents spending = during[starting_money] + during[expenses] + during[cash_spending] +
+                           during[unexplained_spending];
+    const auto [open_dues, overpaid] = end.open_and_overpaid_dues();
     return {
+        {phrase_id("Income and spending")},
+        {phrase_id("income"), "+ ", "income", income},
+        {phrase_id("the bar's takings"), "  ", "takings", -during[takings]},
+        {phrase_id("dues that were charged"), "  ", "charged", -during[dues]},
+        {phrase_id("other cash"), "  ", "cash_income", -during[cash_income]},
+        {phrase_id("unexplained"), "  ", "other_income", -during[unexplained_income]},
+        {phrase_id("spending"), "- ", "spending", spending},
+        {phrase_id("starting money, by vouchers"), "  ", "starting_money", during[starting_money]},
+        {phrase_id("expenses"), "  ", "explained_expenses", during[expenses]},
+        {phrase_id("other cash"), "  ", "cash_spending", during[cash_spending]},
+        {phrase_id("unexplained"), "  ", "unexplained_spending", during[unexplained_spending]},
+        {phrase_id("result"), "= ", "result", income - spending},
+
+        {phrase_id("What the club holds and owes at the end")},
+        {phrase_id("the cash box"), "+ ", "cash_box", end[cash_box]},
+        {phrase_id("dues that members owe"), "+ ", "dues_owed", open_dues},
+        {phrase_id("money in wallets and vouchers"), "- ", "owed", end.owed()},
+        {phrase_id("dues that members have paid too much"), "- ", "dues_overpaid", overpaid},
+        {phrase_id("the club's net worth"), "= ", "net_worth",
+         end[cash_box] + end[dues_owed] - end.owed()},
+
         {phrase_id("What the club owes its members")},
-        {phrase_id("at the start"), "", "owed_before", report.owed_before},
-        {phrase_id("starting money, by vouchers"), "+ ", "starting_money", report[starting_money]},
-        {phrase_id("top-ups"), "+ ", "top_ups", report[top_ups]},
-        {phrase_id("expenses and other payments"), "+ ", "expenses", report[expenses]},
-        {phrase_id("the bar's takings"), "- ", "takings", report[takings]},
-        {phrase_id("dues"), "- ", "dues", report[dues]},
-        {phrase_id("cash paid out"), "- ", "cash_outs", report[cash_outs]},
-        {phrase_id("other income"), "- ", "other_income", report.other_income},
-        {phrase_id("at the end"), "= ", "owed", report.owed},
-        {phrase_id("in members' wallets"), "  ", "in_wallets", report[members]},
-        {phrase_id("in lost or replaced wallets"), "  ", "in_lost_wallets", report[lost_wallets]},
-        {phrase_id("in unused vouchers"), "  ", "in_vouchers", report[vouchers]},
+        {phrase_id("at the start"), "", "owed_before", start.owed()},
+        {phrase_id("starting money, by vouchers"), "+ ", "starting_money", during[Kind::voucher]},
+        {phrase_id("top-ups"), "+ ", "top_ups", during[Kind::top_up]},
+        {phrase_id("expenses and other payments"), "+ ", "expenses",
+         during[Kind::expense] + during[Kind::unexplained_out]},
+        {phrase_id("the bar's takings"), "- ", "takings", during[Kind::sale]},
+        {phrase_id("dues"), "- ", "dues", during[Kind::dues]},
+        {phrase_id("cash paid out"), "- ", "cash_outs", during[Kind::cash_out]},
+        {phrase_id("unexplained"), "- ", "other_income", during[Kind::unexplained_in]},
+        {phrase_id("at the end"), "= ", "owed", end.owed()},
+        {phrase_id("in members' wallets"), "  ", "in_wallets", end[members]},
+        {phrase_id("in lost or replaced wallets"), "  ", "in_lost_wallets", end[lost_wallets]},
+        {phrase_id("in unused vouchers"), "  ", "in_vouchers", end[vouchers]},
         {phrase_id("in wallets that are not confirmed"), "  ", "in_other_wallets",
-         report.other_wallets},
+         end[other_wallets]},
+
         {phrase_id("What the cash box should hold")},
-        {phrase_id("at the start"), "", "cash_box_before", report.cash_box_before},
-        {phrase_id("top-ups"), "+ ", "top_ups", report[top_ups]},
-        {phrase_id("dues in cash"), "+ ", "dues_in_cash", report[dues_in_cash]},
-        {phrase_id("other cash"), "+ ", "other_cash", report[other_cash]},
-        {phrase_id("cash paid out"), "- ", "cash_outs", report[cash_outs]},
-        {phrase_id("at the end"), "= ", "cash_box", report.cash_box},
-        {phrase_id("Dues")},
-        {phrase_id("charged"), "", "charged", report[charged]},
-        {phrase_id("paid, also in cash"), "", "dues_paid", report[dues] + report[dues_in_cash]},
-        {phrase_id("The club's own money at the end")},
-        {phrase_id("the treasurer has"), "", "treasurer", report[treasurer]},
-        {phrase_id("the bar has"), "", "bar", report[bar]},
-        {phrase_id("former treasurers have"), "", "former_treasurers", report[former_treasurers]},
-        {phrase_id("entries of the register have cost"), "", "board", report[board]}};
+        {phrase_id("at the start"), "", "cash_box_before", start[cash_box]},
+        {phrase_id("top-ups"), "+ ", "top_ups", during[Kind::top_up]},
+        {phrase_id("dues in cash"), "+ ", "dues_in_cash", during[Kind::dues_in_cash]},
+        {phrase_id("other cash"), "+ ", "other_cash",
+         during[Kind::cash_in] + during[Kind::opening_cash] - during[Kind::cash_spent]},
+        {phrase_id("cash paid out"), "- ", "cash_outs", during[Kind::cash_out]},
+        {phrase_id("at the end"), "= ", "cash_box", end[cash_box]},
+
+        {phrase_id("Still to be handed to the treasurer")},
+        {phrase_id("the bar has"), "", "bar", end[bar]},
+        {phrase_id("former treasurers have"), "", "former_treasurers", end[former_treasurers]},
+        {"", "", "dues_paid", during[Kind::dues] + during[Kind::dues_in_cash]},
+        {"", "", "treasurer", end[treasurer]},
+        {"", "", "board", end[board]}};
 }
 
-std::vector<Register::Cash> other_cash_in(const Register& book, Period period) {
-    std::vector<Register::Cash> all;
-    for (const auto& [id, cash] : book.cash)
-        if (cash.record.dues.is_zero() && cash.record.amount > Amount{} &&
-            cash.time >= period.since && cash.time <= period.until)
-            all.push_back(cash);
-    std::ranges::stable_sort(all, {}, &Register::Cash::time);
-    return all;
+std::array<ReportList, 3> lists_of(const ClubBooks& books, const Period& period) {
+    ReportList cash{phrase_id("Other cash"), "cash_entries"};
+    ReportList unexplained{phrase_id("Unexplained payments"), "unexplained"};
+    ReportList undone{phrase_id("Undone, and no longer counted"), "undone"};
+    for (const JournalRow& row : books.journal) {
+        if (!period.contains(row)) continue;
+        if (row.kind >= RowKind::cash_in)
+            cash.rows.emplace_back(&row,
+                                   row.debit() == Account::cash_box ? row.amount : -row.amount);
+        if (row.is_unexplained())
+            unexplained.rows.emplace_back(
+                &row, is_club(row.to) ? row.amount - row.refunded : -row.amount);
+    }
+    for (const JournalRow& row : books.undone)
+        if (period.contains(row)) undone.rows.emplace_back(&row, row.amount);
+    return {cash, unexplained, undone};
 }
 
 }  // namespace bezant

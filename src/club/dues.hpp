@@ -14,6 +14,9 @@ namespace bezant {
 
 // Which members of a list still need a request. The note of a request is the only record of that.
 
+/// The note of all dues that an order charges. A page translates it.
+inline constexpr const char* dues_note = "Dues";
+
 /// A row of a list of members who are to pay.
 struct Due {
     std::string where;  ///< file and line, for messages

@@ -84,6 +84,9 @@ void visit_fields(Kind& record, auto& codec) {
     if constexpr (std::same_as<Plain, CashRecord>)
         all(record.id, record.is_out, record.amount, record.dues, record.sealed_note);
     if constexpr (std::same_as<Plain, HandoverRecord>) all(record.successor, record.box);
+    if constexpr (std::same_as<Plain, ZoneRecord>) all(record.name);
+    if constexpr (std::same_as<Plain, PurposeRecord>) all(record.expense, record.sealed_text);
+    if constexpr (std::same_as<Plain, CashOutRecord>) all(record.payer, record.id, record.amount);
     if constexpr (std::same_as<Plain, ChargeRecord>) {
         all(record.note, record.run);
         codec.count(record.lines);

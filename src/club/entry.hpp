@@ -71,10 +71,29 @@ struct HandoverRecord {
     Bytes box;
 };
 
+/// Names the time zone of the club's days. An empty name changes nothing. From the first of these
+/// records on, a cash-out needs a CashOutRecord.
+struct ZoneRecord {
+    std::string name;  ///< as the IANA database has it, such as Europe/Berlin
+};
+/// Says what the treasurer's payment with an id is for.
+struct PurposeRecord {
+    OrderId expense;
+    Bytes sealed_text;
+};
+/// Says that the treasurer gives cash for one payment. A payer uses an id once.
+struct CashOutRecord {
+    PublicKeyHash payer;
+    OrderId id;
+    Amount amount;
+
+    friend auto operator<=>(const CashOutRecord&, const CashOutRecord&) = default;
+};
+
 /// A record's kind is its index here, plus 1.
 using RegisterRecord =
     std::variant<NameRecord, PayeeRecord, LeaveRecord, ChargeRecord, WithdrawalRecord, BarRecord,
-                 SignRecord, CashRecord, HandoverRecord>;
+                 SignRecord, CashRecord, HandoverRecord, ZoneRecord, PurposeRecord, CashOutRecord>;
 
 inline constexpr std::size_t record_text_bytes_max = 200;
 

@@ -4,6 +4,7 @@
 #include "club/club_books.hpp"
 #include "club/member_name.hpp"
 #include "club/register_keys.hpp"
+#include "wallet/books/statement.hpp"
 #include "wallet/books/user_wallet.hpp"
 
 namespace bezant {
@@ -14,6 +15,7 @@ struct DeviceRecords {
     std::map<PublicKeyHash, std::string> labels{};    ///< of others' addresses
     std::map<OutPoint, std::string> voucher_names{};  ///< from the notes of its payments
     std::vector<RequestReport> requests{};            ///< newest first
+    std::string zone{};  ///< the IANA name of its time zone, if it has one
 };
 
 /// Returns the names in the notes of a statement's vouchers.

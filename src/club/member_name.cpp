@@ -36,8 +36,9 @@ bool is_stray_mark(std::int32_t code) {
            (code >= 0x202a && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
 }
 
-/// Drops stray marks, and leaves one plain space between words.
-std::string tidied(std::string_view text) {
+}  // namespace
+
+std::string single_spaced(std::string_view text) {
     std::string plain;
     bool needs_space = false;
     while (!text.empty()) {
@@ -51,10 +52,8 @@ std::string tidied(std::string_view text) {
     return plain;
 }
 
-}  // namespace
-
 std::string folded(std::string_view text) {
-    return tidied(
+    return single_spaced(
         mapped(text, UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE));
 }
 
@@ -109,7 +108,7 @@ std::string quoted_name(std::string_view text) {
 }
 
 Result<MemberName> MemberName::of(std::string_view text) {
-    MemberName name{tidied(mapped(text, UTF8PROC_COMPOSE))};
+    MemberName name{single_spaced(mapped(text, UTF8PROC_COMPOSE))};
     if (!name.key_.empty() && name.text_.size() <= bytes_max && is_one_line(name.text_) &&
         looks_like_name(name.text_))
         return name;

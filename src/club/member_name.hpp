@@ -9,6 +9,9 @@
 
 namespace bezant {
 
+/// Drops marks of direction, and leaves one plain space between words.
+[[nodiscard]] std::string single_spaced(std::string_view text);
+
 /// Returns what is left of a text without case, variant forms, invisible characters and surplus
 /// spaces, in any script (Unicode, UAX 15 and 44: NFKC_Casefold). People take texts with the same
 /// result for the same.

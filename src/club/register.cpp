@@ -52,8 +52,8 @@ struct RecordApplier {
         for (const ChargeRecord::Line& line : record.lines) {
             if (!book.members.contains(line.member) || !is_kind(line.topic, TopicKind::request) ||
                 !book.charges
-                     .emplace(line.topic,
-                              Register::Charge{line, record.note, record.run, entry.time})
+                     .emplace(line.topic, Register::Charge{line, record.note, record.run,
+                                                           entry.time, entry.place()})
                      .second)
                 is_whole = false;
         }
@@ -65,7 +65,7 @@ struct RecordApplier {
         const auto charge = book.charges.find(record.request.topic);
         if (sign != book.signs.end()) withdraw(sign->second);
         if (charge != book.charges.end() && !charge->second.withdrawn_at)
-            charge->second.withdrawn_at = entry.time;
+            charge->second.withdrawn_at = entry.place();
         return sign != book.signs.end() || charge != book.charges.end();
     }
 
@@ -85,13 +85,29 @@ struct RecordApplier {
 
     bool operator()(const CashRecord& record) const {
         return (record.dues.is_zero() || book.charges.contains(record.dues)) &&
-               book.cash.emplace(record.id, Register::Cash{record, entry.time}).second;
+               book.cash.emplace(record.id, Register::Cash{record, entry.time, entry.place()})
+                   .second;
     }
 
     bool operator()(const HandoverRecord& record) const {
         if (!book.is_free(record.successor) && !book.is_office(record.successor)) return false;
         book.terms.push_back({record.successor, book.head, entry.place(), record.box});
         return true;
+    }
+
+    bool operator()(const ZoneRecord& record) const {
+        if (!record.name.empty()) book.zone = record.name;
+        book.strict_from = book.strict_from.value_or(entry.place());
+        return true;
+    }
+
+    bool operator()(const PurposeRecord& record) const {
+        book.purposes[record.expense] = record.sealed_text;
+        return true;
+    }
+
+    bool operator()(const CashOutRecord& record) const {
+        return book.cash_outs.insert(record).second;
     }
 };
 
@@ -122,6 +138,11 @@ Register Register::of(const ClubIdentity& club, std::span<const ChainPayment> pa
     book.has_unlinked_entry = std::ranges::any_of(
         by_first_id, [&](const auto& each) { return each.first.first == book.treasurer(); });
     return book;
+}
+
+const PublicKeyHash& Register::treasurer_at(ChainPlace place) const {
+    const auto has_begun = [&](const Term& each) { return each.place <= place; };
+    return std::ranges::find_if(terms.rbegin(), terms.rend(), has_begun)->treasurer;
 }
 
 bool Register::is_office(const PublicKeyHash& owner) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "club/chain_payment.hpp"
 #include "club/entry.hpp"
@@ -22,7 +23,8 @@ struct Register {
         std::string note;
         std::string run;
         std::uint32_t time = 0;  ///< of its block
-        std::optional<std::uint32_t> withdrawn_at{};
+        ChainPlace place{};      ///< of its entry
+        std::optional<ChainPlace> withdrawn_at{};
     };
     struct Sign {
         SignRecord record;
@@ -32,13 +34,14 @@ struct Register {
     struct Cash {
         CashRecord record;
         std::uint32_t time = 0;  ///< of its block
+        ChainPlace place{};      ///< of its entry
     };
     /// The time in office of one treasurer.
     struct Term {
         PublicKeyHash treasurer;
-        Hash256 start;  ///< the entry that began it; the genesis hash for the first
-        std::pair<Height, std::uint32_t> place{};  ///< of that entry
-        Bytes box{};                               ///< see HandoverRecord
+        Hash256 start;       ///< the entry that began it; the genesis hash for the first
+        ChainPlace place{};  ///< of that entry
+        Bytes box{};         ///< see HandoverRecord
     };
 
     /// Reads the entries among any confirmed payments. An entry counts if the treasurer has paid
@@ -49,6 +52,8 @@ struct Register {
                                      std::span<const ChainPayment> payments);
 
     [[nodiscard]] const PublicKeyHash& treasurer() const { return terms.back().treasurer; }
+    /// Returns who was in office when a payment at this place was confirmed.
+    [[nodiscard]] const PublicKeyHash& treasurer_at(ChainPlace place) const;
     /// Whether an owner is or was the treasurer.
     [[nodiscard]] bool is_office(const PublicKeyHash& owner) const;
     /// Whether an owner is or was the bar.
@@ -56,9 +61,13 @@ struct Register {
     /// Whether a treasurer has made a payment, and had not handed over for good by then. What a
     /// former treasurer pays later is her own affair.
     [[nodiscard]] bool is_official(const ChainPayment& payment) const;
+    /// Whether an owner's coins are the club's own, and so not in circulation.
+    [[nodiscard]] bool is_club(const PublicKeyHash& owner) const {
+        return owner == board || is_office(owner) || is_bar(owner);
+    }
     /// Whether an owner serves nobody in the register. An owner serves one party, for ever.
     [[nodiscard]] bool is_free(const PublicKeyHash& owner) const {
-        return owner != board && !member_at.contains(owner) && !is_office(owner) && !is_bar(owner);
+        return !member_at.contains(owner) && !is_club(owner);
     }
 
     PublicKeyHash board;
@@ -71,6 +80,11 @@ struct Register {
     std::vector<BarRecord> bars{};  ///< the present one is last
     std::map<Address, Sign> signs{};
     std::map<MemberId, Cash> cash{};
+    std::map<OrderId, Bytes> purposes{};  ///< sealed
+    std::set<CashOutRecord> cash_outs{};
+    std::string zone{};  ///< empty until a treasurer has chosen one
+    /// The first entry with a ZoneRecord. Earlier payments keep the rules of 0.4.0.
+    std::optional<ChainPlace> strict_from{};
     std::optional<Height> opened{};  ///< the block of the first entry
     std::size_t skipped = 0;         ///< records
     bool needs_later_version = false;

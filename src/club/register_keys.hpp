@@ -32,6 +32,12 @@ struct RegisterKeys {
     std::vector<Voucher::Secret> vouchers{};  ///< of former treasurers; no file may store them
 };
 
+/// Returns the id for which the purpose of an expense is sealed. The rows of a run share the start
+/// of their ids.
+[[nodiscard]] inline MemberId id_of_purpose(const OrderId& expense) {
+    return MemberId::from(expense.view().last<MemberId::size_bytes>());
+}
+
 /// So many unused vouchers fit into a handover.
 inline constexpr std::size_t handed_vouchers_max = 600;
 

@@ -17,8 +17,9 @@ constexpr std::size_t old_payments_max = 200;
 
 class TillReader {
 public:
-    TillReader(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records)
-        : books_(books), keyring_(keyring), records_(records) {}
+    TillReader(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
+               const Register& book)
+        : books_(books), keyring_(keyring), records_(records), book_(book) {}
 
     /// Returns the sales of a payment, without their notes. Its outputs to one code are one sale.
     [[nodiscard]] std::vector<Sale> sales_in(const PaymentFacts& payment) const {
@@ -49,7 +50,8 @@ public:
     }
 
     /// Adds what the register, or else the records, know of a sale's code.
-    void describe(Sale& sale, const std::map<Address, Register::Sign>& signs) const {
+    void describe(Sale& sale) const {
+        const std::map<Address, Register::Sign>& signs = book_.signs;
         const Address code = address_paid_by(sale.payment->transaction, sale.output);
         if (const auto sign = signs.find(code); sign != signs.end()) {
             const Sighting* const block = books_.on_chain(sale.payment);
@@ -71,6 +73,11 @@ private:
     /// the code asks for so little.
     [[nodiscard]] std::optional<Amount> price_of_code(const Address& code,
                                                       const PaymentFacts& payment) const {
+        if (is_kind(code.topic, TopicKind::request) && book_.is_bar(code.owner) &&
+            !book_.is_club(public_key_hash(payment.transaction.inputs.front().public_key))) {
+            const auto request = records_.requests.find(code.key());
+            return request == records_.requests.end() ? Amount{} : request->second.amount;
+        }
         if (code.has_topic()) return price_in(code.topic);
         const auto found = records_.requests.find(code.owner);
         if (found == records_.requests.end()) return std::nullopt;
@@ -85,6 +92,7 @@ private:
     const WalletBooks& books_;
     const keys::Keyring& keyring_;
     const WalletRecords& records_;
+    const Register& book_;
 };
 
 std::optional<Duration> clock_error_of(const PaymentFacts& payment, const Sighting& block) {
@@ -95,30 +103,33 @@ std::optional<Duration> clock_error_of(const PaymentFacts& payment, const Sighti
 }  // namespace
 
 Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
-             const std::map<Address, Register::Sign>& signs, TillDays days,
-             std::size_t listed_max) {
-    const TillReader reader{books, keyring, records};
+             const Register& book, const TimeZone& zone, Time now, std::size_t listed_max) {
+    const TillReader reader{books, keyring, records, book};
+    const auto day_of = [&](std::int64_t time) {
+        return (zone.local(time) - till_day_start_hour * 3'600) / 86'400;
+    };
+    const std::int64_t today = day_of(unix_seconds(now));
     const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
     Till till;
     bool has_confirmed = false;
     std::size_t old_payments = 0;
     books.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        old_payments = unix_seconds(payment->seen_at) < days.yesterday ? old_payments + 1 : 0;
+        old_payments = day_of(unix_seconds(payment->seen_at)) < today - 1 ? old_payments + 1 : 0;
         for (Sale& sale : reader.sales_in(*payment)) {
             const Sighting* const block = books.on_chain(payment);
             if (block != nullptr && !std::exchange(has_confirmed, true) &&
-                sale.time >= days.yesterday)
+                day_of(sale.time) >= today - 1)
                 till.clock_error = clock_error_of(*payment, *block);
-            if (block != nullptr && !sale.is_refunded() && sale.time >= days.yesterday &&
+            if (block != nullptr && !sale.is_refunded() && day_of(sale.time) >= today - 1 &&
                 books.next_height().value - block->height.value >= confirmations_min) {
-                DayTotal& day = sale.time >= days.today ? till.today : till.yesterday;
+                DayTotal& day = day_of(sale.time) >= today ? till.today : till.yesterday;
                 ++day.count;
                 add(day.sum, Amount{sale.amount.value - sale.refunded.value});
             }
             if (till.newest.size() == listed_max ||
                 (block == nullptr && !books.ledger().holds(payment->id)))
                 continue;
-            reader.describe(sale, signs);
+            reader.describe(sale);
             till.newest.push_back(std::move(sale));
         }
         return old_payments < old_payments_max;

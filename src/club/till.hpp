@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "club/register.hpp"
+#include "core/base/time_zone.hpp"
 #include "wallet/books/order_ids.hpp"
 #include "wallet/books/wallet_books.hpp"
 #include "wallet/books/wallet_records.hpp"
@@ -13,6 +14,7 @@ namespace bezant {
 
 // A *sale* is an output of another wallet that pays a standing request. On a network with a
 // currency its topic says so, and has the price. So a second or restored device has the same till.
+// For the bar, a payment to any of its requests is a sale, too.
 
 struct Sale {
     const PaymentFacts* payment = nullptr;
@@ -38,11 +40,8 @@ struct DayTotal {
     Amount sum;
 };
 
-/// The beginnings of the days, in seconds since 1970.
-struct TillDays {
-    std::int64_t yesterday = 0;
-    std::int64_t today = 0;
-};
+/// A till's day begins at this hour, so that an evening is one day.
+inline constexpr std::int64_t till_day_start_hour = 5;
 
 struct Till {
     std::vector<Sale> newest;  ///< in the order of the history, so no clock can hide one
@@ -56,8 +55,7 @@ struct Till {
 /// Returns the till with at most `listed_max` sales. Undone and failed payments are no sales. It
 /// reads the history back to yesterday.
 [[nodiscard]] Till till_of(const WalletBooks& books, const keys::Keyring& keyring,
-                           const WalletRecords& records,
-                           const std::map<Address, Register::Sign>& signs, TillDays days,
-                           std::size_t listed_max);
+                           const WalletRecords& records, const Register& book, const TimeZone& zone,
+                           Time now, std::size_t listed_max);
 
 }  // namespace bezant

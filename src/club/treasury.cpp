@@ -3,9 +3,12 @@
 #include "club/treasury.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <ranges>
+
+#include "wallet/light/link.hpp"
 
 namespace bezant {
 
@@ -40,22 +43,39 @@ void use_credit(MemberAccount& account) {
                   [](const MemberAccount::Debt& each) { return each.amount == Amount{}; });
 }
 
-}  // namespace
-
-const StatementRow* twin_of(const Payout& payout, const WalletStatement& history, Time now) {
-    const std::string recent = statement_time(unix_seconds(now - retyped_time));
-    const auto twin = std::ranges::find_if(history, [&](const StatementRow& row) {
-        return row.address == payout.address && row.amount == payout.amount &&
-               !has_failed(row.status) &&
-               (row.time >= recent || row.status == PaymentStatus::waiting);
-    });
-    return twin == history.end() ? nullptr : &*twin;
+/// Returns the rows that the statements of the other treasurers have: what they paid in office, and
+/// all that they got. None counts for a balance, and none has a note.
+WalletStatement rows_of_other_treasurers(const ClubBooks& books) {
+    const ClubIdentity& club = books.club;
+    WalletStatement rows;
+    for (const ChainPayment& payment : books.payments) {
+        if (payment.payer == club.own) continue;
+        const bool is_outgoing = books.book.is_official(payment);
+        const Transaction& paying = payment.transaction;
+        for (std::uint32_t at = 0; at < paying.outputs.size(); ++at) {
+            const auto& [amount, owner] = paying.outputs[at];
+            if (is_reference(paying, at) || owner == payment.payer || owner == club.own ||
+                owner == books.book.board || (!is_outgoing && !books.book.is_office(owner)))
+                continue;
+            rows.push_back({.payment = payment.id,
+                            .time = statement_time(payment.time),
+                            .status = PaymentStatus::confirmed,
+                            .is_outgoing = is_outgoing,
+                            .amount = amount,
+                            .output = at,
+                            .address = address_of(address_paid_by(paying, at), club.prefix),
+                            .payer = is_outgoing ? "" : address_of(payment.payer, club.prefix),
+                            .ids = ids_after(paying, at),
+                            .coin = is_outgoing ? "" : coin_text(paying.inputs.front().previous)});
+        }
+    }
+    return rows;
 }
 
-Treasury::Treasury(const ClubIdentity& club, const ClubChain& chain, RegisterKeys keys,
-                   DeviceRecords device)
-    : payments_(chain.payments),
-      books_(ClubBooks::of(club, payments_)),
+}  // namespace
+
+Treasury::Treasury(const ClubBooks& books, RegisterKeys keys, DeviceRecords device)
+    : books_(books),
       keys_(std::move(keys)),
       device_(std::move(device)),
       members_(books_, keys_, device_) {
@@ -85,7 +105,7 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
             input_error(phrase("a later version of this program has written into the register"),
                         phrase("update it"))};
     std::set<TransactionId> known{transaction_id(books_.club.first_coins)};
-    for (const ChainPayment& payment : payments_) known.insert(payment.id);
+    for (const ChainPayment& payment : books_.payments) known.insert(payment.id);
     const std::string board = text_of({book().board});
     const StatementRow* pending = nullptr;
     bool has_gap = books_.has_gap;
@@ -100,13 +120,23 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
         pending = &row;
     }
     if (!has_gap) return pending;
-    return unexpected{check_error("the server has left payments of the club out",
-                                  "run 'bezant wallet rescan'; if this stays, use another server")};
+    Error gap = input_error(phrase("the server has left payments of the club out"),
+                            phrase("try again; if this stays, use another server"));
+    // A page fetches all again by itself.
+    gap.advice = "run 'bezant wallet rescan'; if this stays, use another server";
+    return unexpected{as_kind(ErrorKind::check, gap)};
 }
 
 // The order of records is public, and must not follow the names or a table. Ids come from a secret
 // key, so their order tells nothing. One member's records keep theirs, and so do all others.
 std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) const {
+    const auto is_zone = [](const RegisterRecord& each) {
+        return std::holds_alternative<ZoneRecord>(each);
+    };
+    if (!book().strict_from && std::ranges::none_of(records, is_zone)) {
+        const bool is_new = book().entries.empty() && may_enter();
+        records.insert(records.begin(), ZoneRecord{is_new ? device_.zone : ""});
+    }
     const auto place = [](const auto& record) -> std::pair<bool, MemberId> {
         if constexpr (requires { record.member; })
             return {false, record.member};
@@ -126,24 +156,30 @@ std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) con
 }
 
 RequestReport Treasury::report_on(const Register::Charge& charge) const {
-    const auto found = books_.requests.find(charge.line.topic);
-    const ClubBooks::Takings takings =
-        found == books_.requests.end() ? ClubBooks::Takings{} : found->second;
+    Cents paid = 0;
+    Cents smallest = INT64_MAX;  // of the payments that were not wholly refunded
+    std::vector<TransactionId> payments;
+    for (const JournalRow* row : books_.paid_for(charge.line.topic)) {
+        const Cents kept = row->signed_amount() - row->refunded;
+        paid += kept;
+        if (row->kind == RowKind::dues_in_cash) continue;
+        if (kept > 0) smallest = std::min(smallest, kept);
+        if (payments.empty() || payments.back() != row->coin.transaction)
+            payments.push_back(row->coin.transaction);
+    }
     const KnownMember* const person = members_.with_id(charge.line.member);
     const std::string name = person != nullptr ? person->shown() : "";
-    const Cents paid = takings.paid + takings.in_cash;
     const Cents asked = cents_of(charge.line.amount);
     RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
     if (charge.withdrawn_at) state = RequestState::withdrawn;
     if (paid >= asked && !charge.withdrawn_at)
-        state = paid - asked < takings.smallest ? RequestState::paid
-                                                : RequestState::paid_more_than_once;
+        state = paid - asked < smallest ? RequestState::paid : RequestState::paid_more_than_once;
     return {.owner = book().treasurer(),
             .request = {charge.line.amount, false, charge.time, {}},
             .note = note_of_dues(charge.note, charge.run, name),
             .state = state,
             .received = amount_of(paid),
-            .payments = {takings.payments.rbegin(), takings.payments.rend()},
+            .payments = {payments.rbegin(), payments.rend()},
             .topic = charge.line.topic,
             .run = charge.run,
             .member = name};
@@ -212,12 +248,12 @@ MemberAccount Treasury::account_of(const MemberId& member) const {
     return account;
 }
 
-std::vector<RequestReport> Treasury::withdrawn_run(const std::string& run) const {
-    std::vector<RequestReport> open;
+std::vector<RequestReport> Treasury::requests_of_run(const std::string& run) const {
+    std::vector<RequestReport> all;
     for (const RequestReport& each : requests_)
-        if (run_spelling(each.run) == run_spelling(run) && each.state < RequestState::paid)
-            open.emplace_back(each).state = RequestState::withdrawn;
-    return open;
+        if (run_spelling(each.run) == run_spelling(run) && each.state != RequestState::withdrawn)
+            all.push_back(each);
+    return all;
 }
 
 RequestReport Treasury::cash_out(Amount amount, std::string_view key) const {
@@ -237,8 +273,8 @@ RequestTerms Treasury::dues_of(const Due& due, const std::string& note, const Ru
     names.push_back(person->name);
     for (const std::string& name : names) {
         const std::string released = terms_of({{}, name, {}}, note, run, true).key;
-        const auto paid = books_.requests.find(topic_of(TopicKind::request, released));
-        if (paid == books_.requests.end() || paid->second.first >= book().opened) continue;
+        const auto paid = books_.paid_for(topic_of(TopicKind::request, released));
+        if (paid.empty() || paid.front()->height >= book().opened) continue;
         terms.key = released;
         return terms;
     }
@@ -246,27 +282,57 @@ RequestTerms Treasury::dues_of(const Due& due, const std::string& note, const Ru
     return terms;
 }
 
-Cents Treasury::paid_by_others(const Address& request, const WalletStatement& statement) const {
-    const auto takings = books_.requests.find(request.topic);
-    if (!book().is_office(request.owner) || !book().charges.contains(request.topic) ||
-        takings == books_.requests.end())
-        return {};
-    Cents paid = takings->second.paid + takings->second.in_cash;
-    std::set<std::string> refunds;
-    for (const StatementRow& row : statement) {
-        if (row.status != PaymentStatus::confirmed) continue;
-        if (row.is_outgoing && row.address == text_of(request) && !row.ids.empty()) {
-            paid -= cents_of(row.amount);
-            refunds.insert(text_of({books_.club.own, refund_topic(row.ids.front())}));
-        }
-        if (!row.is_outgoing && refunds.contains(row.address)) paid += cents_of(row.amount);
+// Without a register, an address that the treasurer has typed cannot be confirmed any further.
+std::vector<Warning> Treasury::doubts_about(std::span<const KnownMember* const> payees) const {
+    std::set<std::optional<PublicKeyHash>> by_voucher;
+    for (const ClubBooks::Funding& each : books_.vouchers) by_voucher.insert(each.user);
+    std::vector<Warning> doubts;
+    std::set<std::string> proposed;
+    for (const KnownMember* each : payees) {
+        if (each->has_left)
+            doubts.push_back(
+                {phrase("{name} has left the club.", {{"name", each->shown()}}), Doubt::left});
+        if (!each->is_confirmed && is_treasurer() &&
+            (may_enter() || by_voucher.contains(each->address)))
+            proposed.insert(each->shown());
     }
-    return paid;
+    if (!proposed.empty()) {
+        doubts.push_back(
+            {phrase("The wallet of {name} is not confirmed, so a stranger who has used "
+                    "the voucher would get the money.",
+                    {{"name", fmt::to_string(fmt::join(proposed, ", "))}}),
+             Doubt::unconfirmed});
+    }
+    return doubts;
+}
+
+std::string Treasury::name_of(const MemberId& member) const {
+    if (member.is_zero()) return {};
+    const KnownMember* const person = members_.with_id(member);
+    return person != nullptr ? person->shown() : KnownMember{.id = member}.shown();
+}
+
+std::string Treasury::text_of(const JournalRow& row) const {
+    if (row.refunds > 0) return text_of(books_.journal[row.refunds]);
+    const auto& [topic, id] = row.reference;
+    if (const auto sign = book().signs.find({row.payee, topic}); sign != book().signs.end())
+        return sign->second.record.note;
+    if (const auto purpose = book().purposes.find(id);
+        row.kind == RowKind::expense && purpose != book().purposes.end())
+        return keys_.open(id_of_purpose(id), purpose->second).value_or("");
+    std::vector<std::string> parts;
+    if (const auto charge = book().charges.find(topic);
+        row.kind >= RowKind::dues && charge != book().charges.end())
+        parts = {charge->second.note == dues_note ? "" : charge->second.note, charge->second.run};
+    if (const auto cash = book().cash.find(MemberId::from(id.view().first<MemberId::size_bytes>()));
+        row.kind >= RowKind::dues_in_cash && cash != book().cash.end())
+        parts.push_back(keys_.open(cash->first, cash->second.record.sealed_note).value_or(""));
+    std::erase(parts, "");
+    return fmt::to_string(fmt::join(parts, ", "));
 }
 
 WalletStatement Treasury::with_history(const WalletStatement& statement) const {
-    WalletStatement rows =
-        is_treasurer() ? rows_of_other_treasurers(books_, payments_) : WalletStatement{};
+    WalletStatement rows = is_treasurer() ? rows_of_other_treasurers(books_) : WalletStatement{};
     rows.insert(rows.end(), statement.begin(), statement.end());
     for (StatementRow& row : rows) {
         if (const KnownMember* const holder = row.is_outgoing && row.output
@@ -275,6 +341,14 @@ WalletStatement Treasury::with_history(const WalletStatement& statement) const {
             row.note = std::string{voucher_note} + holder->shown();
     }
     return rows;
+}
+
+Result<void> Treasury::read_vouchers(VoucherBook& vouchers,
+                                     const WalletStatement& statement) const {
+    std::set<OutPoint> used;
+    for (const ClubBooks::Funding& each : books_.vouchers)
+        if (each.user && !each.is_back) used.insert(each.coin);
+    return vouchers.read(with_history(statement), used);
 }
 
 MemberId Treasury::member_id(const std::string& name) const {
@@ -378,7 +452,7 @@ Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Am
         plan.payee = "the payer's present wallet, " + text_of({*owner});
     plan.payout = {.address = text_of({*owner, next->payee.topic}),
                    .amount = rest,
-                   .note = refund_note(sale.note),
+                   .note = refund_note(light::check_note(refund_note(sale.note)) ? sale.note : ""),
                    .id = next->id};
     return plan;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "club/club_chain.hpp"
+#include "club/doubt.hpp"
 #include "club/dues.hpp"
 #include "club/member_list.hpp"
 #include "club/voucher_book.hpp"
@@ -40,10 +40,6 @@ struct SinglePayout {
 /// An equal order within this time is probably the same one, typed again.
 inline constexpr Duration retyped_time = seconds(3'600);
 
-/// Returns such a payment of the history that has not failed; null if there is none.
-[[nodiscard]] const StatementRow* twin_of(const Payout& payout, const WalletStatement& history,
-                                          Time now);
-
 /// Makes all decisions about a club's members and their money, for any wallet on a network with a
 /// currency. It changes nothing. Each decision says what is still missing, so a command that was
 /// interrupted can be repeated.
@@ -52,9 +48,8 @@ inline constexpr Duration retyped_time = seconds(3'600);
 /// anything, the caller must pass the wallet's complete statement to `check`.
 class Treasury {
 public:
-    /// The chain must outlive it.
-    Treasury(const ClubIdentity& club, const ClubChain& chain, RegisterKeys keys,
-             DeviceRecords device);
+    /// The books must outlive it, and stay as they are.
+    Treasury(const ClubBooks& books, RegisterKeys keys, DeviceRecords device);
 
     [[nodiscard]] const ClubBooks& books() const { return books_; }
     [[nodiscard]] const Register& book() const { return books_.book; }
@@ -75,7 +70,8 @@ public:
     [[nodiscard]] Result<const StatementRow*> check(const WalletStatement& statement) const;
 
     /// Returns the rows that pay for the next entry, with as many of the records as fit, and
-    /// removes those. The ledger refuses them if another device has made an entry meanwhile.
+    /// removes those. The ledger refuses them if another device has made an entry meanwhile. It
+    /// adds a ZoneRecord if the register has none: for a new club, that of this device.
     [[nodiscard]] std::vector<Payout> entry_of(std::vector<RegisterRecord>& records) const;
 
     // Changes of the register (treasury_entries.cpp).
@@ -102,7 +98,7 @@ public:
     /// withdrawals.
     [[nodiscard]] RegisterChange charge(std::span<const RequestReport> requests) const;
     /// Withdraws a charge or a sign. It has no records if the register has neither.
-    [[nodiscard]] Result<RegisterChange> withdraw(const Address& request) const;
+    [[nodiscard]] RegisterChange withdraw(const Address& request) const;
     /// Names the bar's wallet, unless that is the treasurer's. With a `sign`, it enters that, too.
     [[nodiscard]] Result<RegisterChange> name_bar(const BarRecord& bar,
                                                   const std::optional<SignRecord>& sign) const;
@@ -114,12 +110,24 @@ public:
                                                    std::string_view key) const;
     /// Whether the register has got such cash within `retyped_time`.
     [[nodiscard]] bool has_cash_twin(Cents amount, const KnownMember* member, Time now) const;
-    /// Enters all that only this device knows: names, addresses, dues and the wallet's own signs.
-    [[nodiscard]] Result<RegisterChange> drafts() const;
-    /// `vouchers` must have read `with_history`.
+    /// Enters the purpose of the expense with this id, unless it is empty or the register has one.
+    [[nodiscard]] RegisterChange explain(const OrderId& expense, const std::string& text) const;
+    /// Does that for the notes of the expenses among these rows of the wallet's statement.
+    [[nodiscard]] RegisterChange explain(std::span<const StatementRow> rows) const;
+    /// Enters all that only this device knows: names, addresses, dues, the wallet's own signs, and
+    /// the notes of its expenses.
+    [[nodiscard]] Result<RegisterChange> drafts(const WalletStatement& statement) const;
     [[nodiscard]] Result<RegisterChange> hand_over(const PublicKey& successor,
                                                    const SecretBytes<64>& seed,
                                                    const VoucherBook& vouchers) const;
+
+    /// Returns why it may be a slip to give a name to a member, who is null if she is new.
+    [[nodiscard]] std::vector<Warning> doubts_about(const MemberName& name,
+                                                    const KnownMember* person) const;
+    /// Returns why it may be a slip to give a name to an address; see `name_address`.
+    [[nodiscard]] std::vector<Warning> doubts_about(const MemberName& name,
+                                                    const PublicKeyHash& owner,
+                                                    bool is_misused) const;
 
     // Accounts and payments (treasury.cpp).
 
@@ -128,8 +136,8 @@ public:
     [[nodiscard]] const std::vector<RequestReport>& requests() const { return requests_; }
     /// Returns who is to pay one of them; null if it is not for dues.
     [[nodiscard]] const KnownMember* debtor_of(const RequestReport& request) const;
-    /// Returns the unpaid ones of a run, in the state `withdrawn`, for `charge`.
-    [[nodiscard]] std::vector<RequestReport> withdrawn_run(const std::string& run) const;
+    /// Returns those of a run that are not withdrawn.
+    [[nodiscard]] std::vector<RequestReport> requests_of_run(const std::string& run) const;
     [[nodiscard]] std::map<const KnownMember*, MemberAccount> accounts() const;
     /// Returns a member's account as the register has it. Any wallet can read that, without names.
     [[nodiscard]] MemberAccount account_of(const MemberId& member) const;
@@ -139,15 +147,21 @@ public:
     /// from her id, and does not reveal her name.
     [[nodiscard]] RequestTerms dues_of(const Due& due, const std::string& note,
                                        const RunTerms& run) const;
-    /// Returns what others than this wallet have paid of the dues that an address asks for: another
-    /// wallet of the member, anybody else, or cash. That includes payments to former treasurers. It
-    /// is negative if a payment of this wallet was refunded to another one.
-    [[nodiscard]] Cents paid_by_others(const Address& request,
-                                       const WalletStatement& statement) const;
+    /// Returns why it may be a slip to pay these members.
+    [[nodiscard]] std::vector<Warning> doubts_about(
+        std::span<const KnownMember* const> payees) const;
+
+    /// Returns a member's name or, if this wallet cannot read that, her id; nothing for zeros.
+    [[nodiscard]] std::string name_of(const MemberId& member) const;
+    /// Returns what a row of the journal is for, as far as this wallet can read it.
+    [[nodiscard]] std::string text_of(const JournalRow& row) const;
 
     /// Returns the wallet's statement after the rows of the other treasurers, if it is the
     /// treasurer's. Vouchers have their members' present names.
     [[nodiscard]] WalletStatement with_history(const WalletStatement& statement) const;
+    /// Lets the wallet's vouchers read `with_history`, and tells them what the books know.
+    [[nodiscard]] Result<void> read_vouchers(VoucherBook& vouchers,
+                                             const WalletStatement& statement) const;
     /// Returns the id of a member's vouchers, whether the register has her or not.
     [[nodiscard]] MemberId member_id(const std::string& name) const;
     /// Does what `plan_table` does, but takes all addresses of a member for one, and all treasurers
@@ -186,8 +200,7 @@ private:
                       RegisterChange& change) const;
     void add_charges(std::span<const RequestReport> requests, RegisterChange& change) const;
 
-    std::span<const ChainPayment> payments_;
-    ClubBooks books_;
+    const ClubBooks& books_;
     RegisterKeys keys_;
     DeviceRecords device_;
     MemberList members_;

@@ -6,6 +6,7 @@
 
 #include "club/treasury.hpp"
 #include "core/text/shell_word.hpp"
+#include "wallet/light/link.hpp"
 
 namespace bezant {
 
@@ -14,6 +15,9 @@ namespace {
 void describe(RegisterChange& change, const std::string& line) {
     change.description += line + '\n';
 }
+
+/// Returns what goes into the cash box.
+Cents cash_of(const CashRecord& cash) { return (cash.is_out ? -1 : 1) * cents_of(cash.amount); }
 
 }  // namespace
 
@@ -81,9 +85,6 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
                             : enrol(person != nullptr ? person->name : name.text(), change);
     if (person != nullptr && (person->name != name.text() || person->has_left)) {
         add_name(id, name.text(), change);
-        describe(change, person->has_left
-                             ? name.text() + " is a member again"
-                             : fmt::format("{} is now called {}", person->name, name.text()));
     }
     if (const auto known = book().members.find(id);
         known == book().members.end() || known->second.address != owner) {
@@ -92,12 +93,30 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
         if (has_other && !person->is_confirmed && book().is_free(*person->address))
             change.records.emplace_back(PayeeRecord{id, *person->address});
         change.records.emplace_back(PayeeRecord{id, owner});
-        describe(change, fmt::format("{} is paid at {}", name.text(), text_of({owner})));
-        if (has_other)
-            describe(change, fmt::format("{} is her former wallet, and can serve nobody else",
-                                         text_of({*person->address})));
     }
     return change;
+}
+
+std::vector<Warning> Treasury::doubts_about(const MemberName& name,
+                                            const KnownMember* person) const {
+    const KnownMember* const other = members_.resembling(name.text());
+    if (other == nullptr || other == person || members_.called(name.text()) != nullptr) return {};
+    return {{phrase("There is a member called {other}.", {{"other", other->shown()}}),
+             Doubt::similar_name}};
+}
+
+std::vector<Warning> Treasury::doubts_about(const MemberName& name, const PublicKeyHash& owner,
+                                            bool is_misused) const {
+    const KnownMember* const holder = members_.at(owner);
+    const KnownMember* const named = members_.called(name.text());
+    const auto member = book().member_at.find(owner);
+    std::vector<Warning> doubts = doubts_about(name, holder);
+    if (is_treasurer() && member != book().member_at.end() &&
+        book().members.at(member->second).address != owner && !is_misused &&
+        (named == nullptr || named == holder))
+        doubts.push_back(
+            {phrase("That wallet was reported as lost, or was replaced."), Doubt::lost_wallet});
+    return doubts;
 }
 
 Result<std::vector<std::pair<PublicKeyHash, std::string>>> Treasury::label_address(
@@ -142,7 +161,6 @@ RegisterChange Treasury::lose_wallet(const KnownMember& person) const {
         change.records.emplace_back(PayeeRecord{id, *person.address});
     if (!person.address && !(person.id && book().members.at(id).address)) return change;
     change.records.emplace_back(PayeeRecord{id, {}});
-    describe(change, person.shown() + " is not paid until she has a new wallet");
     return change;
 }
 
@@ -150,7 +168,6 @@ RegisterChange Treasury::leave(const KnownMember& person) const {
     RegisterChange change;
     if (person.has_left) return change;
     change.records.emplace_back(LeaveRecord{enrol(person.name, change)});
-    describe(change, person.shown() + " leaves the club");
     return change;
 }
 
@@ -217,14 +234,11 @@ RegisterChange Treasury::charge(std::span<const RequestReport> requests) const {
     return change;
 }
 
-Result<RegisterChange> Treasury::withdraw(const Address& request) const {
+RegisterChange Treasury::withdraw(const Address& request) const {
     const auto charge = book().charges.find(request.topic);
     const auto sign = book().signs.find(request);
     const bool is_charge = charge != book().charges.end() && book().is_office(request.owner) &&
                            !charge->second.withdrawn_at;
-    if (is_charge && report_on(charge->second).state >= RequestState::paid)
-        return unexpected{input_error("this request is paid, so it cannot be withdrawn",
-                                      "refund its payment first")};
     if (!is_charge && (sign == book().signs.end() || sign->second.is_withdrawn))
         return RegisterChange{};
     return RegisterChange{{WithdrawalRecord{request}}, "the request is withdrawn\n"};
@@ -249,7 +263,6 @@ Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
                 "make the sign in a new wallet")};
         }
         change.records.emplace_back(bar);
-        describe(change, "the bar's wallet is " + text_of({bar.owner}));
     }
     if (!sign) return change;
     const auto listed = book().signs.find({sign->owner, standing_topic(sign->price, sign->note)});
@@ -262,23 +275,20 @@ Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
 
 Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* member,
                                            const std::string& note, std::string_view key) const {
-    const auto id_of = [&](std::uint32_t part) {
-        return MemberId::from(id_of_key(key, part).view().first<MemberId::size_bytes>());
-    };
     RegisterChange change;
     std::uint32_t parts = 0;
     Cents noted = 0;
-    for (; book().cash.contains(id_of(parts)); ++parts) {
-        const CashRecord& part = book().cash.at(id_of(parts)).record;
+    for (; book().cash.contains(id_of_cash(key, parts)); ++parts) {
+        const CashRecord& part = book().cash.at(id_of_cash(key, parts)).record;
         if (member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = part.dues}))
-            noted += cents_of(part);
+            noted += cash_of(part);
     }
     if (parts > 0 && noted == amount) return change;
     if (parts > 0)
         return unexpected{input_error("this idempotency key was used for other cash",
                                       "use a new key for each entry")};
     const auto add_part = [&](Cents part, const PaymentTopic& dues) {
-        const MemberId id = id_of(parts++);
+        const MemberId id = id_of_cash(key, parts++);
         change.records.emplace_back(
             CashRecord{id, amount < 0, amount_of(part), dues, keys_.seal(id, note)});
     };
@@ -290,10 +300,11 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
          amount > 0 ? accounts()[member].debts : std::vector<MemberAccount::Debt>{})
         open.emplace_back(debt.request, debt.amount);
     for (const RequestReport& request : requests_) {
-        const auto got = books_.requests.find(request.topic);
-        if (amount < 0 && got != books_.requests.end() && got->second.in_cash > 0 &&
-            debtor_of(request) == member)
-            open.emplace_back(request, amount_of(got->second.in_cash));
+        if (amount > 0 || debtor_of(request) != member) continue;
+        Cents in_cash = 0;
+        for (const JournalRow* row : books_.paid_for(request.topic))
+            if (row->kind == RowKind::dues_in_cash) in_cash += row->signed_amount();
+        if (in_cash > 0) open.emplace_back(request, amount_of(in_cash));
     }
     for (const auto& [request, most] : open) {
         if (left == 0) break;
@@ -309,27 +320,45 @@ Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* memb
                                           : phrase("{name} has paid in cash only {amount}", values),
                                       phrase("check the amount"))};
     }
-    describe(change,
-             fmt::format("{} in cash goes {} the cash box{}", to_text(amount_of(std::abs(amount))),
-                         amount > 0 ? "into" : "out of",
-                         member == nullptr ? "" : ", as dues of " + member->shown()));
     return change;
 }
 
 bool Treasury::has_cash_twin(Cents amount, const KnownMember* member, Time now) const {
     std::map<std::uint32_t, Cents> by_time;  // cash that pays several debts has a record for each
     for (const auto& [id, cash] : book().cash) {
-        const auto& [record, time] = cash;
+        const auto& [record, time, place] = cash;
         if (time < unix_seconds(now - retyped_time) ||
             member != debtor_of({.owner = {}, .request = {}, .note = {}, .topic = record.dues}))
             continue;
-        if (cents_of(record) == amount) return true;
-        by_time[time] += cents_of(record);
+        if (cash_of(record) == amount) return true;
+        by_time[time] += cash_of(record);
     }
     return std::ranges::any_of(by_time, [&](const auto& each) { return each.second == amount; });
 }
 
-Result<RegisterChange> Treasury::drafts() const {
+RegisterChange Treasury::explain(const OrderId& expense, const std::string& text) const {
+    if (text.empty() || !light::check_note(text) || book().purposes.contains(expense)) return {};
+    return {{PurposeRecord{expense, keys_.seal(id_of_purpose(expense), text)}},
+            fmt::format("an expense was for {}\n", json_text(json::value(text)))};
+}
+
+// The order of records is public, and must not follow a table.
+RegisterChange Treasury::explain(std::span<const StatementRow> rows) const {
+    std::map<OrderId, std::string> notes;
+    for (const StatementRow& row : rows) {
+        if (!row.is_outgoing || has_failed(row.status) || row.ids.empty() || row.note.empty())
+            continue;
+        const auto [owner, topic] = read_address(row.address);
+        if (!book().is_club(owner) &&
+            kind_of_spending({topic, row.ids.front()}) == RowKind::expense)
+            notes[row.ids.front()] = row.note;
+    }
+    RegisterChange change;
+    for (const auto& [id, note] : notes) change.add(explain(id, note));
+    return change;
+}
+
+Result<RegisterChange> Treasury::drafts(const WalletStatement& statement) const {
     std::vector<const KnownMember*> people;
     std::set<std::string> keys;
     for (const KnownMember& person : members_.all()) {
@@ -361,11 +390,12 @@ Result<RegisterChange> Treasury::drafts() const {
             is_listed == (each.state != RequestState::withdrawn))
             continue;
         const auto sign = is_listed
-                              ? withdraw(each.address())
+                              ? Result<RegisterChange>{withdraw(each.address())}
                               : name_bar({each.owner, {}},
                                          SignRecord{each.owner, each.request.amount, each.note});
         change->add(sign.value());
     }
+    change->add(explain(statement));
     return change;
 }
 
@@ -390,8 +420,7 @@ Result<RegisterChange> Treasury::hand_over(const PublicKey& successor, const Sec
             secrets.push_back(each.voucher.secret);
     auto record = handover_to(successor, seed, keys_, secrets);
     if (!record) return unexpected{input_error("this code has no valid key", "ask for it again")};
-    return RegisterChange{{*std::move(record)},
-                          fmt::format("the wallet {} becomes the treasurer\n", text_of({owner}))};
+    return RegisterChange{{*std::move(record)}};
 }
 
 }  // namespace bezant

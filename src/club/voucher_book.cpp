@@ -43,7 +43,7 @@ PublicKeyHash salt_in(const PaymentTopic& topic) { return Address{{}, topic}.key
 
 // The salt of a payment is the owner in its first row or, with a currency, the topic of its rows.
 // Its vouchers are the rows that pay the keys of that salt, in their order.
-Result<void> VoucherBook::read(const WalletStatement& statement) {
+Result<void> VoucherBook::read(const WalletStatement& statement, const std::set<OutPoint>& used) {
     IncomeByPayer income;
     for (const StatementRow& row : statement)
         if (!row.payer.empty()) income.emplace(row.payer, &row);
@@ -80,7 +80,10 @@ Result<void> VoucherBook::read(const WalletStatement& statement) {
                         .name = has_name ? row.note.substr(voucher_note.size()) : "",
                         .time = row.time,
                         .id = row.ids.empty() ? OrderId{} : row.ids.front()});
-        const auto* const back = return_of(all_.back(), address_of(paid.owner, prefix_), income);
+        const auto* const back =
+            used.contains(all_.back().voucher.coin)
+                ? nullptr
+                : return_of(all_.back(), address_of(paid.owner, prefix_), income);
         if (back == nullptr) issued_.push_back(all_.back());
         if (back != nullptr && back->status != PaymentStatus::confirmed) has_pending_ = true;
     }

@@ -54,8 +54,10 @@ public:
     [[nodiscard]] Amount reserve() const { return currency_ ? Amount{} : voucher_reserve; }
 
     /// Replaces the content by that of a complete statement. Fails if a payment for vouchers is
-    /// stuck, because it may yet be confirmed.
-    [[nodiscard]] Result<void> read(const WalletStatement& statement);
+    /// stuck, because it may yet be confirmed. The coins that are `used` have not come back,
+    /// although they may have paid the wallet for something.
+    [[nodiscard]] Result<void> read(const WalletStatement& statement,
+                                    const std::set<OutPoint>& used = {});
 
     [[nodiscard]] const std::vector<IssuedVoucher>& issued() const { return issued_; }
     /// Returns those, and the ones that were taken back.

@@ -42,6 +42,7 @@ Answer take_turn(const Call& call) {
     const auto next = light.source().next_request_at();
     return json::value{{"requests", std::move(requests)},
                        {"isChanged", light.source().take_changed()},
+                       {"zone", call.club ? call.club->treasury().book().zone : ""},
                        {"areBooksChanged", call.club && call.club->take_changed()},
                        {"isSettled", light.source().is_settled()},
                        {"nextAt", next ? json::value(next->microseconds / 1'000) : json::value()}};
@@ -151,6 +152,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/sealText", seal_text},
     {"/cashOut", cash_out},
     {"/report", report},
+    {"/journal", journal},
     {"/challenge", sign_challenge},
 });
 

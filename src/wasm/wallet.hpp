@@ -8,6 +8,7 @@
 
 #include "club/club_payment.hpp"
 #include "club/club_reader.hpp"
+#include "core/base/time_zone.hpp"
 #include "core/text/json.hpp"
 #include "wallet/books/vouchers/voucher.hpp"
 #include "wallet/keys/wallet_file.hpp"
@@ -139,6 +140,8 @@ void open_club(const Call& call, ByteView books_file);
 /// judges by what it has if no server tells more.
 [[nodiscard]] Result<ClubPayment> ask_register(const Call& call, const Address& payee,
                                                Amount amount);
+/// Returns the request's `zone` with its `zoneChanges`, which the browser knows.
+[[nodiscard]] TimeZone zone_of(const Call& call);
 /// Returns a `Club`; null on a network without a currency.
 [[nodiscard]] json::value club_json(const Call& call);
 /// Returns an `OtherCard` for the request's `link`, and for its secret `card` if that is known.
@@ -163,6 +166,8 @@ void open_club(const Call& call, ByteView books_file);
 [[nodiscard]] Answer desk_view(const Call& call);
 [[nodiscard]] Answer cash_out(const Call& call);
 [[nodiscard]] Answer report(const Call& call);
+/// Returns the text of a file, which `isForHledger` or else CSV.
+[[nodiscard]] Answer journal(const Call& call);
 
 // What the page shows (wallet_view.cpp).
 

@@ -39,7 +39,15 @@ Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount 
     if (!read && is_dues) return ClubPayment{.amount = amount};
     const auto quantity = number_in(call.request, "quantity", quantity_max).value_or(1);
     return club_payment(call.club->treasury(), payee, amount, static_cast<std::uint32_t>(quantity),
-                        call.decider(), [&] { return call.statement(); });
+                        [&] { return call.statement(); });
+}
+
+TimeZone zone_of(const Call& call) {
+    TimeZone zone{.name = call.text("zone")};
+    for (const json::value& each : items_of(member_of(call.request, "zoneChanges")))
+        zone.changes.push_back(
+            {each.at(0).to_number<std::uint32_t>(), each.at(1).to_number<std::int32_t>()});
+    return zone;
 }
 
 json::value club_json(const Call& call) {
@@ -55,8 +63,7 @@ json::value club_json(const Call& call) {
     json::value dues;
     if (call.club->is_at(call.tip())) {
         json::array& all = dues.emplace_array();
-        for (const auto& [address, each] :
-             own_dues(treasury, call.decider(), [&] { return call.statement(); })) {
+        for (const auto& [address, each] : own_dues(treasury, [&] { return call.statement(); })) {
             all.push_back({{"address", call.text_of(address)},
                            {"amount", to_text(each.amount)},
                            {"note", each.note},

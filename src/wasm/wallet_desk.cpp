@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the orders of the treasurer's desk, and makes the payments that club/desk.hpp
+// Reads the orders of the treasurer's desk, and makes the payments that club/orders/order.hpp
 // decides on.
 #include <algorithm>
 
-#include "club/desk.hpp"
+#include "club/orders/order.hpp"
 #include "core/crypto/aead.hpp"
 #include "core/ledger/currency.hpp"
 #include "wallet/books/payment_advice.hpp"
@@ -15,10 +15,10 @@ namespace bezant::web::wallet {
 
 namespace {
 
-/// In the order of DeskOrder::Kind.
+/// In the order of ClubOrder::Kind. The desk gives none of the later ones.
 constexpr auto desk_order_names = std::to_array<std::string_view>(
-    {"add", "replace", "confirm", "lose", "rename", "leave", "topUp", "expense", "refund", "cash",
-     "charge", "withdraw", "bar", "price", "handOver"});
+    {"add", "replace", "confirm", "lose", "rename", "leave", "topUp", "expense", "refund",
+     "cashOut", "cash", "charge", "withdraw", "bar", "price", "handOver", "zone"});
 
 Result<PublicKeyHash> typed_card(const Call& call) {
     const auto link = typed_link(call, call.text("code"));
@@ -52,15 +52,15 @@ Result<std::string> text_of_order(const Call& call) {
     return unexpected{input_error(phrase("another treasurer has entered this"))};
 }
 
-Result<DeskOrder> desk_order_of(const Call& call) {
-    using enum DeskOrder::Kind;
+Result<ClubOrder> desk_order_of(const Call& call) {
+    using enum ClubOrder::Kind;
     const auto index =
         std::ranges::find(desk_order_names, call.text("kind")) - desk_order_names.begin();
     CHECK(index < std::ssize(desk_order_names), "the page gives only known orders");
     const auto text = text_of_order(call);
     if (!text) return unexpected{text.error()};
-    DeskOrder order{
-        .kind = static_cast<DeskOrder::Kind>(index),
+    ClubOrder order{
+        .kind = static_cast<ClubOrder::Kind>(index),
         .text = *text,
         .sale = {fixed_from_hex_reversed<TransactionId>(call.text("id")).value_or(TransactionId{}),
                  static_cast<std::uint32_t>(
@@ -98,26 +98,24 @@ Result<Receipt> merge_coins(const Call& call) {
 }
 
 /// Makes the step's payment if the treasurer has agreed. Otherwise it only checks that it could.
-Result<std::optional<Receipt>> make_payment(const Call& call, const DeskStep& step) {
-    using enum DeskStep::Kind;
+Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& step) {
+    using enum OrderStep::Kind;
     const bool is_agreed = is_true_in(call.request, "isAgreed");
-    if (step.kind == done || step.kind == wait || (step.kind == merge && !is_agreed))
-        return std::nullopt;
-    if (!is_agreed) {
-        const auto plan = call.decider().quote(step.payment);
-        if (plan) return std::nullopt;
-        return unexpected{
-            explain_refusal(plan.error(), step.payment, call.decider(), FrontEnd::phone)};
+    if (step.kind == done || (step.kind == merge && !is_agreed)) return std::nullopt;
+    SendOrder order = order_for(step.payouts, call.parameters().address_prefix);
+    if (step.kind == pass_on) {
+        order.outputs = {{{}, call.club->treasury().book().treasurer()}};
+        order.meaning = keys::AmountMeaning::all;
+        order.label = handover_label;
     }
-    const auto receipt = step.kind == merge ? merge_coins(call) : pay_unlocking(call, step.payment);
+    if (!is_agreed) {
+        const auto plan = call.decider().quote(order);
+        if (plan) return std::nullopt;
+        return unexpected{explain_refusal(plan.error(), order, call.decider(), FrontEnd::phone)};
+    }
+    const auto receipt = step.kind == merge ? merge_coins(call) : pay_unlocking(call, order);
     if (!receipt) return unexpected{receipt.error()};
     return *receipt;
-}
-
-json::array phrases_json(std::span<const Phrase> phrases) {
-    json::array all;
-    for (const Phrase& each : phrases) all.push_back(phrase_json(each));
-    return all;
 }
 
 }  // namespace
@@ -134,8 +132,9 @@ Result<Treasury> named_treasury(const Call& call) {
     if (!call.club) return unexpected{input_error(phrase("this network has no treasurer"))};
     if (auto read = await_club(call, true); !read) return unexpected{read.error()};
     const ClubIdentity& club = call.club->club();
+    const ClubBooks& books = call.club->treasury().books();
     return Treasury{
-        club, call.club->chain(), RegisterKeys::of(*seed, club, call.club->treasury().book()), {}};
+        books, RegisterKeys::of(*seed, club, books.book), {.zone = call.text("deviceZone")}};
 }
 
 Answer desk_step(const Call& call) {
@@ -145,18 +144,28 @@ Answer desk_step(const Call& call) {
     const RunFacts run{.now = call.now,
                        .has_signed_blocks = call.parameters().is_signed(),
                        .currency = call.parameters().currency};
-    const auto step = next_desk_step(*order, {*treasury, call.statement(), seed_of(call).value(),
-                                              run, call.light().books().free_coins().size()});
-    if (step && step->kind == DeskStep::Kind::wait) return too_early();
+    // The desk calls an order final once it is done.
+    const WalletStatement statement = call.statement();
+    if (std::ranges::any_of(statement, [](const StatementRow& row) {
+            return row.is_outgoing && row.status == PaymentStatus::waiting;
+        }))
+        return too_early();
+    const SecretBytes<64> seed = seed_of(call).value();
+    const auto step = next_step(
+        *order, {*treasury, statement, &seed, run, call.light().books().free_coins().size()});
     const auto paid = step ? make_payment(call, *step) : unexpected{step.error()};
     if (!paid) return unexpected{paid.error()};
-    const bool has_entered = *paid && step->kind == DeskStep::Kind::enter;
-    const PublicKeyHash party = order->successor ? public_key_hash(*order->successor) : order->card;
+    const bool has_entered = *paid && step->kind == OrderStep::Kind::enter;
+    const PublicKeyHash party = order->party();
+    json::array says;
+    json::array warnings;
+    for (const Phrase& each : step->says) says.push_back(phrase_json(each));
+    for (const Warning& each : step->warnings) warnings.push_back(phrase_json(each.text));
     return json::value{
-        {"isDone", step->kind == DeskStep::Kind::done},
-        {"isLast", step->kind == DeskStep::Kind::pay},
-        {"says", phrases_json(step->says)},
-        {"warnings", phrases_json(step->warnings)},
+        {"isDone", step->kind == OrderStep::Kind::done},
+        {"isLast", step->kind == OrderStep::Kind::pay || step->kind == OrderStep::Kind::pass_on},
+        {"says", std::move(says)},
+        {"warnings", std::move(warnings)},
         {"address", party.is_zero() ? "" : call.text_of({party})},
         {"head", to_hex(has_entered ? (*paid)->payment.view()
                                     : order->head.value_or(treasury->book().head).view())}};

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <ranges>
 
-#include "club/club_report.hpp"
+#include "club/journal_files.hpp"
+#include "club/orders/order.hpp"
 #include "wasm/wallet.hpp"
 #include "web/api/failure_json.hpp"
 #include "web/api/json_members.hpp"
@@ -15,10 +16,6 @@ namespace {
 
 std::string id_text(const KnownMember* member) {
     return member != nullptr && member->id ? to_hex(member->id->view()) : "";
-}
-
-Address address_in(const Call& call, const std::string& text) {
-    return address_on(call.parameters(), text).value_or(Address{});
 }
 
 json::array members_json(const Call& call, const Treasury& treasury) {
@@ -98,65 +95,83 @@ Result<json::array> signs_json(const Call& call, const Register& book) {
     return all;
 }
 
-/// Says who has a wallet: a member, the club itself, or nobody whom the register knows.
-json::object party_json(const Treasury& treasury, const PublicKeyHash& owner) {
-    const KnownMember* const member = treasury.members().at(owner);
+/// Returns a `DeskRow`. Its party is the member whose dues it concerns, or else the other wallet.
+json::object row_json(const Call& call, const Treasury& treasury, const JournalRow& row) {
+    const bool is_outgoing = is_office(row.from) || (row.from == Account::bar && !is_club(row.to));
+    const Account other = is_outgoing ? row.to : row.from;
+    const KnownMember* const holder = treasury.members().at(is_outgoing ? row.payee : row.payer);
+    const KnownMember* const member =
+        holder != nullptr ? holder : treasury.members().with_id(row.member);
     std::string_view party = member != nullptr ? "member" : "unknown";
-    if (member != nullptr && member->address != owner) party = "oldCard";
-    if (treasury.book().is_bar(owner)) party = "bar";
-    if (treasury.book().is_office(owner)) party = "treasurer";
-    return {{"party", party}, {"member", id_text(member)}};
+    if (other == Account::none && member == nullptr) party = "none";
+    if (other == Account::lost_wallets) party = "oldCard";
+    if (is_club(other)) party = other == Account::bar ? "bar" : "treasurer";
+    std::string text = treasury.text_of(row);
+    if (text.empty() && row.kind == RowKind::expense)
+        text = call.light().stored().records.label(subject_of(row.coin));
+    const auto refund =
+        refund_of(row.payer, row.reference, [](const OrderId&) { return std::nullopt; });
+    const bool is_open = is_office(row.to) && !is_office(row.from) && row.refunded == 0;
+    return {{"party", party},
+            {"member", id_text(member)},
+            {"id", to_hex_reversed(row.coin.transaction.view())},
+            {"output", row.coin.index},
+            {"time", row.time},
+            {"kind", phrase_json(phrase(row.name()))},
+            {"note", text},
+            {"amount", cents_text(row.amount)},
+            {"canRefund", is_open && refund},
+            {"awaitsCash", is_open && row.asks_for_cash() && row.is_unexplained()}};
 }
 
-std::string_view purpose_of(const StatementRow& row, const PaymentTopic& topic,
-                            const Register& book) {
-    if (is_kind(topic, TopicKind::refund)) return "refund";
-    if (row.is_outgoing && is_top_up(row.ids.front())) return "topUp";
-    if (row.is_outgoing) return is_kind(topic, TopicKind::voucher) ? "voucher" : "expense";
-    if (book.charges.contains(topic)) return "dues";
-    return is_kind(topic, TopicKind::cash_out) ? "cashOut" : "income";
-}
-
-/// Returns the newest confirmed payments of all treasurers, or only those with one member.
-json::array payments_json(const Call& call, const Treasury& treasury) {
+/// Returns the newest rows that concern a member or, without one, the treasurers' wallets and cash.
+/// Each has the `sign` that it has for her card, or for those.
+json::array rows_json(const Call& call, const Treasury& treasury) {
     const auto count = number_in(call.request, "entries").value_or(0);
-    std::map<TransactionId, const ChainPayment*> confirmed;
-    for (const ChainPayment& each : call.club->chain().payments) confirmed[each.id] = &each;
-    WalletStatement history = treasury.with_history(call.statement());
-    std::erase_if(history, [&](const StatementRow& row) {
-        return row.ids.empty() || !confirmed.contains(row.payment);
-    });
-    std::ranges::stable_sort(
-        history, {}, [&](const StatementRow& row) { return confirmed[row.payment]->place(); });
-    std::set<OrderId> refunded;
-    for (const StatementRow& row : history)
-        if (row.is_outgoing) refunded.insert(row.ids.front());
+    const KnownMember* const member = treasury.members().with_id(
+        fixed_from_hex<MemberId>(call.text("member")).value_or(MemberId{}));
+    const auto is_meant = [&](Account wallet, const PublicKeyHash& owner) {
+        return member != nullptr ? treasury.members().at(owner) == member : is_office(wallet);
+    };
     json::array all;
-    for (const StatementRow& row : std::views::reverse(history)) {
+    for (const JournalRow& row : std::views::reverse(treasury.books().journal)) {
         if (all.size() == count) break;
-        const Address paid = address_in(call, row.address);
-        const PublicKeyHash other = row.is_outgoing ? paid.owner : confirmed[row.payment]->payer;
-        json::object item = party_json(treasury, other);
-        if (other == treasury.book().board ||
-            (!call.text("member").empty() && item["member"].as_string() != call.text("member")))
-            continue;
-        const auto back = refund_of(other, {paid.topic, row.ids.front()},
-                                    [](const OrderId&) { return std::nullopt; });
-        const auto charge = treasury.book().charges.find(paid.topic);
-        item.insert({{"id", to_hex_reversed(row.payment.view())},
-                     {"output", row.output.value_or(0)},
-                     {"time", confirmed[row.payment]->time},
-                     {"purpose", purpose_of(row, paid.topic, treasury.book())},
-                     {"note", charge != treasury.book().charges.end() ? charge->second.run
-                              : row.is_outgoing && !paid.has_topic()  ? row.note
-                                                                      : ""},
-                     {"amount", to_text(row.amount)},
-                     {"isOutgoing", row.is_outgoing},
-                     {"canRefund", !row.is_outgoing && back && !refunded.contains(back->id) &&
-                                       item["party"] != "treasurer"}});
+        const bool pays = is_meant(row.from, row.payer);
+        const bool gets = is_meant(row.to, row.payee);
+        const bool is_noted =
+            member != nullptr ? row.member == member->id : row.kind >= RowKind::dues_in_cash;
+        if (row.time == 0 || row.to == Account::board || (!pays && !gets && !is_noted)) continue;
+        const bool is_cash = member == nullptr && is_noted;
+        const bool is_less = is_cash ? row.credit() == Account::cash_box : pays;
+        json::object item = row_json(call, treasury, row);
+        item["sign"] = pays == gets && !is_cash ? "" : is_less ? "−" : "+";
         all.push_back(std::move(item));
     }
     return all;
+}
+
+/// Returns the payments that wait for their cash, or the undone rows, of the last 30 days. The
+/// report has all of them.
+json::array notices_json(const Call& call, const Treasury& treasury, bool of_undone) {
+    json::array all;
+    for (const JournalRow& row : of_undone ? treasury.books().undone : treasury.books().journal)
+        if (row.time > unix_seconds(call.now) - std::int64_t{30} * 86'400 &&
+            (of_undone || (row.asks_for_cash() && row.is_unexplained())))
+            all.push_back(row_json(call, treasury, row));
+    return all;
+}
+
+/// Returns the books and the request's period, unless a server has left payments out.
+Result<std::pair<Treasury, Period>> books_for_period(const Call& call) {
+    auto treasury = named_treasury(call);
+    if (const auto whole = treasury ? treasury->check({}) : unexpected{treasury.error()}; !whole)
+        return unexpected{whole.error()};
+    const auto time = [&](std::string_view name, std::uint32_t usual) {
+        return static_cast<std::uint32_t>(
+            number_in(call.request, name, UINT32_MAX).value_or(usual));
+    };
+    return std::pair{*std::move(treasury),
+                     Period{time("since", 0), time("until", UINT32_MAX), zone_of(call)}};
 }
 
 std::string_view role_of(const Treasury& treasury) {
@@ -172,7 +187,7 @@ Answer desk_view(const Call& call) {
     auto signs = treasury ? signs_json(call, treasury->book()) : unexpected{treasury.error()};
     if (!signs) return unexpected{signs.error()};
     const Register& book = treasury->book();
-    const ClubReport report = ClubReport::of(treasury->books(), {});
+    const JournalSums sums = sums_of(treasury->books());
     json::value bar;
     if (!book.bars.empty()) {
         bar = {{"name", book.bars.back().name},
@@ -182,14 +197,17 @@ Answer desk_view(const Call& call) {
     return json::value{
         {"role", role_of(*treasury)},
         {"code", successor_code(seed_of(call).value(), treasury->books().club)},
-        {"owed", cents_text(report.owed)},
-        {"cashBox", cents_text(report.cash_box)},
-        {"formerHave", text_unless_zero(amount_of(report[Heading::former_treasurers]))},
+        {"owed", cents_text(sums.owed())},
+        {"cashBox", cents_text(sums[Account::cash_box])},
+        {"formerHave", text_unless_zero(amount_of(sums[Account::former_treasurers]))},
         {"members", members_json(call, *treasury)},
         {"runs", runs_json(*treasury)},
         {"bar", std::move(bar)},
         {"signs", *std::move(signs)},
-        {"payments", payments_json(call, *treasury)}};
+        {"needsZone", !book.entries.empty() && book.zone.empty()},
+        {"awaiting", notices_json(call, *treasury, false)},
+        {"undone", notices_json(call, *treasury, true)},
+        {"rows", rows_json(call, *treasury)}};
 }
 
 Answer cash_out(const Call& call) {
@@ -200,18 +218,13 @@ Answer cash_out(const Call& call) {
     const RequestReport request =
         treasury->cash_out(*amount, std::string{random_key_prefix} + call.text("key"));
     json::array payments;
-    for (const ChainPayment& each : call.club->chain().payments) {
-        const Transaction& payment = each.transaction;
-        for (std::size_t i = 0; i < payment.outputs.size(); ++i) {
-            if (is_reference(payment, i) || address_paid_by(payment, i) != request.address())
-                continue;
-            json::object item = party_json(*treasury, each.payer);
-            item.insert({{"id", to_hex_reversed(each.id.view())},
-                         {"output", i},
-                         {"time", each.time},
-                         {"amount", to_text(payment.outputs[i].amount)}});
-            payments.push_back(std::move(item));
-        }
+    for (const JournalRow* row : treasury->books().paid_to(request.address())) {
+        const ClubOrder order{.kind = ClubOrder::Kind::cash_out,
+                              .members = {fixed_from_hex<MemberId>(call.text("member")).value()},
+                              .sale = row->coin};
+        json::object item = row_json(call, *treasury, *row);
+        item["isHers"] = next_step(order, {*treasury, {}, nullptr, {}}).has_value();
+        payments.push_back(std::move(item));
     }
     return json::value{
         {"link", to_text(light::link_to(request, *invitation, call.parameters().address_prefix))},
@@ -219,32 +232,34 @@ Answer cash_out(const Call& call) {
 }
 
 Answer report(const Call& call) {
-    const auto treasury = named_treasury(call);
-    if (!treasury) return unexpected{treasury.error()};
-    if (treasury->books().has_gap)
-        return unexpected{input_error(phrase("the server has left payments of the club out"),
-                                      phrase("try again; if this stays, use another server"))};
-    const auto time = [&](std::string_view name, std::uint32_t usual) {
-        return static_cast<std::uint32_t>(
-            number_in(call.request, name, UINT32_MAX).value_or(usual));
-    };
-    const Period period{time("since", 0), time("until", UINT32_MAX)};
+    const auto opened = books_for_period(call);
+    if (!opened) return unexpected{opened.error()};
+    const auto& [treasury, period] = *opened;
     json::array lines;
-    for (const auto& [label, mark, key, amount] :
-         lines_of(ClubReport::of(treasury->books(), period))) {
-        lines.push_back({{"label", phrase_json(phrase(label))},
-                         {"mark", mark},
-                         {"key", key},
-                         {"amount", cents_text(amount)}});
+    const auto add_line = [&](Phrase label, std::string_view mark, std::string amount) {
+        lines.push_back({{"label", phrase_json(label)}, {"mark", mark}, {"amount", amount}});
+    };
+    for (const auto& [label, mark, key, amount] : report_of(treasury.books(), period))
+        if (!label.empty()) add_line(phrase(label), mark, key.empty() ? "" : cents_text(amount));
+    for (const auto& [title, key, rows] : lists_of(treasury.books(), period)) {
+        if (!rows.empty()) add_line(phrase(title), "", "");
+        for (const auto& [row, amount] : rows) {
+            add_line(phrase(row->name()), "", cents_text(amount));
+            lines.back().as_object().insert(
+                {{"day", statement_time(period.zone.local(row->time)).substr(0, 10)},
+                 {"note", treasury.text_of(*row)}});
+        }
     }
-    const RegisterKeys keys =
-        RegisterKeys::of(seed_of(call).value(), treasury->books().club, treasury->book());
-    json::array cash;
-    for (const auto& [record, noted] : other_cash_in(treasury->book(), period))
-        cash.push_back({{"time", noted},
-                        {"amount", cents_text(cents_of(record))},
-                        {"note", keys.open(record.id, record.sealed_note).value_or("")}});
-    return json::value{{"lines", std::move(lines)}, {"cash", std::move(cash)}};
+    return json::value{{"zone", period.zone.name}, {"lines", std::move(lines)}};
+}
+
+Answer journal(const Call& call) {
+    const auto opened = books_for_period(call);
+    if (!opened) return unexpected{opened.error()};
+    const auto& [treasury, period] = *opened;
+    return json::value(is_true_in(call.request, "isForHledger")
+                           ? journal_for_hledger(treasury, period)
+                           : journal_csv(treasury, period));
 }
 
 }  // namespace bezant::web::wallet

@@ -122,13 +122,10 @@ json::value total_json(const DayTotal& day) {
 /// Returns a `Till`. Its sales have their own amounts and times.
 json::value till_json(const Call& call, std::size_t count) {
     const light::LightWallet& light = call.light();
-    const auto start = [&](std::string_view name) {
-        return static_cast<std::int64_t>(number_in(call.request, name).value_or(0));
-    };
     const Register none{.board = {}, .head = {}};
-    const Till till = till_of(light.books(), light.keyring(), light.stored().records,
-                              (call.club ? call.club->treasury().book() : none).signs,
-                              {start("yesterdayStart"), start("dayStart")}, count);
+    const Till till =
+        till_of(light.books(), light.keyring(), light.stored().records,
+                (call.club ? call.club->treasury().book() : none), zone_of(call), call.now, count);
     json::array sales;
     for (const Sale& sale : till.newest) {
         json::object entry = entry_of(call, *sale.payment).as_object();
@@ -148,6 +145,8 @@ json::value till_json(const Call& call, std::size_t count) {
         sales.push_back(std::move(entry));
     }
     return {{"sales", std::move(sales)},
+            {"zone", call.text("zone")},
+            {"hour", till_day_start_hour},
             {"today", total_json(till.today)},
             {"yesterday", total_json(till.yesterday)},
             {"clockErrorMinutes", till.clock_error.value_or(Duration{}).microseconds / 60'000'000}};

@@ -56,7 +56,7 @@ export interface Sale extends Entry {
   canRefund: boolean;
 }
 
-/** The confirmed sales of a day that begins at `dayStartHour`, without those that were refunded. */
+/** The confirmed sales of a day, without those that were refunded. */
 export interface DayTotal {
   count: number;
   sum: string;
@@ -66,6 +66,9 @@ export interface DayTotal {
 export interface Till {
   /** Newest first, by the order of the chain. */
   sales: Sale[];
+  /** A day begins at this hour of this time zone. */
+  hour: number;
+  zone: string;
   today: DayTotal;
   yesterday: DayTotal;
   /** By how much the newest sale's block differs from this phone's clock; 0 if that is little. */
@@ -328,6 +331,8 @@ export interface Turn {
   requests: Outgoing[];
   isChanged: boolean;
   areBooksChanged: boolean;
+  /** The time zone of the club's days; empty if it has none. */
+  zone: string;
   /** Each server has told all that it knows, or has failed. */
   isSettled: boolean;
   /** Milliseconds since 1970. */
@@ -372,9 +377,6 @@ export type ModuleName = keyof ModuleAnswers;
 
 /** How many entries of the history are shown at first, and are added on request. */
 export const entriesStep = 30;
-
-/** A bar's day does not end at midnight. */
-export const dayStartHour = 5;
 
 /** All that the page shows of a wallet. */
 export type Standing =

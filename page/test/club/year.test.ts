@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club lives a year by docs/club.md, and nobody uses a terminal after the founding. The test keeps its own cash box and balances.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { buy, CardClub, firstDrinks, scanNewCard, type Card } from "../wallet/card_club";
@@ -160,14 +161,15 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.at.sees(/Let Ben scan this/, "cash-out");
     await bar.open(await treasurer.at.scan());
     await bar.press("Pay 12.00");
-    await treasurer.at.sees(/has come from another wallet: The bar\. Give no cash/, "cash-out-wrong");
+    await treasurer.at.sees(/has come from another wallet, or has gone back: The bar\. Give no cash/, "cash-out-wrong");
     await treasurer.order(["Give it back"], {}, /12\.00 Pawn goes back/);
     await treasurer.ask(["Ben", "Cash out"], { "Cash to pay out": "12" });
     await treasurer.at.sees(/Let Ben scan this/);
     await ben.open(await treasurer.at.scan());
     await ben.sees(/Cash out.*gives you this in cash.*Pay 12/s, "cash-out");
     await ben.press("Pay 12.00");
-    await treasurer.at.sees(/Ben has paid\. Pay out 12\.00 in cash/, "cash-out-paid");
+    await treasurer.at.sees(/Ben has paid 12\.00/, "cash-out-paid");
+    await treasurer.order(["Pay out the cash"], {}, /Ben has paid, and gets 12\.00 in cash/, "cash-out-booked");
     await treasurer.order(["Go on", "Leaves the club"], {}, /Ben leaves the club/, "leave");
     await treasurer.order(["Other cash"], { "Out of the cash box": null, "Amount in cash": "18,40", "What for": "Crate of beer" }, /18\.40 in cash goes out/, "cash");
     money.cashBox -= 12 + 18.4;
@@ -179,7 +181,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await bar.sees(/The club's treasurer.*Pay 22\.00/s, "takings");
     await bar.press("Pay 22.00");
     await treasurer.ask(["Payments"]);
-    await treasurer.at.sees(/Received\s+\+22\.00.*The bar/s, "payments");
+    await treasurer.at.sees(/Transfer\s+\+22\.00.*The bar/s, "payments");
   });
 
   await month("a new treasurer takes over with only her own words", 70, async () => {
@@ -207,17 +209,20 @@ void test("a club lives a year without a terminal", async (context) => {
 
   await month("the annual report equals a recount and the cash box", 10, async (today) => {
     const { at } = treasurer;
-    const saved = async (): Promise<string> => {
-      const [download] = await Promise.all([at.page.waitForEvent("download"), at.press("Save the report")]);
+    const saved = async (button = "Save the report"): Promise<string> => {
+      const [download] = await Promise.all([at.page.waitForEvent("download"), at.press(button)]);
       return readFileSync(await download.path(), "utf8");
     };
-    const figures = (text: string, label: string): number[] => [...text.matchAll(new RegExp(`(-?[\\d.]+)  .*${label}`, "g"))].map(([, amount]) => Math.round(100 * Number(amount)));
+    const figures = (text: string, label: string): number[] => [...text.matchAll(new RegExp(`(-?[\\d.]+)  .*${label}`, "gm"))].map(([, amount]) => Math.round(100 * Number(amount)));
     await at.press("Report");
     await at.sees(new RegExp(`from its founding to ${today}.*Crate of beer`, "s"), "report");
     const whole = await saved();
     const held = await recount(founder, cards.filter((_, index) => index !== 1));
     assert.deepEqual(figures(whole, "= at the end"), [held, Math.round(100 * money.cashBox)]);
-    assert.deepEqual(["the bar's takings", "- dues", "in lost or replaced", "other income"].map((label) => figures(whole, label)[0]), [100 * money.takings, 100 * money.dues, 2350, 0]);
+    assert.deepEqual(["the bar's takings", "- dues$", "in lost or replaced", "- unexplained"].map((label) => figures(whole, label)[0]), [100 * money.takings, 100 * money.dues, 2350, 0]);
+    assert.match(await saved("Save the journal as CSV"), /^[\d :-]+,expense,Cy <b>Ørsted,Lost card,10\.00,/m);
+    const options = { input: await saved("Save the journal for hledger"), encoding: "utf8", env: { ...process.env, LC_ALL: "C.UTF-8" } } as const;
+    assert.equal(parseFloat(execFileSync("hledger", ["-f-", "balance", "assets:cash box"], options)), Math.round(100 * money.cashBox) / 100);
     await at.page.getByLabel("First day").fill(club.pass(-30));
     await at.sees(/at the start\s+[1-9]/);
     const last = await saved();

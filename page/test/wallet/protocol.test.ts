@@ -18,7 +18,7 @@ const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
-  refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [],
+  refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [], journal: [],
   challenge: [], unlockCard: [], sealText: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
@@ -110,8 +110,8 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
   const clock = context.mock.method(Date, "now", () => now() + 1000 * day);
   await syncUntil(module, ({ state }) => state === "up_to_date");
   await sell(2);
-  const dayStart = Math.floor(Date.now() / 1000 - day / 2);
-  const view = (): View => module.ask("view", { entries: 30, dayStart, yesterdayStart: dayStart - day });
+  const noon = 17 * 3600 - (Math.floor(Date.now() / 1000) % day);
+  const view = (): View => module.ask("view", { entries: 30, zone: "Test", zoneChanges: [[0, noon]] });
   const { till, requests } = view();
   assert.deepEqual([till.today, till.yesterday], [{ count: 1, sum: "2.00" }, { count: 1, sum: "2.00" }]);
   assert.ok(Math.abs(till.clockErrorMinutes - day / 60) < 5);
@@ -161,7 +161,7 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   await order({ kind: "cash", amount: "3", text: "Donation" });
   await order({ kind: "bar", text: "The bar", code: bar.address });
   await order({ kind: "price", text: "Beer", amount: "2" });
-  const cashing = { ...atDesk, amount: "1", key: "1" };
+  const cashing = { ...atDesk, member: members[0], amount: "1", key: "1" };
   const [links, desk] = [[module.ask("desk", atDesk).signs[0].link, module.ask("cashOut", cashing).link], module.save()];
 
   module.load();
@@ -177,9 +177,13 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   }
   module.load(desk);
   await settle();
-  assert.equal(module.ask("cashOut", cashing).payments.length, 1);
+  const [{ id, output }] = module.ask("cashOut", cashing).payments;
+  const waiting = module.ask("desk", atDesk);
+  assert.deepEqual([waiting.cashBox, waiting.awaiting.length], ["23.00", 1]);
+  await order({ kind: "cashOut", members, id, output });
   assert.equal(module.ask("desk", atDesk).cashBox, "22.00");
   module.ask("report", atDesk);
+  assert.match(module.ask("journal", { ...atDesk, isForHledger: true }), /cash-out, Mia/);
   module.ask("challenge", { ...atDesk, challenge: "00" });
 }
 

@@ -9,8 +9,9 @@ import { buy, Treasurer } from "./card_club";
 import { Founder } from "./founder";
 import { ChromiumPhone, phoneSize } from "./phone";
 
-/** The words of a report may change, and its last day is today. */
-const amountsIn = (report: string): string[] => report.match(/-?\d+\.\d\d/g) ?? assert.fail(report);
+/** Gives what the club owes, its cash box, and the other cash. The words of a report may change, and its last day is today. */
+const amountsIn = (report: string): string[] =>
+  report.split("\n\n").filter((part) => /^(What the club owes|What the cash box|Other cash)/.test(part)).join().match(/-?\d+\.\d\d/g) ?? assert.fail(report);
 
 async function repeatOrder({ page }: ChromiumPhone, order: unknown): Promise<void> {
   await page.evaluate((state) => history.replaceState(state, ""), order);

@@ -113,7 +113,7 @@ void print_facts(const NodeAnswers& answers) {
                                              : fmt::format(", and {} of change that is pending",
                                                            to_text(change))));
     }
-    if (const auto others = amount_in(answers.coins, "in_circulation"))
+    if (const auto others = amount_in(answers.coins, "owed"))
         print_fact("members have", fmt::format("{} {}", to_text(*others), unit));
     for (const json::value& each : advice_on_conditions(chain, false))
         print_fact("note", each.get_string());

@@ -18,7 +18,7 @@ namespace {
 
 constexpr auto doubt_names = std::to_array<std::string_view>(
     {"repeat", "old-run", "sum-row", "unconfirmed", "left", "lost-wallet", "similar-name",
-     "withdrawn", "cash-box", "other-signers", "unread-books"});
+     "paid-dues", "cash-box", "other-signers", "unread-books"});
 static_assert(doubt_names.size() == std::to_underlying(Doubt::unread_books) + 1);
 
 std::string_view name_of(Doubt kind) { return doubt_names.at(std::to_underlying(kind)); }
@@ -52,6 +52,17 @@ Result<void> Doubts::settle(Doubt kind, const std::string& what, std::string_vie
             fmt::format("nothing was done; to go on anyway, add --despite {}", name_of(kind)))};
     print_warning(what);
     return accepts(kind) ? Result<void>{} : ask_to_go_on(question);
+}
+
+Result<void> Doubts::settle(const std::vector<Warning>& warnings) const {
+    for (const auto& [text, doubt] : warnings) {
+        std::string what = to_text(text);
+        if (what.ends_with('.')) what.pop_back();
+        if (!doubt) print_warning(what);
+        if (auto meant = doubt ? settle(*doubt, what, "Go on?") : Result<void>{}; !meant)
+            return meant;
+    }
+    return {};
 }
 
 Result<void> ask_to_go_on(std::string_view question) {

@@ -7,24 +7,10 @@
 #include <string_view>
 #include <vector>
 
+#include "club/doubt.hpp"
 #include "core/base/result.hpp"
 
 namespace bezant::cli {
-
-/// A reason to think that an order is not what its user means (docs/wallet-reference.md, "Doubts").
-enum class Doubt : std::uint8_t {
-    repeat,
-    old_run,
-    sum_row,
-    unconfirmed,
-    left,
-    lost_wallet,
-    similar_name,
-    withdrawn,
-    cash_box,
-    other_signers,
-    unread_books,
-};
 
 /// Decides whether a command goes on despite a doubt. Only a person or the flag --despite can say
 /// so, because nobody reads a script's warnings, and a final payment cannot be taken back.
@@ -39,6 +25,8 @@ public:
     /// answers the question with yes. The caller must not have paid or entered anything yet.
     [[nodiscard]] Result<void> settle(Doubt kind, const std::string& what,
                                       std::string_view question) const;
+    /// Does that for each warning that has a doubt, and prints the others.
+    [[nodiscard]] Result<void> settle(const std::vector<Warning>& warnings) const;
 
 private:
     std::vector<std::string> accepted_;

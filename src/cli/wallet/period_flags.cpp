@@ -11,7 +11,7 @@ namespace bezant::cli {
 
 namespace {
 
-/// Reads a date with or without a time of day, in UTC. Missing parts are those of the first second,
+/// Reads a date with or without a time of day. Missing parts are those of the first second,
 /// or with `is_end` of the last. The result is in seconds since 1970.
 std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
     const std::string whole = is_end ? "0000-00-00 23:59:59" : "0000-00-00 00:00:00";
@@ -37,21 +37,27 @@ std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
 
 }  // namespace
 
-void PeriodFlags::add_to(CLI::App& app) {
+void PeriodFlags::add_to(CLI::App& app, const std::string& zone) {
     const ValueCheck is_date =
-        allow("a date in UTC, such as 2026-12-31 or 2026-12-31T18:30",
+        allow("a date, such as 2026-12-31 or 2026-12-31T18:30",
               [](const std::string& text) { return moment_from_text(text, false).has_value(); });
-    app.add_option("--since", since, "First day or moment to list, in UTC")
+    app.add_option("--since", since, "First day or moment to list, in " + zone)
         ->option_text("DATE")
         ->check(is_date);
-    app.add_option("--until", until, "Last day or moment to list, in UTC")
+    app.add_option("--until", until, "Last day or moment to list, in " + zone)
         ->option_text("DATE")
         ->check(is_date);
 }
 
-Result<Period> PeriodFlags::read() const {
-    const Period period{moment_from_text(since, false).value_or(0),
-                        moment_from_text(until, true).value_or(UINT32_MAX)};
+Result<Period> PeriodFlags::read(const TimeZone& zone) const {
+    const auto local = [&](const std::string& text, bool is_end) {
+        const std::uint32_t moment =
+            moment_from_text(text, is_end).value_or(is_end ? UINT32_MAX : 0);
+        if (!text.ends_with('Z')) return moment;
+        return static_cast<std::uint32_t>(
+            std::clamp<std::int64_t>(zone.local(moment), 0, UINT32_MAX));
+    };
+    const Period period{local(since, false), local(until, true), zone};
     if (period.since <= period.until) return period;
     return unexpected{usage_error("--since is later than --until", "exchange the two")};
 }

@@ -14,8 +14,9 @@ struct PeriodFlags {
     std::string since;
     std::string until;
 
-    void add_to(CLI::App& app);
-    [[nodiscard]] Result<Period> read() const;
+    void add_to(CLI::App& app, const std::string& zone = "UTC");
+    /// A moment that ends with Z is in UTC, whatever the zone.
+    [[nodiscard]] Result<Period> read(const TimeZone& zone = {}) const;
 };
 
 }  // namespace bezant::cli

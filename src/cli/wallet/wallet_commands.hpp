@@ -54,6 +54,8 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_cash_out(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_cash_box(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_report(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_journal(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_zone(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_take_over(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_hand_over(CLI::App& wallet);
 

@@ -225,7 +225,7 @@ Result<void> withdraw_request(const WalletLocation& location, const std::string&
         const auto count = withdraw_run(run, location);
         if (!count) return unexpected{count.error()};
         print_result(location.is_json, json::object{{"withdrawn", *count}},
-                     fmt::format("open dues of this run that are now withdrawn: {}\n", *count));
+                     fmt::format("dues of this run that are now withdrawn: {}\n", *count));
         return {};
     }
     const auto wallet = open_backend(location, WalletUse::write);
@@ -324,9 +324,10 @@ Command add_wallet_withdraw(CLI::App& wallet) {
     const auto request = std::make_shared<std::string>();
     const auto run = std::make_shared<std::string>();
     app->add_option("request", *request, "Its address or, in quotes, its link");
-    app->add_option("--run", *run, "Withdraw all open dues of this run from a club's register")
+    app->add_option("--run", *run, "Withdraw all dues of this run from a club's register")
         ->option_text("NAME")
         ->excludes("request");
+    location->doubts.add_flag(*app, {Doubt::paid_dues});
     add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet withdraw tbzt1example --wallet my.bzw");
     return {app, [location, request, run] {

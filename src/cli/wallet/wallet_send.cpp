@@ -7,6 +7,7 @@
 
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/club_payee.hpp"
+#include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/payment_state.hpp"
@@ -136,6 +137,7 @@ Result<void> send(const SendOptions& options) {
     if (!sent || !paid) return sent;
     if (!paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
     if (!flags.location.is_json) say_finality(**wallet, {&paid->id, 1});
+    if (currency && !payee->note.empty()) enter_purposes({&paid->id, 1}, **wallet, flags.location);
     return {};
 }
 
@@ -195,9 +197,10 @@ Command add_wallet_send(CLI::App& wallet) {
     add_idempotency_flag(*app, options->idempotency_key);
     options->payment.location.doubts.add_flag(
         *app, {Doubt::repeat, Doubt::old_run, Doubt::sum_row, Doubt::unconfirmed, Doubt::left,
-               Doubt::withdrawn, Doubt::other_signers, Doubt::unread_books});
+               Doubt::other_signers, Doubt::unread_books});
     app->add_option("--note", options->comment,
-                    "What the payment is for; only your wallet keeps it (default: the link's note)")
+                    "What the payment is for; only your wallet keeps it, or a club's books for its "
+                    "treasurers (default: the link's note)")
         ->option_text("TEXT");
     app->get_option("address")->required(false);
     app->add_option("--table", options->table,

@@ -113,9 +113,9 @@ Result<void> recover(const BackupFlags& flags) {
 Result<void> rescan(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::rescan);
     if (!wallet) return unexpected{wallet.error()};
-    std::error_code ignored;
-    if ((*wallet)->currency() && !(*wallet)->file().empty())
-        std::filesystem::remove(books_file_of((*wallet)->file()), ignored);
+    if ((*wallet)->currency())
+        if (const auto club = (*wallet)->identity())
+            ClubWallet{**wallet, location, ClubWallet::Use::glance, *club}.forget_chain();
     const auto height = (*wallet)->rescan();
     if (!height) return unexpected{height.error()};
     print_result(location.is_json, json::object{{"height", *height}},

@@ -201,6 +201,8 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         for line in (f"bar {self.join('bar')}", "register --yes --cash 5", "top-up Mia 1", "cash-box add 1", "report"):
             run("wallet " + line.split()[0], *ada, *line.split()[1:])
         run("wallet cash-out", *ada, 1, "--no-wait")
+        run("wallet journal", *ada)
+        run("wallet zone", *ada)
         for command in ("balance", "history", "requests", "members", "rescan", "address", "merge"):
             self.settle()
             run(f"wallet {command}", *(ada if command == "members" else mia))

@@ -82,9 +82,10 @@ class Doubts(MembersTest):
         self.write("name", "Ben", "Cy")
         links = {each["member"]: each["link"] for each in self.listed(ADA, *DUES, "Kasım")}
         self.settled("repeat", *DUES, "KASIM")
-        self.ada("withdraw", "--run", "Kasım")
+        self.wallet("Ben", "send", links["Ben"])
+        self.settled("paid-dues", "withdraw", "--run", "Kasım")
         self.assertIn("nobody is charged", self.ada(*DUES, "Kasım", code=INPUT).stderr)
-        self.settled("withdrawn", "send", links["Ben"], wallet="Ben")
+        self.assertIn("has withdrawn", self.wallet("Cy", "send", links["Cy"], code=INPUT).stderr)
         self.write("name,amount", "Dee,20", "Eve,20", "Totale,40")
         self.settled("sum-row", "vouchers", "t.csv")
 

@@ -9,6 +9,7 @@ import unicodedata
 import unittest
 from decimal import Decimal
 from pathlib import Path
+from unittest import mock
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
@@ -85,7 +86,9 @@ class Register(MembersTest):
         self.assertIn("in cash only 0.00", self.wallet("nora", "cash-box", "take", "1", "--dues-of", "Dee Berg", code=INPUT).stderr)
         for repeated in False, True:
             self.assertEqual(self.listed("nora", "refund", paid_by_dee, "--amount", "1")["repeated"], repeated)
-        self.wallet("Dee", "send", self.listed("nora", "cash-out", "4")["link"])
+        cashed = self.listed("Dee", "send", self.listed("nora", "cash-out", "4")["link"])["txid"]
+        self.settle()
+        self.wallet("nora", "cash-out", "--payment", cashed)
         self.assertEqual(self.debts("nora"), {"Cy": 5, "Dee Berg": 1, "Eve": 0, "Mia": 0})
         report = self.listed("Dee", "report")
         wallets = sum(self.balance(name) for name in ("Mia", "Dee", "second"))
@@ -141,7 +144,9 @@ class Register(MembersTest):
         self.ada("register", "--yes", "--cash", 70)
         wrong = self.listed(ADA, "top-up", "Müller", 100)["txid"]
         self.settle()
-        self.wallet("Müller", "refund", wrong)
+        returned = self.listed("Müller", "refund", wrong)["txid"]
+        self.settle()
+        self.ada("cash-out", "--payment", returned)
         self.dues(ADA, "July", "Müller", "Seán O’Brien")
         self.assertEqual(self.listed(ADA, "withdraw", "--run", "july")["withdrawn"], 2)
         self.assertEqual(set(self.debts(ADA).values()), {0})
@@ -181,6 +186,9 @@ class Register(MembersTest):
         shutil.copytree(self.folder / "ada", self.folder / "backup")
         self.start()
         self.ada("name", "Mia", self.join("new"))
+        self.ada("top-up", "Mia", 7)
+        self.settle()
+        self.ada("members")
         self.node.stop()
         shutil.copy(self.folder / "ada/ada.bzw.books", self.folder / "backup")
         shutil.rmtree(self.folder / "ada")
@@ -188,6 +196,8 @@ class Register(MembersTest):
         self.start()
         self.run_good("signers", "force", "--yes", "--signer", "ada/ada.key", "--data", "ada/data")
         self.assertIn("has undone 1 of the register's entries", self.ada("members").stderr)
+        self.ada("rescan")
+        self.assertEqual([(row["kind"], row["amount"]) for row in self.listed(ADA, "report")["undone"]], [("top-up", 7)])
 
     def test_scripts_without_a_password_work_as_released_and_leave_drafts(self):
         self.admit("Mia")
@@ -239,7 +249,8 @@ class Register(MembersTest):
             return tagged_hash(f"bezant/{tag}".encode(), data)
 
         address = self.join("mia")
-        self.ada("name", "Mia Schulz", address)
+        with mock.patch.dict(os.environ, TZ="Asia/Tokyo"):
+            self.ada("name", "Mia Schulz", address)
         self.dues(ADA, "May", "Mia Schulz")
         head, records = bytes.fromhex(self.rpc("getblockhash", 0))[::-1], []
         for height in 1, 2:
@@ -257,7 +268,7 @@ class Register(MembersTest):
         topic = b"\1" + tagged("topic", f"charge\n{member.hex()}\ndues\nmay".encode())[1:16]
         self.assertEqual([(records[0][0], len(records[0][1])), *records[1:]],
                          [(1, 8 + 1 + 16 + 32 + 16), (2, member + bytes.fromhex(self.rpc("validateaddress", address)["owner"])),
-                          (4, b"\4Dues\3May\1" + member + b"\xfd\xf4\1" + topic)])
+                          (10, b"\12Asia/Tokyo"), (4, b"\4Dues\3May\1" + member + b"\xfd\xf4\1" + topic)])
 
     def test_a_retyped_payment_was_made_twice_in_silence_while_the_signer_was_away(self):
         mia = self.join("mia")

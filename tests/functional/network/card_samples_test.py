@@ -69,6 +69,8 @@ class ClubOf61000c81(SignedClub):
         self.assert_released(NORA, "members", "report")
 
         self.pay(f"send {self.restore_card('joerg')}", self.links["signs"]["cola"])
+        self.assertEqual(self.wallet(f"report {NORA}")["zone"], "UTC")
+        self.height += 1  # the entry from which on a cash-out needs the treasurer
         self.pay(f"top-up Mia 9 {NORA}")
         self.pay(f"cash-box add 3 --dues-of Jörg {NORA}")
         members = {each["name"]: each for each in self.wallet(f"members {NORA}")}

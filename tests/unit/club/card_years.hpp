@@ -2,22 +2,23 @@
 #pragma once
 
 #include "club/club_payment.hpp"
-#include "club/desk.hpp"
+#include "club/orders/order.hpp"
 #include "tests/unit/club/club_server.hpp"
 #include "tests/unit/club/club_world.hpp"
 
 namespace bezant::test {
 
-/// What the desk and the phones do in a club's years.
+/// What the treasurer orders, and what the phones do in a club's years.
 class CardYears : public ClubWorld {
 public:
     using ClubWorld::ClubWorld;
 
 protected:
     void give_order() {
-        using enum DeskOrder::Kind;
+        using enum ClubOrder::Kind;
         const auto kind =
-            std::array{add, replace, top_up, top_up, charge, cash}.at(random_.below(6));
+            std::array{add, replace, rename, top_up, top_up, expense, charge, cash, withdraw}.at(
+                random_.below(9));
         const auto person = some_member();
         if (kind == add && people_.size() < 8) {
             people_.push_back({fmt::format("Jürgen Ωмега {}", people_.size()), ++wallets_});
@@ -28,17 +29,31 @@ protected:
         } else if (kind != add && person) {
             const MemberId id = treasurer().treasury->member_id(name_of(*person));
             if (kind == replace) people_[*person].wallet = ++wallets_;
-            begin({{.kind = kind,
-                    .members = {id},
-                    .text = kind == charge ? some_run() : "",
-                    .amount = kind == cash ? 100 : 500,
-                    .card = club_keys(people_[*person].wallet).owner},
-                   *person});
+            ClubOrder order{.kind = kind,
+                            .members = {id},
+                            .amount = kind == cash ? 100 : 500,
+                            .card = club_keys(people_[*person].wallet).owner};
+            if (kind == charge || kind == withdraw) order.text = some_run();
+            if (kind == rename) order.text = fmt::format("=Zoë; Берг | #{}: (a)", story_.size());
+            if (kind == expense)
+                std::tie(order.text, order.amount) = std::pair{"Crates", explained_expense};
+            if (kind == top_up && random_.chance(1, 2))
+                order.key = fmt::format("{} {}", *person, some_run());
+            begin({order, *person});
         }
     }
 
+    /// She pays cash for any payment that asks for it, perhaps once more.
+    void pay_cash_out() {
+        if (model_.asking.empty()) return;
+        const auto& [id, intent] =
+            *std::next(model_.asking.begin(),
+                       static_cast<std::ptrdiff_t>(random_.below(model_.asking.size())));
+        begin({{.kind = ClubOrder::Kind::cash_out, .sale = {id, 0}}, intent.person});
+    }
+
     void set_price() {
-        begin({{.kind = DeskOrder::Kind::price,
+        begin({{.kind = ClubOrder::Kind::price,
                 .text = random_.chance(1, 2) ? "Cola" : "Tea",
                 .amount = static_cast<Cents>(100 * random_.below(4))}});
         if (orders_.back().order.amount > 0) signs_.push_back(orders_.back().order);
@@ -52,8 +67,10 @@ protected:
         const bool is_done = std::ranges::any_of(chain_.payments, [&](const ChainPayment& each) {
             return order_of_.contains(each.id) && order_of_.at(each.id) == given.order.key;
         });
-        const bool is_read_again =
-            is_done && given.order.kind != DeskOrder::Kind::price && random_.chance(1, 2);
+        const bool is_read_again = is_done && given.order.kind != ClubOrder::Kind::price &&
+                                   given.order.kind != ClubOrder::Kind::rename &&
+                                   given.order.kind != ClubOrder::Kind::withdraw &&
+                                   random_.chance(1, 2);
         if (is_read_again) given.order.head = treasurer().treasury->book().head;
         const bool has_paid = carry_out(given);
         expect(!is_done || !has_paid, "an order is done twice");
@@ -63,13 +80,13 @@ protected:
     /// A member scans any sign that was ever printed. Its link asks for too much.
     void scan_sign() {
         if (signs_.empty()) return;
-        const DeskOrder& printed = random_.pick(signs_);
+        const ClubOrder& printed = random_.pick(signs_);
         const std::size_t person = random_.index_below(people_.size());
         ClubSitting at{chain_, device_of(people_[person].wallet)};
         const Address sign{club_keys(bar_wallet).owner,
                            standing_topic(amount_of(printed.amount), printed.text)};
         const auto quantity = static_cast<std::uint32_t>(1 + random_.below(2));
-        const auto bill = club_payment(phone_of(at), sign, bezants(9), quantity, *at.wallet, {});
+        const auto bill = club_payment(phone_of(at), sign, bezants(9), quantity, {});
         const std::vector<Cents>& prices = model_.prices[printed.text];
         if (std::ranges::count(prices, printed.amount) == 0)
             return expect(bill && bill->kind == ClubPayment::Kind::other,
@@ -86,7 +103,7 @@ protected:
         const auto person = some_member();
         if (!person || !model_.wallets.contains(*person)) return;
         ClubSitting at{chain_, device_of(model_.wallets.at(*person))};
-        const auto dues = own_dues(phone_of(at), *at.wallet, [&] { return at.statement; });
+        const auto dues = own_dues(phone_of(at), [&] { return at.statement; });
         Cents shown = 0;
         for (const auto& [address, each] : dues) shown += cents_of(each.amount);
         expect(shown == std::max<Cents>(model_.debt_of(*person), 0),
@@ -109,54 +126,122 @@ protected:
         const ClubSitting at = treasurer();
         const Treasury& desk = phone_of(at);
         expect(desk.book().head == at.treasury->book().head &&
-                   ClubReport::of(desk.books(), {}).owed ==
-                       ClubReport::of(at.treasury->books(), {}).owed,
+                   figures_of(desk, {}) == figures_of(*at.treasury, {}),
                "the desk and the terminal disagree");
+    }
+
+    SendOrder order_to(const Address& payee, const ClubPayment& bill) const {
+        SendOrder order{.outputs = {},
+                        .fee = {},
+                        .idempotency_key = fmt::format("random-{}", story_.size()),
+                        .requested = bill.requested};
+        order.add_payee(payee, bill.amount);
+        return order;
     }
 
 private:
     struct Given {
-        DeskOrder order;
+        ClubOrder order;
         std::size_t person = 0;
     };
 
     void begin(Given given) {
-        given.order.key = fmt::format("random-{}", story_.size());
+        if (given.order.key.empty()) given.order.key = fmt::format("random-{}", story_.size());
         given.order.head = treasurer().treasury->book().head;
         orders_.push_back(given);
         if (random_.chance(7, 8)) carry_out(given);
     }
 
-    /// Returns whether it has made a payment.
+    /// The desk names a member by her id, and its browser knows only the chain. The terminal gets
+    /// her name as it is typed, on a device with labels and requests.
+    ClubOrder typed_in_terminal(const Given& given) {
+        ClubOrder order = given.order;
+        if (order.members.empty()) return order;
+        order.name = typed(name_of(given.person));
+        order.members.clear();
+        return order;
+    }
+
+    /// Takes the steps of an order at the desk or in the terminal. Unless the terminal has drafts,
+    /// both must pay the same, or refuse. Returns whether it has made a payment.
     bool carry_out(Given given) {
-        for (int payments = 0; payments < 2; ++payments) {
+        for (int payments = 0; payments < 3; ++payments) {
             ClubDevice browser{model_.treasurers.back()};
-            ClubSitting at{chain_, browser};
-            const bool is_stale = given.order.head != at.treasury->book().head;
-            const auto step =
-                next_desk_step(given.order, {*at.treasury, at.statement, at.keys.seed, at.facts()});
+            ClubSitting desk{chain_, browser};
+            ClubSitting terminal = treasurer();
+            const std::array steps{desk.step_of(given.order),
+                                   terminal.step_of(typed_in_terminal(given))};
+            const auto drafts = terminal.treasury->drafts({});
+            const auto of_desk = desk.treasury->drafts({});
+            const bool is_alike = drafts && of_desk &&
+                                  drafts->description == of_desk->description &&
+                                  is_known(given, desk) && is_known(given, terminal);
+            if (is_alike) {
+                expect(effect_of(steps[0]) == effect_of(steps[1]),
+                       fmt::format("desk and terminal differ on order {}: {}; {}",
+                                   std::to_underlying(given.order.kind),
+                                   steps[0] ? "paid" : steps[0].error().what,
+                                   steps[1] ? "paid" : steps[1].error().what));
+                seen.insert(steps[0] ? "same payment" : "same refusal");
+            }
+            const bool is_typed = is_alike && random_.chance(1, 2);
+            const auto& step = steps.at(is_typed ? 1 : 0);
+            const bool is_stale = given.order.head != desk.treasury->book().head;
             if (!step && is_stale) seen.insert("stale order");
-            if (!step || step->kind == DeskStep::Kind::done) return payments > 0;
-            expect(!is_stale || step->kind == DeskStep::Kind::pay, "a stale order is entered");
-            const auto payment = at.sign(step->payment);
+            if (step && step->kind == OrderStep::Kind::done && is_known(given, desk))
+                for (const auto& [topic, due] : model_.charges)
+                    expect(given.order.kind != ClubOrder::Kind::withdraw || due.amount == 0 ||
+                               due.person != given.person || due.run != given.order.text,
+                           "cancelled dues stay");
+            if (!step || step->kind == OrderStep::Kind::done) return payments > 0;
+            expect(!is_stale || step->kind == OrderStep::Kind::pay, "a stale order is entered");
+            const auto payment = (is_typed ? terminal : desk).sign(step->payouts);
             if (!payment) return payments > 0;
-            order_of_[transaction_id(*payment)] = given.order.key;
-            if (!submit(payment, intents_of(given, *payment, step->payment))) return true;
-            if (step->kind == DeskStep::Kind::enter)
+            if (given.order.kind != ClubOrder::Kind::expense || step->kind == OrderStep::Kind::pay)
+                order_of_[transaction_id(*payment)] = given.order.key;
+            if (!submit(payment, intents_of(given, *payment))) return true;
+            if (step->kind == OrderStep::Kind::enter)
                 given.order.head = Hash256{transaction_id(*payment).bytes};
         }
         expect(false, "an order does not end");
         return true;
     }
 
-    std::vector<Intent> intents_of(const Given& given, const Transaction& payment,
-                                   const SendOrder& sent) const {
-        using enum DeskOrder::Kind;
+    /// Whether the order's id and name still mean one member. Undone blocks may have changed that.
+    bool is_known(const Given& given, const ClubSitting& at) const {
+        const KnownMember* const member =
+            at.treasury->members().find(name_of(given.person)).value_or(nullptr);
+        return given.order.members.empty() ||
+               (member != nullptr && member->id == given.order.members.front());
+    }
+
+    static std::string effect_of(const Result<OrderStep>& step) {
+        if (!step) return "refusal";
+        std::string text;
+        for (const Payout& each : step->payouts)
+            text += fmt::format("{} {} {}\n", each.address, each.amount.value,
+                                to_hex(each.id.value().view()));
+        return text;
+    }
+
+    std::vector<Intent> intents_of(const Given& given, const Transaction& payment) const {
+        using enum ClubOrder::Kind;
         const auto& [order, person] = given;
+        if (order.kind == cash_out)
+            return {{.kind = Kind::cash_out, .sale = order.sale.transaction}};
+        if (order.kind == rename) return {{Kind::name, person, order.text}};
+        if (order.kind == expense) return {};
+        if (order.kind == withdraw) {
+            std::vector<Intent> all;
+            for (const auto& [topic, due] : model_.charges)
+                if (due.person == person && due.run == order.text)
+                    all.push_back({.kind = Kind::withdrawal, .topic = topic});
+            return all;
+        }
         if (order.kind == price) return {{Kind::price, 0, order.text, order.amount}};
         if (order.kind == top_up)
             return {{Kind::top_up, person, order.key, order.amount,
-                     wallet_with(sent.outputs.at(0).owner)}};
+                     wallet_with(payment.outputs.at(0).owner)}};
         std::vector<Intent> all;
         if (order.kind == add) all.push_back({Kind::name, person, order.text});
         if (order.kind == add || order.kind == replace)
@@ -169,15 +254,6 @@ private:
                                model_.treasurers.back(), run->lines.at(0).topic});
         }
         return all;
-    }
-
-    SendOrder order_to(const Address& payee, const ClubPayment& bill) const {
-        SendOrder order{.outputs = {},
-                        .fee = {},
-                        .idempotency_key = fmt::format("random-{}", story_.size()),
-                        .requested = bill.requested};
-        order.add_payee(payee, bill.amount);
-        return order;
     }
 
     /// Returns the books as a browser reads them. Now and then it starts again from its cache.
@@ -193,13 +269,40 @@ private:
         server_.follow(chain_);
         server_.serve(*reader);
         expect(reader->is_at(server_.node.tip().name()), "a phone does not reach the tip");
+        const ClubBooks& books = reader->treasury().books();
+        expect(books.journal == ClubBooks{club, reader->chain()}.journal,
+               "the journal differs from a recount");
+        expect_no_row_vanishes(books, shown_rows_[at.device.wallet]);
         return reader->treasury();
     }
 
+    using Identities = std::set<decltype(JournalRow{}.identity())>;
+
+    /// Each row that a treasurer's desk has shown is in its journal, or is listed as undone.
+    void expect_no_row_vanishes(const ClubBooks& books, Identities& shown) {
+        Identities known;
+        for (const JournalRow& row : books.journal)
+            known.insert({row.identity(), row.identity(false)});
+        for (const JournalRow& row : books.undone) {
+            expect(!known.contains(row.identity()), "a row is both undone and counted");
+            seen.insert("undone row");
+        }
+        for (const JournalRow& row : books.undone) {
+            known.insert({row.identity(), row.identity(false)});
+            expect(row.refunds == 0, "an undone row points into another journal");
+        }
+        expect(std::ranges::includes(known, shown), "a row has vanished");
+        shown.clear();
+        for (const JournalRow& row : books.journal)
+            if (row.kind != RowKind::transfer && books.book.is_office(books.club.own))
+                shown.insert(row.identity());
+    }
+
     ClubServer server_{chain_};
+    std::map<std::size_t, Identities> shown_rows_;
     std::map<std::size_t, std::unique_ptr<light::ClubReader>> readers_;
     std::vector<Given> orders_;
-    std::vector<DeskOrder> signs_;
+    std::vector<ClubOrder> signs_;
     std::map<TransactionId, std::string> order_of_;  ///< the key of the order that made a payment
 };
 

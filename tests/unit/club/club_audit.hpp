@@ -9,12 +9,21 @@
 
 namespace bezant::test {
 
-inline constexpr std::size_t bar_wallet = 1;
-
 inline std::size_t wallet_with(const PublicKeyHash& owner) {
     std::size_t wallet = 0;
     while (club_keys(wallet).owner != owner) ++wallet;
     return wallet;
+}
+
+/// Only the expenses of orders have this amount.
+inline constexpr Cents explained_expense = 77;
+
+inline std::map<std::string_view, Cents> figures_of(const Treasury& treasury,
+                                                    const Period& period) {
+    std::map<std::string_view, Cents> figures;
+    for (const ReportLine& line : report_of(treasury.books(), period))
+        figures[line.key] = line.amount;
+    return figures;
 }
 
 /// Compares what the books say with the model, and with a recount of the coins.
@@ -65,26 +74,44 @@ private:
     }
 
     void audit_report(const Treasury& treasury) {
-        const ClubReport all = ClubReport::of(treasury.books(), {});
+        const JournalSums all = sums_of(treasury.books());
         std::set<PublicKeyHash> club{club_keys(bar_wallet).owner, treasury.book().board};
         for (const std::size_t wallet : model_.treasurers) club.insert(club_keys(wallet).owner);
         Cents owed = 0;
         for (const auto& [coin, output] : chain_.coins)
             owed += club.contains(output.owner) ? 0 : cents_of(output.amount);
         auto& sums = model_.sums;
-        expect(all.owed == owed && all.other_wallets >= 0, "what the club owes is wrong");
-        expect(all.cash_box == sums[Kind::top_up] + sums[Kind::cash] - sums[Kind::cash_out],
-               "the cash box is wrong");
-        expect(all[Heading::takings] == sums[Kind::sale] &&
-                   all[Heading::dues] == sums[Kind::dues] &&
-                   all[Heading::starting_money] == sums[Kind::voucher],
+        expect(all.owed() == owed && all[Account::other_wallets] >= 0,
+               "what the club owes is wrong");
+        expect(
+            all[Account::cash_box] == sums[Kind::top_up] + sums[Kind::cash] - sums[Kind::cash_out],
+            "the cash box is wrong");
+        expect(all[RowKind::sale] == sums[Kind::sale] && all[RowKind::dues] == sums[Kind::dues] &&
+                   all[RowKind::voucher] == sums[Kind::voucher],
                "the report is wrong");
         const std::uint32_t middle = chain_.time_at(chain_.height() / 2);
-        const ClubReport first = ClubReport::of(treasury.books(), {0, middle - 1});
-        const ClubReport second = ClubReport::of(treasury.books(), {middle, UINT32_MAX});
-        expect(first.owed == second.owed_before && first.cash_box == second.cash_box_before &&
-                   first[Heading::dues] + second[Heading::dues] == all[Heading::dues],
+        auto first = figures_of(treasury, {0, middle - 1});
+        auto second = figures_of(treasury, {middle, UINT32_MAX});
+        expect(first["owed"] == second["owed_before"] &&
+                   first["cash_box"] == second["cash_box_before"] &&
+                   first["net_worth"] + second["result"] == second["net_worth"] &&
+                   second["owed_before"] + second["starting_money"] + second["top_ups"] +
+                           second["expenses"] - second["takings"] - second["dues"] -
+                           second["cash_outs"] - second["other_income"] ==
+                       owed,
                "two periods do not add up");
+        std::map<PublicKeyHash, Cents> held;
+        for (const auto& [coin, output] : chain_.coins)
+            held[output.owner] += cents_of(output.amount);
+        for (const auto& [owner, member] : treasury.book().member_at)
+            expect(cents_of(treasury.books().balance_of(owner)) == held[owner],
+                   "a balance is wrong");
+        expect(all[Account::treasurer] == held[treasury.book().treasurer()],
+               "the reserve is wrong");
+        for (const JournalRow& row : treasury.books().journal)
+            expect(row.kind != RowKind::expense || row.amount != explained_expense ||
+                       treasury.text_of(row) == "Crates",
+                   "a purpose is lost");
     }
 
     /// No entry shows a name, and no treasurer opens one that was entered after her last term.

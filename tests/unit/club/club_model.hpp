@@ -7,6 +7,8 @@
 
 namespace bezant::test {
 
+inline constexpr std::size_t bar_wallet = 1;
+
 /// What a person has meant by a payment. The model knows nothing of records, ids or labels.
 struct Intent {
     enum class Kind : std::uint8_t {
@@ -18,6 +20,8 @@ struct Intent {
         cash,
         row,
         top_up,
+        withdrawal,
+        asks_for_cash,
         cash_out,
         sale,
         refund,
@@ -30,7 +34,7 @@ struct Intent {
     Cents amount = 0;
     std::size_t wallet = 0;  ///< that is named or paid. Wallets are numbered as they are made
     PaymentTopic topic{};    ///< of dues
-    TransactionId sale{};    ///< that is refunded
+    TransactionId sale{};    ///< that is refunded, or for which cash is paid out
 };
 
 /// People and debts, as the intents of a chain's payments say.
@@ -38,7 +42,8 @@ struct ClubModel {
     struct Charge {
         std::size_t person = 0;
         std::size_t wallet = 0;  ///< that its link pays
-        Cents amount = 0;
+        Cents amount = 0;        ///< 0 once it is withdrawn
+        std::string run{};
     };
     struct Sale {
         Intent intent;
@@ -51,6 +56,7 @@ struct ClubModel {
     std::map<PaymentTopic, Charge> charges{};
     std::map<PaymentTopic, Cents> paid{};
     std::map<TransactionId, Sale> sales{};
+    std::map<TransactionId, Intent> asking{};            ///< for cash
     std::map<std::string, std::vector<Cents>> prices{};  ///< of each drink; the present one is last
     std::map<Intent::Kind, Cents> sums{};
     std::string breach{};
@@ -62,7 +68,10 @@ struct ClubModel {
         if (intent.kind == address) wallets[intent.person] = intent.wallet;
         if (intent.kind == handover) treasurers.push_back(intent.wallet);
         if (intent.kind == charge)
-            charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
+            charges[intent.topic] = {intent.person, intent.wallet, intent.amount, intent.text};
+        if (intent.kind == withdrawal && charges.contains(intent.topic))
+            charges[intent.topic].amount = 0;
+        if (intent.kind == asks_for_cash) asking[id] = intent;
         if (intent.kind == price) prices[intent.text].push_back(intent.amount);
         if (intent.kind == cash) paid[intent.topic] += intent.amount;
         if (intent.kind == sale || intent.kind == dues) sales[id] = {intent};
@@ -85,14 +94,16 @@ struct ClubModel {
     void close() {
         using enum Intent::Kind;
         for (const Intent& each : late_) {
-            if (each.kind == cash_out && is_office(each.wallet)) sums[cash_out] += each.amount;
+            if (each.kind == cash_out && asking.contains(each.sale) &&
+                is_office(asking[each.sale].wallet))
+                sums[cash_out] += asking[each.sale].amount;
             if (each.kind == refund && sales.contains(each.sale))
                 sales[each.sale].refunded += each.amount;
         }
         for (const auto& [id, each] : sales) {
             const Cents kept = each.intent.amount - each.refunded;
             if (kept < 0) breach = "refunds exceed their sale";
-            if (each.intent.kind == dues && !is_office(each.intent.wallet)) continue;
+            if (each.intent.wallet != bar_wallet && !is_office(each.intent.wallet)) continue;
             if (each.intent.kind == dues) paid[each.intent.topic] += kept;
             if (each.intent.kind == sale || charges.contains(each.intent.topic))
                 sums[each.intent.kind] += kept;

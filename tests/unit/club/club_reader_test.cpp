@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "club/club_payment.hpp"
-#include "club/desk.hpp"
+#include "club/orders/order.hpp"
 #include "tests/unit/club/club_server.hpp"
 
 namespace bezant::test {
@@ -12,7 +12,7 @@ namespace {
 /// Wallet 1 is the bar's, and wallet 2 is Mia's, with 20.00.
 class ClubWithBar : public testing::Test {
 public:
-    using enum DeskOrder::Kind;
+    using enum ClubOrder::Kind;
 
     ClubWithBar() {
         order({.kind = bar, .text = "The bar", .card = club_keys(1).owner});
@@ -24,11 +24,9 @@ public:
         order({.kind = price, .text = "Beer", .amount = 200});
     }
 
-    void order(const DeskOrder& given) {
+    void order(const ClubOrder& given) {
         ClubSitting at{club, treasurer};
-        const auto step =
-            next_desk_step(given, {*at.treasury, at.statement, at.keys.seed, at.facts()});
-        ASSERT_TRUE(club.confirm(at.sign(step.value().payment).value()));
+        ASSERT_TRUE(club.confirm(at.sign(at.step_of(given).value().payouts).value()));
     }
     Register book() { return ClubSitting{club, treasurer}.treasury->book(); }
     static Address beer(Cents cents) {
@@ -47,12 +45,6 @@ TEST(ClubWithoutBar, ASignOfTheTreasurerNeverReachedTheTillOfTheFirstCard) {
     const auto sign_of = [](std::uint8_t wallet) {
         return Address{club_keys(wallet).owner, standing_topic(amount_of(150), "Beer")};
     };
-    const auto step_of = [](const ClubSitting& at) {
-        return next_desk_step(
-                   {.kind = DeskOrder::Kind::bar, .text = "Bar", .card = club_keys(1).owner},
-                   {*at.treasury, at.statement, at.keys.seed, at.facts()})
-            .value();
-    };
     {
         ClubSitting at{club, treasurer};
         const PublicKeyHash own = club_keys(0).owner;
@@ -60,9 +52,11 @@ TEST(ClubWithoutBar, ASignOfTheTreasurerNeverReachedTheTillOfTheFirstCard) {
         ASSERT_TRUE(club.confirm(at.sign(at.treasury->entry_of(listed.value().records)).value()));
     }
     ClubSitting at{club, treasurer};
-    const DeskStep step = step_of(at);
+    const OrderStep step =
+        at.step_of({.kind = ClubOrder::Kind::bar, .text = "Bar", .card = club_keys(1).owner})
+            .value();
     EXPECT_EQ(step.warnings.size(), 1U);
-    ASSERT_TRUE(club.confirm(at.sign(step.payment).value()));
+    ASSERT_TRUE(club.confirm(at.sign(step.payouts).value()));
     const Register book = ClubSitting{club, treasurer}.treasury->book();
     EXPECT_TRUE(book.signs.at(sign_of(0)).is_withdrawn);
     EXPECT_FALSE(book.signs.at(sign_of(1)).is_withdrawn);
@@ -125,16 +119,15 @@ TEST_F(ClubWithBar, OneWaivedChargeDoesNotRefuseItsRunForANewMember) {
     const ClubSitting at{club, mia};
     EXPECT_TRUE(at.treasury->account_of(first).debts.empty());
     const Address link = at.treasury->account_of(second).debts.at(0).request.address();
-    EXPECT_TRUE(
-        club_payment(*at.treasury, link, bezants(5), 1, *at.wallet, [&] { return at.statement; })
-            .value()
-            .is_for_other);
+    EXPECT_TRUE(club_payment(*at.treasury, link, bezants(5), 1, [&] { return at.statement; })
+                    .value()
+                    .is_for_other);
 }
 
 TEST_F(ClubWithBar, TheBarCannotBuyFromItself) {
     ClubDevice phone{1};
     const ClubSitting at{club, phone};
-    EXPECT_FALSE(club_payment(*at.treasury, beer(200), {}, 1, *at.wallet, {}));
+    EXPECT_FALSE(club_payment(*at.treasury, beer(200), {}, 1, {}));
 }
 
 TEST_F(ClubWithBar, TheTillMarksOnlySalesAfterANewPrice) {

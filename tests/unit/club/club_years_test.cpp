@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club lives for years. Members come, are renamed, and lose wallets. The treasurer has two
 // devices, restores them from her seed phrase and from old backups, crashes between steps, and
-// hands over. She uses the terminal and the desk, and members use cards. Payments are delayed,
-// undone, and brought back in any order. The books must agree with a plain model of people and
-// debts, and nothing is paid twice or to a replaced wallet.
+// hands over. She uses the terminal and the desk. Members use cards, and pay any address of the
+// club with any topic. Payments are delayed, undone, and brought back in any order. The books must
+// agree with a plain model of people and debts, and nothing is paid twice or to a replaced wallet.
 #include <gtest/gtest.h>
 
+#include <unistd.h>
+
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+
+#include "club/journal_files.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/club/card_years.hpp"
 
@@ -26,16 +33,23 @@ public:
             first.treasury->name_bar({club_keys(bar_wallet).owner, "The bar"}, {}).value().records;
         chain_.confirm(first.sign(first.treasury->entry_of(records)).value());
         constexpr auto actions = std::to_array<void (ClubYears::*)()>(
-            {&ClubYears::admit,        &ClubYears::admit,       &ClubYears::redeem,
-             &ClubYears::redeem,       &ClubYears::give_wallet, &ClubYears::give_wallet,
-             &ClubYears::rename,       &ClubYears::charge,      &ClubYears::pay_dues,
-             &ClubYears::pay_dues,     &ClubYears::pay_cash,    &ClubYears::pay_table,
-             &ClubYears::pay_table,    &ClubYears::top_up,      &ClubYears::buy,
-             &ClubYears::refund,       &ClubYears::refund,      &ClubYears::restore,
-             &ClubYears::hand_over,    &ClubYears::forge,       &ClubYears::undo,
-             &ClubYears::bring_back,   &ClubYears::give_order,  &ClubYears::give_order,
-             &ClubYears::give_order,   &ClubYears::set_price,   &ClubYears::repeat_order,
-             &ClubYears::repeat_order, &ClubYears::scan_sign,   &ClubYears::scan_sign,
+            {&ClubYears::admit,        &ClubYears::admit,
+             &ClubYears::redeem,       &ClubYears::redeem,
+             &ClubYears::give_wallet,  &ClubYears::give_wallet,
+             &ClubYears::charge,       &ClubYears::pay_dues,
+             &ClubYears::pay_dues,     &ClubYears::pay_table,
+             &ClubYears::pay_table,    &ClubYears::pay_anything,
+             &ClubYears::pay_anything, &ClubYears::pay_anything,
+             &ClubYears::pay_cash_out, &ClubYears::spend_privately,
+             &ClubYears::refund,       &ClubYears::refund,
+             &ClubYears::restore,      &ClubYears::hand_over,
+             &ClubYears::forge,        &ClubYears::undo,
+             &ClubYears::bring_back,   &ClubYears::give_order,
+             &ClubYears::give_order,   &ClubYears::give_order,
+             &ClubYears::give_order,   &ClubYears::give_order,
+             &ClubYears::give_order,   &ClubYears::set_price,
+             &ClubYears::repeat_order, &ClubYears::repeat_order,
+             &ClubYears::scan_sign,    &ClubYears::scan_sign,
              &ClubYears::tap_dues});
         for (int step = 1; step <= steps && breach_.empty(); ++step) {
             const std::size_t action = people_.empty() ? 0 : random_.index_below(actions.size());
@@ -45,6 +59,8 @@ public:
         }
         return breach_.empty() ? "" : breach_ + '\n' + story_;
     }
+
+    [[nodiscard]] ClubSitting treasurer_now() { return treasurer(); }
 
 private:
     /// She repeats the list of all members, often with a new one.
@@ -64,9 +80,7 @@ private:
             if (!enter(at, at.treasury->admit(orders), intents) || random_.chance(1, 8)) return;
         }
         ClubSitting at{chain_, device};
-        VoucherBook book = at.vouchers(fault_ == OldFault::vouchers_by_notes
-                                           ? at.statement
-                                           : at.treasury->with_history(at.statement));
+        VoucherBook book = at.vouchers(fault_ != OldFault::vouchers_by_notes);
         if (fault_ != OldFault::vouchers_by_notes) book.recognise(orders);
         const auto unfunded = book.unfunded(orders, fault_ == OldFault::vouchers_by_notes);
         expect(unfunded.has_value(), "a list of members is refused");
@@ -82,12 +96,22 @@ private:
         const auto person = some_member();
         if (!person) return;
         const ClubSitting at = treasurer();
-        const VoucherBook book = at.vouchers(at.treasury->with_history(at.statement));
+        const VoucherBook book = at.vouchers();
         const IssuedVoucher* const voucher = book.named(name_of(*person));
         if (voucher == nullptr || !chain_.has_coin(voucher->voucher.coin)) return;
         expect(
             voucher_owner(voucher->voucher.secret) == chain_.coins.at(voucher->voucher.coin).owner,
             "an unused voucher is unknown");
+        // A hand-made payment may spend it straight on dues.
+        if (!model_.charges.empty() && random_.chance(1, 4)) {
+            const auto& [topic, due] = *model_.charges.begin();
+            const std::size_t office = model_.treasurers.back();
+            submit(
+                redemption_of(voucher->voucher, voucher->amount, {club_keys(office).owner, topic},
+                              0, chain_.parameters().genesis_hash),
+                {{Kind::dues, due.person, {}, 2'000, office, topic}});
+            return;
+        }
         submit(redemption_of(
                    voucher->voucher, voucher->amount,
                    {club_keys(people_[*person].wallet).owner, topic_of(TopicKind::redemption, {})},
@@ -107,17 +131,6 @@ private:
                                                       club_keys(wallet).owner, true);
         if (!change) return expect(false, to_text(change.error()));
         enter(at, *change, {{Kind::address, *person, {}, 0, wallet}});
-    }
-
-    void rename() {
-        const auto person = some_member();
-        if (!person) return;
-        ClubSitting at = treasurer();
-        const std::string name = fmt::format("Zoë/Берг #{}", story_.size());
-        const KnownMember* const member =
-            at.treasury->members().once_called(typed(name_of(*person)));
-        enter(at, at.treasury->rename(*member, MemberName::of(decomposed(name)).value()).value(),
-              {{Kind::name, *person, name}});
     }
 
     void charge() {
@@ -162,43 +175,18 @@ private:
         const std::size_t payee = random_.chance(1, 2) ? due.wallet : model_.treasurers.back();
         ClubSitting at{chain_, device_of(people_[due.person].wallet)};
         const Address link{club_keys(payee).owner, topic};
-        const Cents amount = random_.chance(1, 2) ? 250 : 500;
-        const Cents rest = 500 - at.treasury->paid_by_others(link, at.statement);
-        if (amount > rest) return;
-        SendOrder order{.outputs = {},
-                        .fee = {},
-                        .idempotency_key = fmt::format("random-{}", story_.size()),
-                        .requested = amount_of(rest)};
-        order.add_payee(link, amount_of(amount));
-        const auto payment = at.sign(order);
-        const bool is_owed = model_.paid[topic] + amount <= 500;
-        expect(!payment || is_owed, "dues are paid twice");
-        expect(payment || !is_owed || cents_of(balance_of(at.statement)) < amount ||
-                   at.wallet->paid_to(link).sum > amount_of(model_.paid[topic]),
-               "an instalment is dropped");
+        const auto bill =
+            club_payment(*at.treasury, link, amount_of(random_.chance(1, 2) ? 250 : 500), 1,
+                         [&] { return at.statement; });
+        expect(bill.has_value() == (due.amount > 0), "withdrawn dues are misjudged");
+        if (!bill || bill->kind != ClubPayment::Kind::dues || bill->amount == Amount{}) return;
+        const Cents amount = cents_of(bill->amount);
+        expect(amount <= std::min(500 - model_.paid[topic], model_.debt_of(due.person)),
+               "dues are paid twice");
+        const auto payment = at.sign(order_to(link, *bill));
+        expect(payment || cents_of(balance_of(at.statement)) < amount, "an instalment is dropped");
         if (payment && model_.paid[topic] > 0) seen.insert("instalment");
         submit(payment, {{Kind::dues, due.person, {}, amount, payee, topic}});
-    }
-
-    void pay_cash() {
-        const auto person = some_member();
-        if (!person || model_.debt_of(*person) < 100) return;
-        ClubDevice fresh{model_.treasurers.back()};
-        ClubSitting at{chain_, fresh};
-        const KnownMember* const member =
-            at.treasury->members().known(typed(name_of(*person))).value();
-        const RegisterChange change =
-            at.treasury->note_cash(100, member, "in cash", story_).value();
-        std::vector<Intent> intents;
-        for (const RegisterRecord& each : change.records) {
-            intents.push_back({Kind::cash,
-                               *person,
-                               {},
-                               cents_of(std::get<CashRecord>(each).amount),
-                               0,
-                               std::get<CashRecord>(each).dues});
-        }
-        enter(at, change, intents);
     }
 
     std::optional<PublicKeyHash> address_of_member(const ClubSitting& at,
@@ -239,32 +227,46 @@ private:
         submit(at.sign(payouts, terms.name), intents);
     }
 
-    void top_up() {
-        const auto person = some_member();
-        ClubSitting at = treasurer();
-        const auto member =
-            at.treasury->members().payee(person ? typed(name_of(*person)) : "nobody");
-        if (!member) return;
-        const std::string key = fmt::format("{} {}", *person, some_run());
-        const auto plan = at.treasury->top_up(**member, bezants(10), key,
-                                              at.treasury->with_history(at.statement));
-        if (plan && plan->payout.amount > Amount{})
-            submit(at.sign({&plan->payout, 1}),
-                   {{Kind::top_up, *person, key, 1'000, wallet_with((*member)->address.value())}});
-    }
-
-    /// A member buys a drink, or turns money into cash.
-    void buy() {
+    /// A member pays any public address of the club, with any topic that she knows or makes up.
+    void pay_anything() {
         const std::size_t person = random_.index_below(people_.size());
         ClubSitting at{chain_, device_of(people_[person].wallet)};
-        const bool is_drink = random_.chance(3, 4);
-        const std::size_t payee = is_drink ? bar_wallet : model_.treasurers.back();
+        const std::size_t payee =
+            random_.chance(1, 3) ? bar_wallet : random_.pick(model_.treasurers);
+        std::vector topics{standing_topic(bezants(2), "Beer"), refund_topic(id_of_top_up(story_)),
+                           topic_of(TopicKind::cash_out, story_), topic_of(TopicKind::cash_out, {}),
+                           topic_of(static_cast<TopicKind>(random_.below(10)), story_)};
+        if (!model_.charges.empty()) topics.push_back(model_.charges.rbegin()->first);
+        const PaymentTopic topic = random_.pick(topics);
+        const bool is_to_board = random_.chance(1, 10);
         SendOrder order{
             .outputs = {}, .fee = {}, .idempotency_key = fmt::format("random-{}", story_.size())};
-        order.add_payee({club_keys(payee).owner, is_drink ? standing_topic(bezants(2), "Beer")
-                                                          : topic_of(TopicKind::cash_out, story_)},
+        order.add_payee({is_to_board ? at.treasury->book().board : club_keys(payee).owner, topic},
                         bezants(2));
-        submit(at.sign(order), {{is_drink ? Kind::sale : Kind::cash_out, person, {}, 200, payee}});
+        Intent intent{Kind::asks_for_cash, person, {}, 200, payee, topic};
+        if (is_kind(topic, TopicKind::request))
+            intent.kind = payee == bar_wallet ? Kind::sale : Kind::dues;
+        if (is_kind(topic, TopicKind::standing)) intent.kind = Kind::sale;
+        submit(at.sign(order), is_to_board ? std::vector<Intent>{} : std::vector{intent});
+    }
+
+    /// The bar or a former treasurer pays a member, or the treasurer's cash-out link.
+    void spend_privately() {
+        const std::size_t payer = random_.chance(1, 2) ? bar_wallet : model_.treasurers.front();
+        if (payer == model_.treasurers.back()) return;
+        ClubSitting at{chain_, device_of(payer)};
+        SendOrder order{
+            .outputs = {}, .fee = {}, .idempotency_key = fmt::format("random-{}", story_.size())};
+        const bool asks = payer == bar_wallet && random_.chance(1, 2);
+        order.add_payee(asks ? Address{club_keys(model_.treasurers.back()).owner,
+                                       topic_of(TopicKind::cash_out, story_)}
+                             : Address{club_keys(random_.pick(people_).wallet).owner},
+                        bezants(1));
+        // The bar's money is the club's, so no cash may leave the box for it.
+        if (const auto payment = at.sign(order); submit(payment, {}) && asks)
+            expect(!treasurer().step_of(
+                       {.kind = ClubOrder::Kind::cash_out, .sale = {transaction_id(*payment), 0}}),
+                   "the bar gets cash");
     }
 
     void refund() {
@@ -274,17 +276,14 @@ private:
                                                  std::min<std::size_t>(model_.sales.size(), 3))));
         ClubSitting at{
             chain_,
-            device_of(sale.intent.kind == Kind::sale ? bar_wallet : model_.treasurers.back())};
-        const WalletStatement history = at.treasury->with_history(at.statement);
-        const auto row = std::ranges::find(history, id, &StatementRow::payment);
-        if (row == history.end()) return;
-        const Amount total =
-            amount_of(sale.intent.amount / 2 * static_cast<Cents>(1 + random_.below(2)));
-        const auto plan = at.treasury->refund(*row, total, history);
-        if (!plan || plan->payout.amount == Amount{}) return;
-        if (plan->earlier) seen.insert("second refund");
-        submit(at.sign({&plan->payout, 1}),
-               {{.kind = Kind::refund, .amount = cents_of(plan->payout.amount), .sale = id}});
+            device_of(sale.intent.wallet == bar_wallet ? bar_wallet : model_.treasurers.back())};
+        const Cents total = sale.intent.amount / 2 * static_cast<Cents>(1 + random_.below(2));
+        const auto step =
+            at.step_of({.kind = ClubOrder::Kind::refund, .amount = total, .sale = {id, 0}});
+        if (!step || step->payouts.empty()) return;
+        if (step->single->earlier) seen.insert("second refund");
+        submit(at.sign(step->payouts),
+               {{.kind = Kind::refund, .amount = cents_of(step->payouts[0].amount), .sale = id}});
     }
 
     void restore() {
@@ -305,12 +304,10 @@ private:
                 key_in_code(successor_code(club_keys(next).seed, chain_.identity(club_keys(next))),
                             chain_.parameters().genesis_hash)
                     .value();
-            enter(at,
-                  at.treasury
-                      ->hand_over(key, at.keys.seed,
-                                  at.vouchers(at.treasury->with_history(at.statement)))
-                      .value(),
-                  {{.kind = Kind::handover, .wallet = next}});
+            submit(at.sign(at.step_of({.kind = ClubOrder::Kind::hand_over, .successor = key})
+                               .value()
+                               .payouts),
+                   {{.kind = Kind::handover, .wallet = next}});
         }
         for (const std::size_t wallet : std::vector{model_.treasurers}) {
             if (wallet == model_.treasurers.back() || random_.chance(1, 8)) continue;
@@ -362,9 +359,78 @@ TEST(ClubYears, TheBooksAgreeWithAPlainModel) {
         ASSERT_EQ(club.live(180), "") << "seed " << seed;
         seen.merge(club.seen);
     }
-    EXPECT_EQ(seen, (std::set<std::string>{"came back", "done before", "forged", "instalment",
-                                           "old sign", "stale order", "tapped dues",
-                                           "rest of a run", "second refund", "successor"}));
+    EXPECT_EQ(seen,
+              (std::set<std::string>{"came back", "done before", "forged", "instalment", "old sign",
+                                     "stale order", "tapped dues", "rest of a run", "same payment",
+                                     "same refusal", "undone row", "second refund", "successor"}));
+}
+
+/// Returns the balances that hledger finds, by the first two parts of their accounts. A member's
+/// dues count as "overpaid" if they are negative.
+std::map<std::string, Cents> hledger_balances(const std::string& journal,
+                                              const std::string& dates) {
+    const auto path =
+        std::filesystem::temp_directory_path() / fmt::format("years-{}.journal", getpid());
+    std::ofstream{path} << journal;
+    const std::string command = fmt::format(
+        "LC_ALL=C.UTF-8 hledger -f '{}' balance --no-total --format '%(total) %(account)' {}",
+        path.string(), dates);
+    FILE* const output =
+        popen(command.c_str(), "r");  // NOLINT(cert-env33-c,bugprone-command-processor)
+    std::map<std::string, Cents> sums;
+    for (std::array<char, 1'000> line{}; std::fgets(line.data(), line.size(), output) != nullptr;) {
+        char* rest = nullptr;
+        const Cents amount = std::llround(100 * std::strtod(line.data(), &rest));
+        const std::string account{rest + 1, std::strlen(rest) - 2};
+        EXPECT_LE(std::ranges::count(account, ':'), 2) << account;
+        const std::string top = account.substr(0, account.find(':', account.find(':') + 1));
+        sums[top == "assets:dues" && amount < 0 ? "overpaid" : top] += amount;
+    }
+    EXPECT_EQ(pclose(output), 0) << command;
+    std::filesystem::remove(path);
+    return sums;
+}
+
+TEST(ClubYears, HledgerFindsTheBalancesOfTheReportEastAndWestOfUtc) {
+    for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(seeds_to_try(10), 2); ++seed) {
+        ClubYears club{seed, OldFault::none};
+        ASSERT_EQ(club.live(180), "");
+        const ClubSitting at = club.treasurer_now();
+        const std::vector<JournalRow>& rows = at.books->journal;
+        // When summer time begins, the blocks move from 23:30 to 00:30 of the next day.
+        const std::uint32_t change = rows[rows.size() / 2].time;
+        const auto winter =
+            static_cast<std::int32_t>(84'600 - change % 86'400) - (seed % 2 == 0 ? 0 : 86'400);
+        const TimeZone zone{"Test", {{0, winter}, {change, winter + 3'600}}};
+        const std::uint32_t first = (change / 86'400 - 9) * 86'400;
+        const Period period{first, first + 20 * 86'400 - 1, zone};
+        const auto day = [](std::uint32_t time) { return statement_time(time).substr(0, 10); };
+        const std::string whole = journal_for_hledger(*at.treasury, {.zone = zone});
+        const std::string end = "--end " + day(period.until + 1);
+        auto report = figures_of(*at.treasury, period);
+        const auto part = hledger_balances(journal_for_hledger(*at.treasury, period), "");
+        for (auto sums : {part, hledger_balances(whole, end)}) {
+            for (const auto& [account, key] : {std::pair{"liabilities:wallets", "in_wallets"},
+                                               {"liabilities:lost wallets", "in_lost_wallets"},
+                                               {"liabilities:vouchers", "in_vouchers"},
+                                               {"liabilities:other wallets", "in_other_wallets"},
+                                               {"overpaid", "dues_overpaid"}})
+                EXPECT_EQ(-sums[account], report[key]) << key << seed;
+            EXPECT_EQ(sums["assets:cash box"], report["cash_box"]) << seed;
+            EXPECT_EQ(sums["assets:dues"], report["dues_owed"]) << seed;
+        }
+        for (auto sums : {part, hledger_balances(whole, end + " --begin " + day(first))}) {
+            for (const auto& [account, key] : {std::pair{"income:takings", "takings"},
+                                               {"income:dues", "charged"},
+                                               {"income:unexplained", "other_income"}})
+                EXPECT_EQ(-sums[account], report[key]) << key << seed;
+            for (const auto& [account, key] :
+                 {std::pair{"expenses:starting money", "starting_money"},
+                  {"expenses:expenses", "explained_expenses"},
+                  {"expenses:unexplained", "unexplained_spending"}})
+                EXPECT_EQ(sums[account], report[key]) << key << seed;
+        }
+    }
 }
 
 TEST(ClubYears, TheGeneratorFindsTheFaultsOf030) {

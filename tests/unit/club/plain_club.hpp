@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "club/orders/order.hpp"
 #include "club/till.hpp"
-#include "club/treasury.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "tests/unit/wallet/keys/wallets.hpp"
 #include "tests/unit/wallet/light/plain_node.hpp"
@@ -191,16 +191,22 @@ public:
         return sign(order);
     }
 
-    [[nodiscard]] VoucherBook vouchers(const WalletStatement& rows) const {
+    [[nodiscard]] Result<OrderStep> step_of(const ClubOrder& order) const {
+        return next_step(order, {*treasury, statement, &keys.seed, facts()});
+    }
+
+    /// Without `has_books`, the vouchers know only this wallet's statement.
+    [[nodiscard]] VoucherBook vouchers(bool has_books = true) const {
         VoucherBook book{keys.seed, chain_.parameters().address_prefix,
                          chain_.parameters().currency};
         book.inherit(cache.keys.vouchers);
-        book.read(rows).value();
+        (has_books ? treasury->read_vouchers(book, statement) : book.read(statement)).value();
         return book;
     }
 
     [[nodiscard]] Till till() const {
-        return till_of(*books_, keys.keyring, device.records, treasury->book().signs, {}, 100);
+        return till_of(*books_, keys.keyring, device.records, treasury->book(), {}, facts().now,
+                       100);
     }
 
     ClubDevice& device;
@@ -208,6 +214,7 @@ public:
     std::optional<UserWallet> wallet;
     WalletStatement statement;
     BooksCache cache;
+    std::optional<ClubBooks> books;
     std::optional<Treasury> treasury;
 
 private:
@@ -226,7 +233,7 @@ private:
             if (subject.first == LabelKind::address && owner != keys.owner && !label.empty())
                 known.labels[owner] = label;
         }
-        treasury.emplace(club, cache.chain, cache.keys, known);
+        treasury.emplace(books.emplace(club, cache.chain), cache.keys, known);
         for (const auto& [owner, label] : treasury->members().new_labels())
             device.records.labels[{LabelKind::address, owner.bytes}] = label;
     }

@@ -65,6 +65,9 @@ std::vector<RegisterRecord> records_of_each_kind() {
             WithdrawalRecord{{{}, dues}},
             BarRecord{{{4}}, "Bar"},
             SignRecord{{{4}}, bezants(2), "Beer"},
+            ZoneRecord{"Europe/Berlin"},
+            PurposeRecord{{{6}}, Bytes(64, 2)},
+            CashOutRecord{{{2}}, {{7}}, bezants(1)},
             HandoverRecord{{{5}}, Bytes(90, 1)}};
 }
 
@@ -127,11 +130,8 @@ TEST(Register, ADamagedEntryCountsAndHarmsNoReader) {
                 static_cast<Byte>(random.next());
         }
         const ClubChain followed{.payments = {entry_paying(chain, rows, 1)}};
-        const Treasury treasury{
-            club,
-            followed,
-            RegisterKeys::of(club_keys(0).seed, club, Register::of(club, followed.payments)),
-            {}};
+        const ClubBooks books{club, followed};
+        const Treasury treasury{books, RegisterKeys::of(club_keys(0).seed, club, books.book), {}};
         ASSERT_EQ(treasury.book().entries.size(), 1U) << seed;
         ASSERT_LE(treasury.accounts().size(), treasury.members().all().size()) << seed;
         if (!treasury.book().needs_later_version || !treasury.is_treasurer()) continue;

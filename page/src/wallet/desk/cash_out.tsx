@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only a member can turn her money into cash, so the desk shows a code that she pays.
-import { useState, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
@@ -11,31 +11,29 @@ import { ask } from "../wallet";
 import { Go, memberOf, newsOf, Order, partyText, useAnswer, type DeskProps } from "./parts";
 import type { CashOut, Desk } from "./protocol";
 
-/** It says to give cash only for a payment of this member that has come while the screen was open. */
-function Paid({ payment, member, isNews, desk }: { payment: CashOut["payments"][0]; member: string; isNews: boolean; desk: Desk }): ReactNode {
+function Paid({ payment, member, desk }: { payment: CashOut["payments"][0]; member: string; desk: Desk }): ReactNode {
+  const { id, output, time, isHers, awaitsCash, canRefund } = payment;
   const values = { name: partyText(payment, desk), amount: localAmount(payment.amount) };
-  if (payment.member !== member || payment.party !== "member") {
+  if (!isHers) {
     return (
       <>
-        <Alert>{t("{amount} has come from another wallet: {name}. Give no cash for it, but give it back. Until you do, the books count it as cash that was paid out.", values)}</Alert>
-        <Order order={{ kind: "refund", id: payment.id, output: payment.output }}>{t("Give it back")}</Order>
+        <Alert>{t("{amount} has come from another wallet, or has gone back: {name}. Give no cash for it.", values)}</Alert>
+        {canRefund && <Order order={{ kind: "refund", id, output }}>{t("Give it back")}</Order>}
       </>
     );
   }
-  if (!isNews) return <p className="card">{rich("{name} has paid {amount} {time}. Check whether the cash was paid out.", { ...values, time: <When seconds={payment.time} /> })}</p>;
+  if (!awaitsCash) return <p className="card">{rich("{name} has paid {amount} {time}. Check whether the cash was paid out.", { ...values, time: <When seconds={time} /> })}</p>;
   return (
     <>
-      <p className="card receipt safe when" role="status">{t("✓ {name} has paid. Pay out {amount} in cash.", values)}</p>
-      <p>{t("If this only undoes a wrong top-up, pay out no cash that you did not get.")}</p>
+      <p className="card receipt safe when" role="status">{t("✓ {name} has paid {amount}.", values)}</p>
+      <Order order={{ kind: "cashOut", members: [member], id, output }} look="primary">{t("Pay out the cash")}</Order>
     </>
   );
 }
 
 export function CashOutPage({ terms: { member, amount, key }, desk, view }: DeskProps & { terms: { member: string; amount: string; key: string } }): ReactNode {
-  const [before, setBefore] = useState<number | null>(null);
-  const answer = useAnswer(() => ask("cashOut", { amount, key }), newsOf(view));
+  const answer = useAnswer(() => ask("cashOut", { member, amount, key }), newsOf(view));
   const code = typeof answer === "string" ? null : answer;
-  if (code && before === null) setBefore(code.payments.length);
   const name = memberOf(desk, member)?.name ?? "";
   return (
     <Page title={t("Cash for {name}", { name })}>
@@ -50,8 +48,8 @@ export function CashOutPage({ terms: { member, amount, key }, desk, view }: Desk
           <Copyable label={t("Link")} action={t("Copy the link")} text={code.link} />
         </>
       )}
-      {code?.payments.map((payment, index) => <Paid key={index} payment={payment} member={member} isNews={index >= (before ?? Infinity)} desk={desk} />)}
-      {code && code.payments.length > 0 && <Go to={{ name: "member", member }} look="primary">{t("Go on")}</Go>}
+      {code?.payments.map((payment, index) => <Paid key={index} payment={payment} member={member} desk={desk} />)}
+      {code && code.payments.length > 0 && <Go to={{ name: "member", member }}>{t("Go on")}</Go>}
     </Page>
   );
 }

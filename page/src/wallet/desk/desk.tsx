@@ -66,6 +66,8 @@ function InOffice({ screen, opened, ...props }: DeskProps & { screen: Screen; op
     case "scanned":
       return <Scanned address={screen.address} opened={opened} {...props} />;
     case "form":
+      // Without a zone record, the books would count any payment of the code as cash.
+      if (screen.kind === "cashOut" && props.desk.needsZone) return <DeskForm form={{ name: "form", kind: "zone" }} opened={opened} {...props} />;
       return <DeskForm key={JSON.stringify(screen)} form={screen} opened={opened} {...props} />;
     case "cashOut":
       return <CashOutPage key={screen.key} terms={screen} {...props} />;
@@ -84,7 +86,9 @@ function InOffice({ screen, opened, ...props }: DeskProps & { screen: Screen; op
 
 function UnlockedDesk({ screen, view, opened }: { screen: Screen; view: View; opened: Opened }): ReactNode {
   const request = { entries: view.entries, member: screen.name === "member" ? screen.member : "", forPrint: false };
-  const desk = useAnswer(() => ask("desk", request), [newsOf(view), request.entries, request.member].join());
+  const answer = useAnswer(() => ask("desk", request).then((all) => ({ ...all, rowsOf: request.member })), [newsOf(view), request.entries, request.member].join());
+  // Until the next answer, the rows may be those of another screen.
+  const desk = answer && typeof answer !== "string" && answer.rowsOf !== request.member ? { ...answer, rows: [] } : answer;
   // A handover goes on when its entry has ended the office.
   if (screen.name === "order") return <OrderPage key={screen.order.key} screen={screen} view={view} desk={typeof desk === "string" ? null : desk} />;
   if (desk === null || typeof desk === "string") {

@@ -19,7 +19,7 @@ export function DuesPage({ desk: { runs, members } }: DeskProps): ReactNode {
             <span className="soft small">
               {t("{paid} of {charged} have paid.", { paid: charged - unpaid, charged })} {unpaid > 0 && t("Still owing: {names}.", { names: listText(debtorsOf(name)) })}
             </span>
-            {unpaid > 0 && <Order order={{ kind: "withdraw", text: name }} look="plain link">{t("Cancel these dues")}</Order>}
+            <Order order={{ kind: "withdraw", text: name }} look="plain link">{t("Cancel these dues")}</Order>
           </li>
         ))}
       </ul>

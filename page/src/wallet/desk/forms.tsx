@@ -8,6 +8,7 @@ import { go, newKey, openNewDesk } from "../navigation";
 import { Field, Form, Link, Note, Page, refusal, type Typed } from "../parts";
 import { isDeskSlot, type Opened } from "../protocol";
 import { ask } from "../wallet";
+import { deviceZone } from "../worker/zones";
 import { byName, CodeField, memberOf, publicCode, type DeskProps } from "./parts";
 import type { Desk, DeskOrder } from "./protocol";
 import type { DeskScreen, FormKind } from "./screens";
@@ -27,6 +28,7 @@ function titleOf({ kind, member }: FormScreen, name: string): string {
     bar: t("The bar's card"),
     price: t("Set a price"),
     handOver: t("Hand over"),
+    zone: t("Time zone"),
   };
   return titles[kind];
 }
@@ -51,6 +53,17 @@ function Debtors({ desk }: { desk: Desk }): ReactNode {
         ))}
       </div>
     </details>
+  );
+}
+
+function Zones(): ReactNode {
+  return (
+    <label>
+      {t("The club's days are those of")}
+      <select name="text" defaultValue={deviceZone()}>
+        {[...new Set([deviceZone(), "UTC", ...("supportedValuesOf" in Intl ? Intl.supportedValuesOf("timeZone") : [])])].map((name) => <option key={name}>{name}</option>)}
+      </select>
+    </label>
   );
 }
 
@@ -85,7 +98,7 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
     case "cashOut":
       return <>{money(t("Cash to pay out"))}<p className="soft small">{t("The card has {amount} {unit}.", { amount: localAmount(memberOf(desk, member)?.balance ?? ""), unit })}</p></>;
     case "expense":
-      return <>{money(t("Amount in {unit}", { unit }))}{line(t("What for"))}<p className="soft small">{t("Only this browser keeps what the expense was for, so keep the receipt.")}</p></>;
+      return <>{money(t("Amount in {unit}", { unit }))}{line(t("What for"))}</>;
     case "cash":
       if (member) return <>{money(t("Amount in cash"))}<Direction labels={[t("The member pays it"), t("The member gets it back")]} /></>;
       return <><Direction labels={[t("Into the cash box, such as a donation"), t("Out of the cash box, such as for a crate of beer")]} />{money(t("Amount in cash"))}{line(t("What for"))}</>;
@@ -102,6 +115,8 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
       return <><p>{t("The bar needs a blank card of its own, which gets the takings.")}</p>{line(t("The bar's name"), (desk.bar?.name ?? "") || t("The bar"))}{card}</>;
     case "price":
       return <>{text ? <input type="hidden" name="text" value={text} /> : line(t("Drink"))}{money(text ? t("Price of {drink} in {unit}", { drink: text, unit }) : t("Price in {unit}", { unit }))}</>;
+    case "zone":
+      return <Zones />;
     case "handOver":
       return <Successor code={code} opened={opened} />;
   }
@@ -114,7 +129,7 @@ export function DeskForm({ form, desk, opened }: DeskProps & { form: FormScreen;
     if (!amount && (kind === "price" || kind === "cashOut")) throw refusal(t("the amount is missing"), t("write it as 2.50 or 2,50"));
     const balance = memberOf(desk, member)?.balance ?? "";
     if (kind === "cashOut" && Number(amount) > Number(balance)) throw refusal(t("the card has only {amount}", { amount: localAmount(balance) }), t("check the amount"));
-    if (kind === "cashOut") return ask("cashOut", { amount, key }).then(() => go({ name: "cashOut", member, amount, key }));
+    if (kind === "cashOut") return ask("cashOut", { member, amount, key }).then(() => go({ name: "cashOut", member, amount, key }));
     const members = kind === "charge" ? desk.members.map(({ id }) => id).filter(typed) : [member].filter(Boolean);
     // A successor's code may come as a link, or within the terminal's command.
     const code = kind === "handOver" ? (/[0-9a-f]{72}$/i.exec(typed("code").replace(/\s/g, ""))?.[0] ?? "?") : publicCode(typed("code"));

@@ -2,6 +2,7 @@
 // The desk's first screen: the node's state, the main figures, and the members.
 import { useEffect, useState, type ReactNode } from "react";
 import { localAmount, plural, t } from "../../language/language";
+import { say } from "../../language/say";
 import { go } from "../navigation";
 import { Alert, errorText, Field, Link, Money, Note, Page } from "../parts";
 import { entriesStep } from "../protocol";
@@ -9,7 +10,7 @@ import { EntryCard, When } from "../screens/entry";
 import { Problems, State } from "../screens/state";
 import { ask } from "../wallet";
 import { byName, Figure, Go, Order, partyText, useAnswer, type DeskProps } from "./parts";
-import type { DeskPayment, Member } from "./protocol";
+import type { Desk, DeskRow, Member } from "./protocol";
 
 /** A problem may pass soon, as after a start. */
 const statusMilliseconds = { well: 30_000, unwell: 2000 };
@@ -91,6 +92,9 @@ export function DeskHome({ desk, view }: DeskProps): ReactNode {
       <Problems view={view} />
       {view.history.map((entry) => entry.status === "waiting" && entry.isOutgoing && <EntryCard key={entry.id} entry={entry} view={view} />)}
       {desk.formerHave && <Alert>{t("A former treasurer has {amount} of the club's money. That treasurer's desk can pass it on.", { amount: localAmount(desk.formerHave) })}</Alert>}
+      {desk.needsZone && <Go to={{ name: "form", kind: "zone" }} look="primary">{t("Choose the club's time zone")}</Go>}
+      <Notice text={t("These payments ask for cash, and the books have none for them.")} rows={desk.awaiting} desk={desk} />
+      <Notice text={t("Blocks were undone, so these rows no longer count. Enter each again once. It still stays in this list for 30 days.")} rows={desk.undone} desk={desk} />
       <dl className="figures">
         <Figure label={t("The cash box should hold")}><Money amount={desk.cashBox} /></Figure>
         <Figure label={t("Members have")}><Money amount={desk.owed} /></Figure>
@@ -116,32 +120,36 @@ export function DeskHome({ desk, view }: DeskProps): ReactNode {
   );
 }
 
-function purposeText({ purpose, note }: DeskPayment): string {
-  const names = { topUp: t("Top-up"), expense: t("Expense"), voucher: t("Voucher"), refund: t("Refund"), dues: t("Dues"), cashOut: t("Cash out"), income: t("Received") };
-  return [names[purpose], note].filter(Boolean).join(", ");
+function Rows({ rows, desk, label }: { rows: (DeskRow & { sign?: string })[]; desk: Desk; label: string }): ReactNode {
+  return (
+    <ul className="stack" aria-label={label}>
+      {rows.map((row, index) => (
+        <li key={index} className="card sale">
+          <strong><Note text={[say(row.kind).replace(/^./u, (first) => first.toUpperCase()), row.note].filter(Boolean).join(", ")} /></strong>
+          <span className="amount">
+            {row.sign}
+            <Money amount={row.amount} />
+          </span>
+          <span className="soft small">
+            <When seconds={row.time} />{row.party !== "none" && <> · <Note text={partyText(row, desk)} /></>}
+          </span>
+          {row.awaitsCash && <Order order={{ kind: "cashOut", id: row.id, output: row.output }} look="plain link">{t("Pay out the cash")}</Order>}
+          {row.canRefund && <Order order={{ kind: "refund", id: row.id, output: row.output }} look="plain link">{t("Give it back")}</Order>}
+        </li>
+      ))}
+    </ul>
+  );
 }
 
-/** With `member`, the signs are those of her card. Otherwise they are the club's. */
-export function PaymentList({ desk, view, member }: DeskProps & { member?: string }): ReactNode {
-  const payments = desk.payments.filter((each) => !member || each.member === member);
+function Notice({ text, rows, desk }: { text: string; rows: DeskRow[]; desk: Desk }): ReactNode {
+  return rows.length > 0 && <><Alert>{text}</Alert><Rows rows={rows} desk={desk} label={text} /></>;
+}
+
+export function PaymentList({ desk, view }: DeskProps): ReactNode {
   return (
     <>
-      <ul className="stack" aria-label={t("Payments")}>
-        {payments.map((payment) => (
-          <li key={`${payment.id}:${payment.output}`} className="card sale">
-            <strong><Note text={purposeText(payment)} /></strong>
-            <span className="amount">
-              {payment.isOutgoing === !member ? "−" : "+"}
-              <Money amount={payment.amount} />
-            </span>
-            <span className="soft small">
-              <When seconds={payment.time} /> · <Note text={partyText(payment, desk)} />
-            </span>
-            {payment.canRefund && <Order order={{ kind: "refund", id: payment.id, output: payment.output }} look="plain link">{t("Give it back")}</Order>}
-          </li>
-        ))}
-      </ul>
-      {payments.length >= view.entries && <Link press={() => void ask("showEntries", { entries: view.entries + entriesStep })}>{t("Show older payments")}</Link>}
+      <Rows rows={desk.rows} desk={desk} label={t("Payments")} />
+      {desk.rows.length >= view.entries && <Link press={() => void ask("showEntries", { entries: view.entries + entriesStep })}>{t("Show older payments")}</Link>}
     </>
   );
 }
@@ -149,7 +157,7 @@ export function PaymentList({ desk, view, member }: DeskProps & { member?: strin
 export function Payments(props: DeskProps): ReactNode {
   return (
     <Page title={t("Payments")}>
-      <p className="soft">{t("These are the treasurers' payments. The bar's phone has the sales, and the report has the cash.")}</p>
+      <p className="soft">{t("These are the treasurers' payments and the cash. The journal, which you can save with the report, has all rows.")}</p>
       <PaymentList {...props} />
     </Page>
   );

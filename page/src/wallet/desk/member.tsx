@@ -47,7 +47,7 @@ export function MemberPage({ id, desk, view, children }: DeskProps & { id: strin
         {form("rename", t("Rename"))}
       </nav>
       <Debts member={member} />
-      <PaymentList desk={desk} view={view} member={id} />
+      <PaymentList desk={desk} view={view} />
       <footer>
         {address && <Order order={{ kind: "lose", members: [id] }} look="plain link">{t("The card is lost")}</Order>}
         {!hasLeft && <Order order={{ kind: "leave", members: [id] }} look="plain link">{t("Leaves the club")}</Order>}

@@ -6,7 +6,7 @@ import { go, newKey, type Screen } from "../navigation";
 import { errorText, Field, refusal, verbatim } from "../parts";
 import type { View } from "../protocol";
 import { Camera, hasScanner, screenOfSecret } from "../screens/scan";
-import type { Desk, DeskOrder, Member, Party } from "./protocol";
+import type { Desk, DeskOrder, DeskRow, Member } from "./protocol";
 
 export interface DeskProps {
   desk: Desk;
@@ -49,9 +49,9 @@ export const memberOf = ({ members }: Desk, id: string | undefined): Member | un
 
 export const byName = (members: Member[]): Member[] => [...members].sort((one, other) => one.name.localeCompare(other.name));
 
-export function partyText({ party, member }: Party, desk: Desk): string {
+export function partyText({ party, member }: DeskRow, desk: Desk): string {
   const name = memberOf(desk, member)?.name ?? "";
-  return { member: name, oldCard: t("{name}, former card", { name }), bar: t("The bar"), treasurer: t("Another treasurer"), unknown: t("Somebody who is no member") }[party];
+  return { member: name, oldCard: t("{name}, former card", { name }), bar: t("The bar"), treasurer: t("Another treasurer"), unknown: t("Somebody who is no member"), none: "" }[party];
 }
 
 /** Refuses a secret, so that it does not reach the browser's history. */

@@ -18,22 +18,20 @@ export interface Member {
   debts: { run: string; amount: string }[];
 }
 
-/** Who has paid or was paid. `member` is an id, or empty. */
-export interface Party {
-  party: "member" | "oldCard" | "bar" | "treasurer" | "unknown";
+/** A row of the journal. Its party is the other wallet, or the member whose dues it concerns. */
+export interface DeskRow {
+  party: "member" | "oldCard" | "bar" | "treasurer" | "unknown" | "none";
+  /** An id, or empty. */
   member: string;
-}
-
-/** A confirmed payment of a treasurer, or to one. */
-export interface DeskPayment extends Party {
   id: string;
   output: number;
   time: number;
-  purpose: "topUp" | "expense" | "voucher" | "refund" | "dues" | "cashOut" | "income";
+  kind: Phrase;
   note: string;
   amount: string;
-  isOutgoing: boolean;
   canRefund: boolean;
+  /** Its payer has asked for cash, and the books have none for it. */
+  awaitsCash: boolean;
 }
 
 export interface Desk {
@@ -50,12 +48,18 @@ export interface Desk {
   runs: { name: string; amount: string; charged: number; unpaid: number }[];
   bar: { name: string; address: string; balance: string } | null;
   signs: { note: string; price: string; link: string }[];
-  payments: DeskPayment[];
+  /** The club is older than time zones, and has not chosen one. */
+  needsZone: boolean;
+  /** The recent payments that await cash, and the recent rows of undone blocks. */
+  awaiting: DeskRow[];
+  undone: DeskRow[];
+  /** Newest first. A row that changes neither the member's card nor the treasurers' money has no sign. */
+  rows: (DeskRow & { sign: string })[];
 }
 
-/** As DeskOrder in src/club/desk.hpp. `code` is a card's public code or a successor's; `id` and `output` name a sale. */
+/** As ClubOrder in src/club/orders/order.hpp. `code` is a card's public code or a successor's; `id` and `output` name a sale. */
 export interface DeskOrder {
-  kind: "add" | "replace" | "confirm" | "lose" | "rename" | "leave" | "topUp" | "expense" | "refund" | "cash" | "charge" | "withdraw" | "bar" | "price" | "handOver";
+  kind: "add" | "replace" | "confirm" | "lose" | "rename" | "leave" | "topUp" | "expense" | "refund" | "cashOut" | "cash" | "charge" | "withdraw" | "bar" | "price" | "handOver" | "zone";
   key: string;
   members?: string[];
   text?: string;
@@ -82,13 +86,20 @@ export interface DeskStep {
 
 export interface CashOut {
   link: string;
-  payments: (Party & { id: string; output: number; time: number; amount: string })[];
+  /** Unless a payment `isHers`, the member gets no cash for it. */
+  payments: (DeskRow & { isHers: boolean })[];
 }
 
 export interface Report {
-  /** A title has no key. */
-  lines: { label: Phrase; mark: string; key: string; amount: string }[];
-  cash: { time: number; amount: string; note: string }[];
+  zone: string;
+  /** A title has no amount. A row of the journal has its day and note. */
+  lines: { label: Phrase; mark: string; amount: string; day?: string; note?: string }[];
+}
+
+/** In seconds since the club's clocks showed 1970. */
+export interface Period {
+  since?: number;
+  until?: number;
 }
 
 export interface Condition {
@@ -101,15 +112,16 @@ export interface Condition {
 export interface DeskRequests {
   openDesk: [{ password: string }, null];
   lockDesk: [Record<string, never>, null];
-  /** With a `member`, it lists only her payments. The links of signs are right only `forPrint`. */
+  /** With a `member`, it lists only her rows. The links of signs are right only `forPrint`. */
   desk: [{ entries: number; member: string; forPrint: boolean }, Desk];
   sealText: [{ text: string }, string];
   /** Says what an order will do, and does nothing. */
   deskStep: [DeskOrder, DeskStep];
   /** Carries an order out, until all of it is final. It refuses if there are now more `warnings` than the treasurer has read. */
   deskOrder: [DeskOrder & { head: string; warnings: number }, null];
-  cashOut: [{ amount: string; key: string }, CashOut];
-  /** In seconds since 1970. */
-  report: [{ since?: number; until?: number }, Report];
+  cashOut: [{ member: string; amount: string; key: string }, CashOut];
+  report: [Period, Report];
+  /** Gives the text of a file. */
+  journal: [Period & { isForHledger: boolean }, string];
   status: [Record<string, never>, Condition[]];
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The report for a period, to print or to save. It has no names.
+// The report for a period, to print or to save. It has no names, but the journal has.
 import { useState, type ReactNode } from "react";
 import { localAmount, t } from "../../language/language";
 import { say } from "../../language/say";
-import { Alert, Field, Note, Page, saveFile } from "../parts";
+import { go } from "../navigation";
+import { Alert, Field, Form, Link, Note, Page, saveFile } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
 import { newsOf, useAnswer } from "./parts";
@@ -16,28 +17,27 @@ interface Row {
   amount?: string;
 }
 
-/** Days are in UTC, as in the terminal's report. */
+/** Gives a time of the club's clocks as a `Period` has it. */
 const secondsOf = (day: string, time: string): number | undefined => (day ? Math.min(Math.max(Date.parse(`${day}T${time}Z`) / 1000, 0), 2 ** 32 - 1) : undefined);
 
-function rowsOf({ lines, cash }: Report): Row[] {
-  const entries = cash.map(({ time, note, amount }) => ({ label: `${new Date(1000 * time).toISOString().slice(0, 10)} ${note}`, mark: "", amount: localAmount(amount) }));
-  return [
-    ...lines.map(({ label, mark, key, amount }) => ({ label: say(label), mark, amount: key ? localAmount(amount) : undefined })),
-    ...(entries.length > 0 ? [{ label: t("Other cash"), mark: "" }, ...entries] : []),
-  ];
-}
+const rowsOf = ({ lines }: Report): Row[] =>
+  lines.map(({ label, mark, amount, day, note }) => ({ label: [day, say(label) + (note ? ":" : ""), note].filter(Boolean).join(" "), mark, amount: amount ? localAmount(amount) : undefined }));
 
 const textOf = (title: string, rows: Row[]): string =>
   `${[title, ...rows.map(({ label, mark, amount }) => (amount === undefined ? `\n${label}` : `${amount.padStart(14)}  ${mark}${label}`))].join("\n")}\n`;
 
 export function ReportPage({ view }: { view: View }): ReactNode {
   const [{ since, until }, setPeriod] = useState({ since: "", until: "" });
-  const report = useAnswer(() => ask("report", { since: secondsOf(since, "00:00:00"), until: secondsOf(until, "23:59:59") }), [newsOf(view), since, until].join());
+  const period = { since: secondsOf(since, "00:00:00"), until: secondsOf(until, "23:59:59") };
+  const report = useAnswer(() => ask("report", period), [newsOf(view), since, until].join());
+  const zone = report && typeof report !== "string" ? report.zone : "UTC";
   const isTurned = since !== "" && until !== "" && since > until;
   const rows = report && typeof report !== "string" && !isTurned ? rowsOf(report) : [];
-  const last = until || new Date().toISOString().slice(0, 10);
-  const values = { club: view.name, since, last, unit: view.unit };
-  const title = since ? t("{club}, from {since} to {last}, in {unit}", values) : t("{club}, from its founding to {last}, in {unit}", values);
+  const last = until || new Date().toLocaleDateString("sv", { timeZone: zone }); // Swedish dates are those of ISO 8601
+  const values = { club: view.name, since, last, zone, unit: view.unit };
+  const title = since ? t("{club}, from {since} to {last} ({zone}), in {unit}", values) : t("{club}, from its founding to {last} ({zone}), in {unit}", values);
+  const saveJournal = async (ending: "csv" | "journal"): Promise<void> =>
+    saveFile(`journal-${last}.${ending}`, await ask("journal", { ...period, isForHledger: ending === "journal" }), ending === "csv" ? "text/csv" : "text/plain");
   return (
     <Page title={t("Report")} hasSheet={rows.length > 0}>
       <div className="pair">
@@ -56,6 +56,10 @@ export function ReportPage({ view }: { view: View }): ReactNode {
               {t("Print")}
             </button>
           </div>
+          <div className="pair">
+            <Form action={t("Save the journal as CSV")} look="secondary" submit={() => saveJournal("csv")} />
+            <Form action={t("Save the journal for hledger")} look="secondary" submit={() => saveJournal("journal")} />
+          </div>
           <table className="sheet report">
             <caption>{title}</caption>
             <tbody>
@@ -70,6 +74,7 @@ export function ReportPage({ view }: { view: View }): ReactNode {
               ))}
             </tbody>
           </table>
+          <Link press={() => go({ name: "form", kind: "zone" })}>{t("Time zone")}</Link>
         </>
       )}
     </Page>

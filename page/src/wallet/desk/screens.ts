@@ -3,7 +3,7 @@
 import type { Phrase } from "../../language/phrase";
 import type { DeskOrder } from "./protocol";
 
-export type FormKind = "add" | "replace" | "rename" | "topUp" | "cashOut" | "expense" | "cash" | "charge" | "bar" | "price" | "handOver";
+export type FormKind = "add" | "replace" | "rename" | "topUp" | "cashOut" | "expense" | "cash" | "charge" | "bar" | "price" | "handOver" | "zone";
 
 export type DeskScreen =
   | { name: "dues" | "bar" | "signs" | "report" | "payments" }

@@ -5,7 +5,7 @@ import { localAmount, plural, t } from "../../language/language";
 import { richPlural } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { Alert, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import { dayStartHour, entriesStep, type Sale, type View } from "../protocol";
+import { entriesStep, type Sale, type View } from "../protocol";
 import { ask } from "../wallet";
 import { goodsText, Mark, stateText, When } from "./entry";
 import { Receipt } from "./payee";
@@ -66,18 +66,18 @@ function Newest({ sale, isNews }: { sale: Sale; isNews: boolean }): ReactNode {
 }
 
 export function Till({ view: { till, entries } }: { view: View }): ReactNode {
-  const { sales, today, yesterday, clockErrorMinutes } = till;
+  const { sales, hour, zone, today, yesterday, clockErrorMinutes } = till;
   const { unit } = useUnit();
   const newest = sales.at(0);
   const [before] = useState(sales.map(keyOf));
   const isNews = newest !== undefined && !before.includes(keyOf(newest));
-  const totalOf = (sum: string): Record<string, ReactNode> => ({ hour: dayStartHour, unit, amount: <Money amount={sum} /> });
+  const totalOf = (sum: string): Record<string, ReactNode> => ({ hour, zone, unit, amount: <Money amount={sum} /> });
   return (
     <>
       <section className={`stack till ${isNews ? "news" : ""}`} aria-live="polite">
         {newest && <Newest key={keyOf(newest)} sale={newest} isNews={isNews} />}
         <p>
-          {richPlural("Since {hour}:00: <b>{amount} {unit}</b> in {count} payment", "Since {hour}:00: <b>{amount} {unit}</b> in {count} payments", today.count, totalOf(today.sum))}
+          {richPlural("Since {hour}:00 ({zone}): <b>{amount} {unit}</b> in {count} payment", "Since {hour}:00 ({zone}): <b>{amount} {unit}</b> in {count} payments", today.count, totalOf(today.sum))}
         </p>
         {yesterday.count > 0 && (
           <p className="soft">

@@ -6,6 +6,7 @@ import type { Condition, DeskRequests, DeskStep } from "../desk/protocol";
 import type { Keeper } from "./keeper";
 import { randomHex, toHex } from "./module";
 import { post } from "./post";
+import { deviceZone, zoneSince } from "./zones";
 
 type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> };
 
@@ -13,6 +14,8 @@ type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][
 export type Inviting = (forPrint: boolean) => Promise<{ invitation: string; page: string }>;
 
 const unlockedMilliseconds = 15 * 60_000;
+/** No club is older. */
+const firstClubSeconds = Date.UTC(2025, 0) / 1000;
 /** A handover of 50,000 coins takes so many payments. */
 const stepsMax = 100;
 
@@ -26,11 +29,16 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
     void keeper.step(() => null);
   };
   setInterval(lockIfIdle, 10_000);
-  const unlocked = (isAction: boolean): { seed: string } => {
+  const unlocked = (isAction: boolean): { seed: string; deviceZone: string } => {
     lockIfIdle();
     if (!seed) throw new ProgramError(phrasedFailure(phrase("the desk is locked"), phrase("type your password")));
     if (isAction) setSeed(seed);
-    return { seed };
+    return { seed, deviceZone: deviceZone() };
+  };
+  const clubDays = (): object => {
+    const zone = zoneSince(keeper.clubZone || "UTC", firstClubSeconds);
+    if (zone) return zone;
+    throw new ProgramError(phrasedFailure(phrase("this browser does not know the time zone {zone}", { zone: keeper.clubZone }), phrase("update it")));
   };
   const silence = (): never => {
     throw new ProgramError(phrasedFailure(phrase("{server} does not tell its state", { server: page })));
@@ -66,7 +74,8 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
       throw new ProgramError(phrasedFailure(phrase("this is not finished yet"), phrase("try again")));
     },
     cashOut: async (request) => keeper.askSettled("cashOut", { ...request, ...(await inviting(true)), ...unlocked(false) }),
-    report: async (request) => keeper.askSettled("report", { ...request, ...unlocked(false) }),
+    report: async (request) => keeper.askSettled("report", { ...request, ...clubDays(), ...unlocked(false) }),
+    journal: async (request) => keeper.askSettled("journal", { ...request, ...clubDays(), ...unlocked(true) }),
     async status() {
       const challenge = toHex(await askStatus(""));
       const reply = await askStatus(await keeper.step(() => keeper.ask("challenge", { challenge, ...unlocked(false) })));

@@ -7,20 +7,17 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { Failure } from "../../protocol";
-import { dayStartHour, entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
+import { entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
 import { isTooEarly, randomHex, type Module } from "./module";
 import { post } from "./post";
 import { readBooks, readRecord, swapRecord, writeBooks, type WalletRecord } from "./records";
+import { deviceZone, zoneSince } from "./zones";
 
 /** The view changes with the time, too. */
 const idleMilliseconds = 20_000;
 
-/** In seconds since 1970. */
-function dayStart(daysAgo: number): number {
-  const start = new Date();
-  start.setDate(start.getDate() - daysAgo - (start.getHours() < dayStartHour ? 1 : 0));
-  return start.setHours(dayStartHour, 0, 0, 0) / 1000;
-}
+/** The till counts today and yesterday. */
+const tillSeconds = 3 * 86_400;
 
 export class Keeper {
   entries = entriesStep;
@@ -28,6 +25,8 @@ export class Keeper {
   considered = { link: "" };
   record: WalletRecord | undefined;
   isDeskOpen = false;
+  /** As of the last turn; empty if the club has none. */
+  clubZone = "";
   private readonly module: Module;
   private readonly place: Pick<WalletRecord, "network" | "page">;
   /** The link that the page has opened. */
@@ -217,7 +216,10 @@ export class Keeper {
     if (turn.areBooksChanged) void writeBooks(this.place.network, this.module.saveBooks());
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
     const { server: page, furtherServers } = this.link;
-    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, dayStart: dayStart(0), yesterdayStart: dayStart(1) });
+    this.clubZone = turn.zone;
+    const since = Date.now() / 1000 - tillSeconds;
+    const zone = zoneSince(turn.zone || deviceZone(), since) ?? zoneSince(deviceZone(), since);
+    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, ...zone });
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, isCard: card !== undefined, isDeskOpen: this.isDeskOpen, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });

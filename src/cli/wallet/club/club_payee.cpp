@@ -7,6 +7,7 @@
 
 #include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/typed_amount.hpp"
+#include "club/club_payment.hpp"
 
 namespace bezant::cli {
 
@@ -20,7 +21,7 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
     if (!member) return unexpected{member.error()};
     payee.member = (*member)->shown();
     payee.address = address_of((*member)->address.value(), treasury.books().club.prefix);
-    return (*club)->confirm_addresses({&*member, 1});
+    return (*club)->check_payees({payee.member});
 }
 
 /// Only the books know whether a request was paid in cash or by another wallet, or withdrawn. So
@@ -40,17 +41,42 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
         "Pay anyway?");
 }
 
+/// Pays no more of dues than the books say is left.
+Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
+                        const Address& address) {
+    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
+    const auto statement = club ? wallet.statement() : unexpected{club.error()};
+    if (!statement) return doubt_unread_books(wallet, payee, location.doubts, statement.error());
+    const Amount amount = amount_from_text(payee.amount).value_or(payee.requested);
+    const auto bill =
+        club_payment((*club)->treasury(), address, amount, 1, [&] { return *statement; });
+    if (!bill) return unexpected{bill.error()};
+    if (bill->kind != ClubPayment::Kind::dues) return {};
+    if (bill->requested < payee.requested && bill->amount < amount) {
+        return unexpected{input_error(
+            fmt::format("{} of these dues was paid from another wallet, by another link or in cash",
+                        (*club)->money(Amount{payee.requested.value - bill->requested.value})),
+            bill->amount == Amount{}
+                ? "nothing is left to pay"
+                : fmt::format("name at most {} as the amount", to_text(bill->amount)))};
+    }
+    payee.requested = bill->requested;
+    return {};
+}
+
 /// Adds what the books know to what the wallet checks itself.
 Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                               const std::string& key) {
     const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
-    const bool is_dues =
-        address && payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
-    if (!address || (!is_dues && payee.amount != "all" && key.empty())) return {};
-    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
+    if (!address) return {};
+    const bool is_request =
+        payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
+    const bool is_sign = is_kind(address->topic, TopicKind::standing);
+    if (!is_request && !is_sign && payee.amount != "all" && key.empty()) return {};
+    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::board);
     if (!club)
-        return is_dues ? doubt_unread_books(wallet, payee, location.doubts, club.error())
-                       : Result<void>{};
+        return is_request ? doubt_unread_books(wallet, payee, location.doubts, club.error())
+                          : Result<void>{};
     const Treasury& treasury = (*club)->treasury();
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
@@ -60,28 +86,10 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
-    const auto charge = treasury.book().charges.find(address->topic);
-    if (!is_dues || charge == treasury.book().charges.end()) return {};
-    if (charge->second.withdrawn_at) {
-        if (auto agreed = location.doubts.settle(
-                Doubt::withdrawn, "the treasurer has withdrawn these dues", "Pay them anyway?");
-            !agreed)
-            return agreed;
-    }
-    const auto statement = wallet.statement();
-    if (!statement) return doubt_unread_books(wallet, payee, location.doubts, statement.error());
-    const Cents paid = treasury.paid_by_others(*address, *statement);
-    if (paid == 0) return {};
-    const Amount rest = amount_of(cents_of(payee.requested) - paid);
-    if (paid > 0 && amount_from_text(payee.amount).value_or(payee.requested) > rest) {
-        return unexpected{input_error(
-            fmt::format("{} of these dues was paid from another wallet, by another link or in cash",
-                        (*club)->money(amount_of(paid))),
-            rest == Amount{} ? "nothing is left to pay"
-                             : fmt::format("name at most {} as the amount", to_text(rest)))};
-    }
-    payee.requested = rest;
-    return {};
+    if (is_request && treasury.book().charges.contains(address->topic))
+        return check_dues(wallet, location, payee, *address);
+    const auto bill = is_sign ? club_payment(treasury, *address, {}, 1, {}) : ClubPayment{};
+    return bill ? Result<void>{} : unexpected{bill.error()};
 }
 
 }  // namespace
@@ -101,9 +109,10 @@ Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee
             return unexpected{fits.error()};
     }
     // A repeat pays nothing, so nothing about it is in doubt.
-    if (currency && !idempotency_key.empty() &&
-        has_paid((*wallet)->statement().value_or(WalletStatement{}), id_of_key(idempotency_key, 0)))
-        location.doubts.accept_all();
+    const bool is_repeat = currency && !idempotency_key.empty() &&
+                           used_ids((*wallet)->statement().value_or(WalletStatement{}))
+                               .contains(id_of_key(idempotency_key, 0));
+    if (is_repeat) location.doubts.accept_all();
     const std::string other_signers = (*wallet)->epoch_warning(payee.epoch);
     payee.is_epoch_unknown = !other_signers.empty();
     Result<void> checked;
@@ -111,7 +120,10 @@ Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee
         checked = location.doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
     if (currency && checked && looks_like_name(payee.address))
         checked = find_member(**wallet, location, payee);
-    if (currency && checked) checked = check_with_books(**wallet, location, payee, idempotency_key);
+    if (currency && checked && (!is_repeat || payee.requested > Amount{})) {
+        const auto known = check_with_books(**wallet, location, payee, idempotency_key);
+        if (!is_repeat) checked = known;
+    }
     if (!checked) return unexpected{checked.error()};
     return wallet;
 }

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/wallet/payment_state.hpp"
+#include "cli/wallet/zones.hpp"
 #include "system/files.hpp"
 #include "system/os/terminal.hpp"
 
@@ -21,6 +22,21 @@ unexpected<Error> pending_entry() {
     return unexpected{environment_error(
         "an entry of the register is pending, because the signers have not signed it yet",
         "see 'bezant status'; when it is final, repeat this command")};
+}
+
+unexpected<Error> changed_meanwhile() {
+    return unexpected{environment_error("another device has changed the register meanwhile",
+                                        "repeat this command")};
+}
+
+/// Prints what is about to be done, and asks as told.
+Result<void> agree(const std::string& lines, ClubWallet::Asking asking) {
+    using enum ClubWallet::Asking;
+    if (asking == never) return {};
+    say_aside(lines);
+    if (asking == always && !system::is_terminal(system::standard_input))
+        return unexpected{usage_error("nothing was done", "check these lines, and add --yes")};
+    return asking == told ? Result<void>{} : ask_to_go_on("Enter this in the register, for good?");
 }
 
 bool is_at_terminal() { return system::is_terminal(system::standard_input); }
@@ -54,15 +70,14 @@ Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
     if (!done &&
         (use != Use::list || done.error().kind != ErrorKind::environment || !club->treasury_))
         return unexpected{done.error()};
-    if (!done || use == Use::glance || use == Use::report) return club;
+    if (!done || use <= Use::report) return club;
     if (club->treasury().has_handed_over()) {
         return unexpected{input_error(
             "this wallet has handed the club over, so its names and runs are out of date",
             "use the new treasurer's wallet with --wallet FILE; 'bezant wallet hand-over' passes "
             "on money that has come in since")};
     }
-    if (club->treasury().members().has_unread_names() && club->can_unlock())
-        if (const auto seed = club->unlock(); !seed) return unexpected{seed.error()};
+    if (auto named = club->read_names(); !named) return unexpected{named.error()};
     const Treasury& treasury = club->treasury();
     if (treasury.is_treasurer() && treasury.book().skipped > 0)
         print_warning(fmt::format(
@@ -79,6 +94,12 @@ bool ClubWallet::can_unlock() const {
     return has_secret_ && (has_password_file_ || is_at_terminal());
 }
 
+Result<void> ClubWallet::read_names() {
+    if (!treasury().members().has_unread_names() || !can_unlock()) return {};
+    const auto seed = unlock();
+    return seed ? Result<void>{} : unexpected{seed.error()};
+}
+
 bool ClubWallet::can_enter() {
     return treasury().may_enter() &&
            (can_unlock() || (treasury().has_keys() && wallet_.is_unlocked()));
@@ -89,7 +110,12 @@ void ClubWallet::save() {
     if (file_.empty()) return;
     const auto written = system::write_private_file(books_file_of(file_), cache_.bytes(club_),
                                                     system::Existing::replace, file_);
-    if (!written && use_ != Use::glance) print_warning(written.error().message());
+    if (!written && use_ > Use::glance) print_warning(written.error().message());
+}
+
+void ClubWallet::forget_chain() {
+    cache_.chain = {.revision = cache_.chain.revision + 1, .undone = cache_.chain.undone};
+    save();
 }
 
 Result<void> ClubWallet::follow(const DeviceRecords& device) {
@@ -98,7 +124,8 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
     ClubChain& chain = cache_.chain;
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
-    auto undone = chain.follow(club_, source, *last, BooksScope::office);
+    auto undone = chain.follow(club_, source, *last,
+                               use_ == Use::board ? BooksScope::board : BooksScope::office);
     if (undone.value_or(0) > 0) {
         print_warning(
             fmt::format("a forced handover has undone {} of the register's entries; check 'bezant "
@@ -120,11 +147,25 @@ Result<void> ClubWallet::read() {
     auto labels = wallet_.payees();
     const auto requests = labels ? wallet_.requests() : unexpected{labels.error()};
     if (!requests) return unexpected{requests.error()};
-    DeviceRecords device{*std::move(labels), voucher_names_in(statement_)};
+    DeviceRecords device{.labels = *std::move(labels),
+                         .voucher_names = voucher_names_in(statement_),
+                         .zone = local_zone_name()};
     for (const ListedRequest& each : *requests) device.requests.push_back(each.report);
+    const std::vector<JournalRow> undone = cache_.chain.undone;
     auto followed = follow(device);
-    treasury_.emplace(club_, cache_.chain, cache_.keys, device);
-    if (!followed || use_ == Use::glance || use_ == Use::report) return followed;
+    if (books_) books_->follow(cache_.chain);
+    if (!books_) books_.emplace(club_, cache_.chain);
+    treasury_.emplace(*books_, cache_.keys, device);
+    for (const JournalRow& row : books_->undone) {
+        const auto is_same = [&](const JournalRow& each) {
+            return each.identity() == row.identity();
+        };
+        if (std::ranges::none_of(undone, is_same))
+            print_warning(fmt::format("undone, and no longer counted: {}  {}",
+                                      line_of(row, row.amount, treasury(), {}),
+                                      treasury().name_of(row.member)));
+    }
+    if (!followed || use_ <= Use::report) return followed;
     // A long statement takes its time, so a list asks for it only if its notes may name a voucher.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);
@@ -135,7 +176,7 @@ Result<void> ClubWallet::read() {
         const auto rows = wallet_.statement();
         if (!rows) return unexpected{rows.error()};
         device.voucher_names = voucher_names_in(*rows);
-        treasury_.emplace(club_, cache_.chain, cache_.keys, device);
+        treasury_.emplace(*books_, cache_.keys, device);
     }
     for (const auto& [owner, label] : treasury().members().new_labels())
         if (auto stored = wallet_.name_payee(address_of(owner, club_.prefix), label); !stored)
@@ -178,7 +219,7 @@ Result<void> ClubWallet::prepare_entry() {
             "name that wallet with --wallet FILE; 'bezant wallet hand-over' makes another one the "
             "treasurer's")};
     }
-    if (!treasury().has_keys() || can_unlock())
+    if (!treasury().has_keys() || (can_unlock() && !wallet_.is_unlocked()))
         if (const auto seed = unlock(); !seed) return unexpected{seed.error()};
     return settle();
 }
@@ -190,79 +231,166 @@ ListedRequest ClubWallet::listed(const RequestReport& request) {
     return {request, link_to(request, *invitation_, club_.prefix)};
 }
 
+/// Returns when the entry counts.
+Result<TransactionId> ClubWallet::send_entry(std::span<const Payout> rows) {
+    const Hash256 head = treasury().book().head;
+    auto paid = wallet_.send_many(rows, {}, {}, {});
+    const auto end = std::chrono::steady_clock::now() + entry_wait_max;
+    const auto state = paid ? await_block(wallet_, *paid, end) : std::nullopt;
+    if (!paid) wallet_.fetch_news(end);
+    if (auto known = read(); !known) return unexpected{paid ? known.error() : paid.error()};
+    if (paid && std::ranges::count(treasury().book().entries, *paid) > 0) return paid;
+    if (treasury().book().head != head) return changed_meanwhile();
+    if (!paid) {
+        paid.error().advice +=
+            fmt::format("{}the register lacks this change, so repeat the command",
+                        paid.error().advice.empty() ? "" : "; ");
+        return paid;
+    }
+    if (!state || !has_failed(state->status)) return pending_entry();
+    return unexpected{environment_error(
+        "another device has paid at the same time, so nothing was entered", "repeat this command")};
+}
+
 Result<void> ClubWallet::enter(Result<RegisterChange> change, Asking asking) {
     if (!change) return unexpected{change.error()};
     if (change->records.empty()) return {};
-    if (asking == Asking::at_terminal) {
-        say_aside(change->description);
-        if (auto agreed = ask_to_go_on("Enter this in the register, for good?"); !agreed)
-            return agreed;
-    }
+    if (auto agreed = agree(change->description, asking); !agreed) return agreed;
     while (!change->records.empty()) {
-        const Hash256 head = treasury().book().head;
-        const auto paid = wallet_.send_many(treasury().entry_of(change->records), {}, {}, {});
-        const auto state =
-            paid ? await_block(wallet_, *paid, std::chrono::steady_clock::now() + entry_wait_max)
-                 : std::nullopt;
-        if (!paid) wallet_.fetch_news(std::chrono::steady_clock::now() + entry_wait_max);
-        if (auto known = read(); !known) return paid ? known : unexpected{paid.error()};
-        if (paid && treasury().book().head.bytes == paid->bytes) continue;
-        if (paid && change->records.empty() &&
-            std::ranges::count(treasury().book().entries, *paid) > 0)
-            break;
-        if (treasury().book().head != head)
-            return unexpected{environment_error("another device has changed the register meanwhile",
-                                                "repeat this command")};
-        if (!paid) {
-            Error failure = paid.error();
-            failure.advice += fmt::format("{}the register lacks this change, so repeat the command",
-                                          failure.advice.empty() ? "" : "; ");
-            return unexpected{failure};
-        }
-        if (!state || !has_failed(state->status)) return pending_entry();
-        return unexpected{
-            environment_error("another device has paid at the same time, so nothing was entered",
-                              "repeat this command")};
+        const auto entry = send_entry(treasury().entry_of(change->records));
+        if (!entry) return unexpected{entry.error()};
+        if (!change->records.empty() && treasury().book().head.bytes != entry->bytes)
+            return changed_meanwhile();
     }
     return {};
 }
 
-Result<void> ClubWallet::confirm_addresses(std::span<const KnownMember* const> payees) {
-    // Without a register, an address that the treasurer has typed cannot be confirmed any further.
-    std::set<std::optional<PublicKeyHash>> by_voucher;
-    for (const ClubBooks::Funding& each : treasury().books().vouchers) by_voucher.insert(each.user);
-    std::set<std::string> proposed;
-    for (const KnownMember* each : payees) {
-        if (each->has_left) {
-            if (auto meant = doubts_.settle(Doubt::left, each->shown() + " has left the club",
-                                            "Pay anyway?");
-                !meant)
-                return meant;
+Result<void> ClubWallet::take_step(const OrderStep& step, ClubOrder& order, Outcome& outcome) {
+    using enum OrderStep::Kind;
+    if (step.kind == pass_on) {
+        const std::string address = address_of(treasury().book().treasurer(), club_.prefix);
+        return wallet_.send({}, {address, "all", handover_label}, {},
+                            [&](const SignedPayment& made) { outcome.paid = made; });
+    }
+    if (step.kind == merge) {
+        const auto gathered = gather_coins(wallet_);
+        return gathered ? settle() : gathered;
+    }
+    const auto sent =
+        step.kind == pay ? wallet_.send_many(step.payouts, {}, {}, {}) : send_entry(step.payouts);
+    if (!sent) return unexpected{sent.error()};
+    if (step.kind == pay) outcome.paid = {*sent, {step.payouts.front().amount, {}}};
+    if (step.kind == pay) return {};
+    outcome.has_entered = true;
+    order.head = Hash256{sent->bytes};
+    return settle();
+}
+
+// A club of 0.4.0 has no time zone. Either answer enters one, so the question comes once.
+Result<void> ClubWallet::ask_for_zone() {
+    const Register& book = treasury().book();
+    const std::string zone = local_zone_name();
+    if (!is_at_terminal() || book.entries.empty() || !book.zone.empty() || zone.empty()) return {};
+    const bool is_local =
+        ask_to_go_on(fmt::format("Count the club's days in {}? Otherwise they stay in UTC.", zone))
+            .has_value();
+    const auto done =
+        carry_out({.kind = ClubOrder::Kind::zone, .text = is_local ? zone : "UTC"}, Asking::told);
+    return done ? Result<void>{} : unexpected{done.error()};
+}
+
+Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking,
+                                                  RegisterChange first) {
+    using enum ClubOrder::Kind;
+    const bool needs_office =
+        order.kind != refund && !(order.kind == hand_over && treasury().has_handed_over());
+    auto done = needs_office ? prepare_entry() : settle();
+    if (done && needs_office && order.kind != zone) done = ask_for_zone();
+    const auto run = done ? wallet_.run_facts() : unexpected{done.error()};
+    if (!run) return unexpected{run.error()};
+    Outcome outcome;
+    while (!outcome.paid) {
+        const auto step = next_step(order, {treasury(), statement_, seed_ ? &*seed_ : nullptr, *run,
+                                            order.kind == hand_over ? wallet_.coin_count() : 0});
+        if (!step) return unexpected{step.error()};
+        outcome.single = step->single;
+        if (step->kind == OrderStep::Kind::done) break;
+        if (!order.head) {
+            std::string lines = first.description;
+            for (const Phrase& each : step->says) lines += to_text(each) + '\n';
+            const PublicKeyHash party = order.party();
+            if (!party.is_zero()) lines += address_of(party, club_.prefix) + '\n';
+            done = doubts_.settle(step->warnings);
+            if (done) done = agree(lines, needs_office ? asking : Asking::never);
+            const bool has_first = !first.records.empty();
+            if (done && has_first) done = enter(std::move(first), Asking::never);
+            if (done && has_first) done = settle();
+            if (!done) return unexpected{done.error()};
+            order.head = treasury().book().head;
+            if (has_first) continue;
         }
-        if (!each->is_confirmed && treasury().is_treasurer() &&
-            (treasury().may_enter() || by_voucher.contains(each->address)))
-            proposed.insert(each->shown());
+        done = take_step(*step, order, outcome);
+        if (done) continue;
+        if (!order.key.empty() && done.error().kind == ErrorKind::environment)
+            done.error().advice += ". So that it counts once, add --idempotency-key " + order.key;
+        return unexpected{done.error()};
     }
-    if (proposed.empty()) return {};
-    if (doubts_.accepts(Doubt::unconfirmed) || !is_at_terminal() || !can_enter()) {
-        return doubts_.settle(
-            Doubt::unconfirmed,
-            fmt::format(
-                "the address of {} is not confirmed, so a stranger who has used the voucher "
-                "would get the money; 'bezant wallet register' confirms it",
-                fmt::join(proposed, ", ")),
-            "Pay anyway?");
-    }
+    return outcome;
+}
+
+Result<void> ClubWallet::confirm_addresses(const std::vector<std::string>& names) {
+    const auto proposed = [&] {
+        std::vector<const KnownMember*> people;
+        for (const std::string& name : names)
+            if (const auto found = treasury().members().payee(name);
+                found && !(*found)->is_confirmed)
+                people.push_back(*found);
+        return people;
+    };
+    if (proposed().empty() || doubts_.accepts(Doubt::unconfirmed) || !is_at_terminal() ||
+        !can_enter())
+        return {};
     if (auto ready = prepare_entry(); !ready) return ready;
+    say_aside(
+        "Confirm that each has used her own voucher, or compare the address with her phone's:\n");
+    return enter(treasury().confirm(proposed()));
+}
+
+Result<void> ClubWallet::check_payees(const std::vector<std::string>& names) {
+    if (auto confirmed = confirm_addresses(names); !confirmed) return confirmed;
     std::vector<const KnownMember*> people;
-    for (const std::string& name : proposed) {
+    for (const std::string& name : names) {
         const auto found = treasury().members().payee(name);
         if (!found) return unexpected{found.error()};
         people.push_back(*found);
     }
-    say_aside(
-        "Confirm that each has used her own voucher, or compare the address with her phone's:\n");
-    return enter(treasury().confirm(people));
+    return doubts_.settle(treasury().doubts_about(people));
+}
+
+void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
+                    const WalletLocation& location) {
+    const auto opened = ClubWallet::open(wallet, location, ClubWallet::Use::board);
+    if (!opened || !(*opened)->treasury().may_enter()) return;
+    ClubWallet& club = **opened;
+    const auto state = await_block(wallet, payments.back(),
+                                   std::chrono::steady_clock::now() + std::chrono::seconds{3});
+    if (state && state->is_final && club.can_enter() && club.prepare_entry()) {
+        WalletStatement rows = club.statement();
+        std::erase_if(rows, [&](const StatementRow& row) {
+            return std::ranges::count(payments, row.payment) == 0;
+        });
+        if (club.enter(club.treasury().explain(rows), ClubWallet::Asking::never)) return;
+    }
+    print_warning(
+        "only this device knows the note, until you run 'bezant wallet register' with the "
+        "password");
+}
+
+std::string line_of(const JournalRow& row, Cents amount, const Treasury& treasury,
+                    const TimeZone& zone) {
+    const std::string text = treasury.text_of(row);
+    return fmt::format("{}{:>12}  {}{}{}", statement_time(zone.local(row.time)), cents_text(amount),
+                       row.name(), text.empty() ? "" : ": ", text);
 }
 
 Result<OpenClub> open_club(const WalletLocation& location, WalletUse wallet_use,

@@ -5,7 +5,7 @@
 
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "club/club_report.hpp"
-#include "club/treasury.hpp"
+#include "club/orders/order.hpp"
 
 namespace bezant::cli {
 
@@ -14,19 +14,17 @@ namespace bezant::cli {
     return wallet + ".books";
 }
 
-/// Whether a payment with this id is confirmed or pending.
-[[nodiscard]] inline bool has_paid(const WalletStatement& statement, const OrderId& id) {
-    return std::ranges::any_of(statement, [&](const StatementRow& row) {
-        return row.is_outgoing && !has_failed(row.status) && std::ranges::count(row.ids, id) > 0;
-    });
+[[nodiscard]] inline json::value cents_in_json(Cents cents) {
+    return difference_in_json(amount_of(cents), amount_of(-cents));
 }
 
-/// A wallet on a network with a currency, with its club's books. It brings the facts to a Treasury,
-/// which decides, and writes that one's entries.
+/// A wallet on a network with a currency, with its club's books. It brings the facts to a Treasury
+/// or an order, which decides, and makes the payments.
 class ClubWallet {
 public:
     enum class Use : std::uint8_t {
-        glance,  ///< it stores no label, and asks and warns of nothing
+        board,   ///< it stores no label, asks and warns of nothing, and may lack the dues
+        glance,  ///< likewise, but it has the dues
         report,  ///< likewise, and the books have all balances
         list,    ///< the books have all balances and, if the password can be had, all names
         decide,  ///< they have the names, and are checked against the wallet's statement
@@ -54,23 +52,42 @@ public:
 
     /// Lets the next reading store labels, as for `Use::decide`.
     void use_to_decide() { use_ = Use::decide; }
+    /// Lets the next reading fetch all payments again. The rows of undone blocks stay.
+    void forget_chain();
     /// Reads statement and books again, once no entry of the wallet is pending.
     [[nodiscard]] Result<void> settle();
     /// Gets the password, unless it has it, and derives the keys of the register. Returns the seed.
     [[nodiscard]] Result<SecretBytes<64>> unlock();
+    /// Does that if the treasurer's device lacks names, and the password can be had.
+    [[nodiscard]] Result<void> read_names();
     /// Whether the club has a register, and a person, a file or the node has the password for it.
     [[nodiscard]] bool can_enter();
     /// Settles, and gets the keys. It fails unless the wallet is the treasurer's.
     [[nodiscard]] Result<void> prepare_entry();
 
-    enum class Asking : std::uint8_t { at_terminal, never };
+    /// With `always`, a script does nothing, and is told to add --yes. With `told` it has done so.
+    enum class Asking : std::uint8_t { at_terminal, always, told, never };
     /// Says what a change does, enters it, and returns when it is final. After a failure, the
     /// command that has planned it can be repeated.
     [[nodiscard]] Result<void> enter(Result<RegisterChange> change,
                                      Asking asking = Asking::at_terminal);
-    /// Before members are paid by name: a person confirms their proposed addresses. One that stays
-    /// unconfirmed is a doubt, and so is a member who has left.
-    [[nodiscard]] Result<void> confirm_addresses(std::span<const KnownMember* const> payees);
+
+    /// What this command has done for an order. That is nothing if an earlier one has done it all.
+    struct Outcome {
+        bool has_entered = false;
+        std::optional<SignedPayment> paid{};
+        std::optional<SinglePayout> single{};  ///< see OrderStep
+    };
+    /// Says what an order does, settles its doubts, and takes its steps, after entering `first`. It
+    /// waits for entries, but not for a last payment.
+    [[nodiscard]] Result<Outcome> carry_out(ClubOrder order, Asking asking = Asking::at_terminal,
+                                            RegisterChange first = {});
+    /// Lets a person at a terminal choose the time zone of a club that has none.
+    [[nodiscard]] Result<void> ask_for_zone();
+    /// Before members are paid by name, a person at a terminal confirms their proposed addresses.
+    [[nodiscard]] Result<void> confirm_addresses(const std::vector<std::string>& names);
+    /// Does that, and settles the doubts that are left about these members.
+    [[nodiscard]] Result<void> check_payees(const std::vector<std::string>& names);
 
     ClubWallet(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
 
@@ -79,6 +96,8 @@ private:
     [[nodiscard]] Result<void> follow(const DeviceRecords& device);
     [[nodiscard]] Result<void> read();
     void save();
+    [[nodiscard]] Result<TransactionId> send_entry(std::span<const Payout> rows);
+    [[nodiscard]] Result<void> take_step(const OrderStep& step, ClubOrder& order, Outcome& outcome);
 
     WalletBackend& wallet_;
     Use use_;
@@ -92,8 +111,18 @@ private:
     WalletStatement statement_;
     std::optional<SecretBytes<64>> seed_;
     std::optional<light::Link> invitation_;
+    std::optional<ClubBooks> books_;
     std::optional<Treasury> treasury_;
 };
+
+/// Enters the notes of a treasurer's payments as their purposes, once those are final. It only
+/// warns of a failure, because the payments are made. It does nothing for another wallet.
+void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
+                    const WalletLocation& location);
+
+/// Returns a row of the journal as one line of a list, without its member.
+[[nodiscard]] std::string line_of(const JournalRow& row, Cents amount, const Treasury& treasury,
+                                  const TimeZone& zone);
 
 /// A wallet and its books.
 struct OpenClub {

@@ -148,9 +148,8 @@ Result<std::size_t> withdraw_run(const std::string& run, const WalletLocation& l
     const auto opened = open_club(location, WalletUse::pay, ClubWallet::Use::list);
     if (!opened) return unexpected{opened.error()};
     ClubWallet& club = *opened->club;
-    if (auto ready = club.prepare_entry(); !ready) return unexpected{ready.error()};
-    const std::vector<RequestReport> open = club.treasury().withdrawn_run(run);
-    if (auto done = club.enter(club.treasury().charge(open)); !done)
+    const std::vector<RequestReport> open = club.treasury().requests_of_run(run);
+    if (auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .text = run}); !done)
         return unexpected{done.error()};
     for (const RequestReport& each : open)
         std::ignore = opened->wallet->withdraw(club.listed(each).link.address);
@@ -168,8 +167,6 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
     if (!club.treasury().is_treasurer() ||
         (!book.charges.contains(request->topic) && !book.signs.contains(*request)))
         return wallet.withdraw(address);
-    if (const auto change = club.treasury().withdraw(*request); !change)
-        return unexpected{change.error()};
     if (!club.can_enter()) {
         auto done = wallet.withdraw(address);
         if (done) warn_of_draft();
@@ -177,11 +174,12 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
             done.error().advice = "the register has it, so repeat this command with the password";
         return done;
     }
-    auto done = club.prepare_entry();
-    if (done) done = club.enter(club.treasury().withdraw(*request), ClubWallet::Asking::never);
+    const auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .request = *request},
+                                     ClubWallet::Asking::never);
+    if (!done) return unexpected{done.error()};
     // Only the device that has made a request has a record of it, for its programs.
-    if (done) std::ignore = wallet.withdraw(address);
-    return done;
+    std::ignore = wallet.withdraw(address);
+    return {};
 }
 
 }  // namespace bezant::cli

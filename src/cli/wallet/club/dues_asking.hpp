@@ -25,7 +25,7 @@ struct DuesList {
 [[nodiscard]] Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wallet,
                                                const WalletLocation& location);
 
-/// Withdraws all dues of a run that are not paid in full, and returns how many those were.
+/// Withdraws all dues of a run, and returns how many those were.
 [[nodiscard]] Result<std::size_t> withdraw_run(const std::string& run,
                                                const WalletLocation& location);
 

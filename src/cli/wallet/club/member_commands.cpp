@@ -9,7 +9,6 @@
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
-#include "system/os/terminal.hpp"
 
 namespace bezant::cli {
 
@@ -103,28 +102,6 @@ Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) 
                                   "ask for the one that the other wallet shows to receive")};
 }
 
-/// `person` is who gets the name; null for a new member.
-Result<void> settle_similar_name(const MemberName& name, const KnownMember* person,
-                                 const MemberList& members, const Doubts& doubts) {
-    const KnownMember* const other = members.resembling(name.text());
-    if (other == nullptr || other == person || members.called(name.text()) != nullptr) return {};
-    return doubts.settle(Doubt::similar_name, "there is a member called " + other->shown(),
-                         "Is this somebody else?");
-}
-
-Result<void> settle_naming(const MemberName& name, const PublicKeyHash& owner, bool is_misused,
-                           const Treasury& treasury, const Doubts& doubts) {
-    const KnownMember* const holder = treasury.members().at(owner);
-    const KnownMember* const named = treasury.members().called(name.text());
-    const auto member = treasury.book().member_at.find(owner);
-    const bool is_lost = treasury.is_treasurer() && member != treasury.book().member_at.end() &&
-                         treasury.book().members.at(member->second).address != owner;
-    auto meant = settle_similar_name(name, holder, treasury.members(), doubts);
-    if (!meant || !is_lost || is_misused || (named != nullptr && named != holder)) return meant;
-    return doubts.settle(Doubt::lost_wallet, "that wallet was reported as lost, or was replaced",
-                         "Is it safe again?");
-}
-
 /// Without the password, or while the signers are away, only this device learns the name.
 Result<void> name_address(const MemberFlags& flags, const MemberName& name,
                           const OpenClub& opened) {
@@ -139,20 +116,23 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
         (holder == nullptr || folded(holder->shown()) != name.key()))
         return unexpected{input_error(
             "this address is not proposed for " + quoted_name(flags.other), "leave --not out")};
-    if (auto meant =
-            settle_naming(name, given->owner, is_misused, club.treasury(), flags.location.doubts);
-        !meant)
-        return meant;
     bool is_entered = false;
     if (club.can_enter()) {
-        auto done = club.prepare_entry();
-        if (done) done = club.enter(club.treasury().name_address(name, given->owner, is_misused));
-        if (!done && done.error().kind != ErrorKind::environment) return done;
+        const auto done = club.carry_out({.kind = ClubOrder::Kind::address,
+                                          .text = name.text(),
+                                          .card = given->owner,
+                                          .is_misused = is_misused});
+        if (!done && done.error().kind != ErrorKind::environment) return unexpected{done.error()};
         if (!done) print_warning(to_text(done.error()));
         is_entered = done.has_value();
     } else if (holder != nullptr && holder->shown() != name.text()) {
         print_warning("this address had the name " + holder->shown() + ", which it now loses");
     }
+    if (auto meant = is_entered ? Result<void>{}
+                                : flags.location.doubts.settle(
+                                      club.treasury().doubts_about(name, given->owner, is_misused));
+        !meant)
+        return meant;
     const auto labels = club.treasury().label_address(name, given->owner);
     if (!labels) return unexpected{labels.error()};
     for (const auto& [owner, label] : *labels)
@@ -179,22 +159,14 @@ Result<void> name_member(const MemberFlags& flags) {
     if (!opened) return unexpected{opened.error()};
     if (!flags.address.empty()) return name_address(flags, *name, *opened);
     ClubWallet& club = *opened->club;
-    if (auto ready = club.prepare_entry(); !ready) return ready;
-    const Treasury& treasury = club.treasury();
-    const KnownMember* const renamed =
-        flags.former_name.empty() ? nullptr : treasury.members().once_called(flags.former_name);
-    const auto member = renamed != nullptr && renamed->name == name->text()
-                            ? renamed
-                            : treasury.members().known(
-                                  flags.former_name.empty() ? name->text() : flags.former_name);
-    if (!member) return unexpected{member.error()};
-    if (auto meant = settle_similar_name(*name, *member, treasury.members(), flags.location.doubts);
-        !meant)
-        return meant;
-    auto change = flags.has_lost   ? treasury.lose_wallet(**member)
-                  : flags.has_left ? treasury.leave(**member)
-                                   : treasury.rename(**member, *name);
-    if (auto done = club.enter(std::move(change)); !done) return done;
+    using enum ClubOrder::Kind;
+    const bool is_rename = !flags.former_name.empty();
+    const auto kind = flags.has_left ? leave : lose;
+    if (auto done = club.carry_out({.kind = is_rename ? rename : kind,
+                                    .name = is_rename ? flags.former_name : name->text(),
+                                    .text = name->text()});
+        !done)
+        return unexpected{done.error()};
     print_result(flags.location.is_json, json::object{{"name", name->text()}},
                  "the register has it\n");
     return {};
@@ -242,9 +214,11 @@ Result<void> name_bar(const MemberFlags& flags) {
         if (sign && standing_topic(sign->price, sign->note) != address->topic)
             return unexpected{input_error("this is not the whole link of a sign",
                                           "copy it again, and put it in quotes")};
-        auto done = club.prepare_entry();
-        if (done) done = club.enter(club.treasury().name_bar({address->owner, link->name}, sign));
-        if (!done) return done;
+        const auto done = club.carry_out({.kind = ClubOrder::Kind::sign,
+                                          .text = link->name,
+                                          .card = address->owner,
+                                          .sign = sign});
+        if (!done) return unexpected{done.error()};
     }
     print_bar(club, flags.location.is_json);
     return opened->wallet->check_complete("so signs may be missing");
@@ -258,29 +232,25 @@ Result<void> enter_drafts(const MemberFlags& flags) {
         flags.cash.empty() ? Amount{} : typed_cents(flags.cash, opened->wallet->currency());
     if (!cash) return unexpected{cash.error()};
     if (auto ready = club.prepare_entry(); !ready) return ready;
-    auto change = club.treasury().drafts();
+    auto change = club.treasury().drafts(club.statement());
     if (!change) return unexpected{change.error()};
     // A register needs an entry to begin, even if that says nothing.
     const Cents missing =
-        *cash > Amount{} ? cents_of(*cash) - ClubReport::of(club.treasury().books(), {}).cash_box
+        *cash > Amount{} ? cents_of(*cash) - sums_of(club.treasury().books())[Account::cash_box]
                          : 0;
     if (missing != 0 || !club.treasury().may_enter()) {
         const auto opening = club.treasury().note_cash(
-            missing, nullptr, "opening sum", missing != 0 ? "opening sum" : "no opening sum");
+            missing, nullptr, "opening sum", missing != 0 ? opening_cash_key : "no opening sum");
         if (!opening)
             return unexpected{
                 input_error("the register has an opening sum",
                             "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
         change->add(*opening);
+        change->description += fmt::format("the cash box opens with {}\n", cents_text(missing));
     }
     const std::size_t count = change->records.size();
-    if (count > 0 && !flags.is_agreed && !system::is_terminal(system::standard_input)) {
-        say_aside(change->description);
-        return unexpected{usage_error("nothing was entered", "check these lines, and add --yes")};
-    }
-    if (flags.is_agreed) say_aside(change->description);
     if (auto done = club.enter(
-            change, flags.is_agreed ? ClubWallet::Asking::never : ClubWallet::Asking::at_terminal);
+            change, flags.is_agreed ? ClubWallet::Asking::told : ClubWallet::Asking::always);
         !done)
         return done;
     print_result(flags.location.is_json, json::object{{"records", count}},

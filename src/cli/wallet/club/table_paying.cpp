@@ -36,12 +36,10 @@ Result<void> find_members(std::vector<ListedRow>& rows, ClubWallet& club) {
 /// Only unpaid rows can be in doubt, so a repeat passes.
 Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan& plan,
                              ClubWallet& club) {
-    std::vector<const KnownMember*> members;
+    std::vector<std::string> names;
     for (const std::size_t position : plan.rows)
-        if (const auto member = club.treasury().members().payee(rows[position].member);
-            member && !rows[position].member.empty())
-            members.push_back(*member);
-    return club.confirm_addresses(members);
+        if (!rows[position].member.empty()) names.push_back(rows[position].member);
+    return club.check_payees(names);
 }
 
 /// Returns the rows that pay others. Their addresses and networks are then checked.
@@ -226,6 +224,9 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
                   {"unknown_epoch", !other_signers.empty()}},
                  "paid " + summary + '\n');
     if (!flags.location.is_json) say_finality(wallet, *ids);
+    const auto has_note = [](const Payout& each) { return !each.note.empty(); };
+    if (currency && std::ranges::any_of(payouts, has_note))
+        enter_purposes(*ids, wallet, flags.location);
     return {};
 }
 

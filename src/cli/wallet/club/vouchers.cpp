@@ -42,18 +42,19 @@ struct Issuer {
     std::unique_ptr<ClubWallet> club;  ///< null without a currency
     std::vector<VoucherOrder> orders{};
 
-    Result<WalletStatement> history() const {
-        if (!club) return wallet->statement();
-        if (auto settled = club->settle(); !settled) return unexpected{settled.error()};
-        return club->treasury().with_history(club->statement());
+    Result<void> read() {
+        if (club) {
+            const auto settled = club->settle();
+            return settled ? club->treasury().read_vouchers(book, club->statement()) : settled;
+        }
+        const auto rows = wallet->statement();
+        return rows ? book.read(*rows) : unexpected{rows.error()};
     }
 
     /// Reads the statement until no payment for a voucher, or back from one, is pending.
     Result<void> settle() {
         for (int tries = 1;; ++tries) {
-            const auto rows = history();
-            if (!rows) return unexpected{rows.error()};
-            auto known = book.read(*rows);
+            auto known = read();
             book.recognise(orders);
             if (!known || !book.has_pending()) return known;
             if (tries == 2)

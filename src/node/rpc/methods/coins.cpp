@@ -82,12 +82,16 @@ Answer get_tx_out_set_info(const Call& call) {
         object["warning"] = fmt::format(
             "the treasurer's wallet has only {}, so she can neither top up nor change the "
             "register: "
-            "let the bar or a member pay her, for example by 'bezant wallet cash-out'",
+            "let the bar hand in its takings, or a member cash out",
             money_text(reserve, rules.currency));
     }
     for (const Register::Term& term : book.terms)
         sum.value -= std::exchange(held[term.treasurer], {}).value;
     object["in_circulation"] = in_json(sum);
+    Amount owed;
+    for (const auto& [owner, amount] : held)
+        if (!book.is_club(owner)) add(owed, amount);
+    object["owed"] = in_json(owed);
     return object;
 }
 
@@ -123,7 +127,8 @@ std::vector<Method> coin_methods() {
          "the same tip have the same hash. On a [network with a "
          "unit](node-reference.md#a-clubs-own-money), "
          "`in_circulation` is all money but that of the present and former treasurers, and what "
-         "entries of the register have cost. `in_reserve` is that of the present treasurer, and a "
+         "entries of the register have cost. `owed` is that without the money of the bar. "
+         "`in_reserve` is that of the present treasurer, and a "
          "`warning` says if it is below 1.00.",
          {},
          "",

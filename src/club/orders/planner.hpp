@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "club/orders/order.hpp"
+#include "core/base/text_encoding.hpp"
+
+namespace bezant {
+
+/// Collects what one step of an order says and does. Only the files of this folder use it.
+class Planner {
+public:
+    using Step = Result<OrderStep>;
+
+    Planner(const ClubOrder& order, const OrderFacts& facts, std::vector<const KnownMember*> people)
+        : order_(order),
+          facts_(facts),
+          treasury_(facts.treasury),
+          book_(treasury_.book()),
+          people_(std::move(people)),
+          member_(people_.empty() ? nullptr : people_.front()),
+          amount_(amount_of(std::abs(order.amount))) {}
+
+protected:
+    /// Returns a phrase with these values, and the order's `name`, `text`, `amount` and `unit`.
+    [[nodiscard]] Phrase filled(Phrase message) const {
+        message.values.insert(message.values.end(),
+                              {{"name", member_ != nullptr ? member_->shown() : order_.text},
+                               {"text", order_.text},
+                               {"amount", amount_},
+                               {"unit", facts_.run.currency.value_or(Currency{}).unit}});
+        return message;
+    }
+    void say(Phrase message) { step_.says.push_back(filled(std::move(message))); }
+    void warn(Phrase message, std::optional<Doubt> doubt = {}) {
+        step_.warnings.push_back({filled(std::move(message)), doubt});
+    }
+    void warn(const std::vector<Warning>& more) {
+        step_.warnings.insert(step_.warnings.end(), more.begin(), more.end());
+    }
+
+    [[nodiscard]] unexpected<Error> refusal(Phrase what, Phrase advice = {}) const {
+        return unexpected{input_error(filled(std::move(what)), std::move(advice))};
+    }
+
+    Step enter(Result<RegisterChange> change) {
+        if (!change) return unexpected{change.error()};
+        if (change->records.empty()) return OrderStep{};
+        if (order_.head.value_or(book_.head) != book_.head)
+            return refusal(phrase("the books have changed meanwhile"),
+                           phrase("read again what this will do"));
+        step_.kind = OrderStep::Kind::enter;
+        step_.payouts = treasury_.entry_of(change->records);
+        return step_;
+    }
+
+    [[nodiscard]] Result<void> check_text() const {
+        if (!folded(order_.text).empty() && order_.text.size() <= MemberName::bytes_max &&
+            is_one_line(order_.text))
+            return {};
+        return refusal(phrase("the name is not one short line of text"), phrase("change it"));
+    }
+
+    const ClubOrder& order_;
+    const OrderFacts& facts_;
+    const Treasury& treasury_;
+    const Register& book_;
+    std::vector<const KnownMember*> people_;
+    const KnownMember* member_;  ///< the first of them, or null
+    Amount amount_;
+    OrderStep step_;
+};
+
+/// Decides on an order that pays, or that concerns cash or dues; nothing for another one.
+[[nodiscard]] std::optional<Planner::Step> money_step(Planner planner);
+
+}  // namespace bezant
