@@ -63,6 +63,7 @@ nav:
       - Addresses and the copy: design/reach.md
       - A club's register: design/register.md
       - Cards and the desk: design/desk.md
+      - A club's journal: design/journal.md
       - Network: design/network.md
       - Relay: design/relay.md
       - Mempool and mining: design/pool-and-mining.md
