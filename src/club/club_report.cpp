@@ -34,6 +34,26 @@ JournalSums sums_of(const ClubBooks& books) {
     return sums;
 }
 
+namespace {
+
+/// Returns what treasurers held at the end of a period, except for the one who was in office then.
+Cents held_out_of_office(const ClubBooks& books, const Period& period) {
+    std::map<PublicKeyHash, Cents> held;
+    Height last;
+    for (const JournalRow& row : books.journal) {
+        if (!period.begins_after(row) && !period.contains(row)) continue;
+        if (is_office(row.from)) held[row.payer] -= row.amount;
+        if (is_office(row.to)) held[row.payee] += row.amount;
+        last = row.height;
+    }
+    held.erase(books.book.treasurer_at({last, UINT32_MAX}));
+    Cents sum = 0;
+    for (const auto& [owner, amount] : held) sum += amount;
+    return sum;
+}
+
+}  // namespace
+
 std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) {
     using enum Account;
     using Kind = RowKind;
@@ -100,7 +120,9 @@ std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) 
 
         {phrase_id("Still to be handed to the treasurer")},
         {phrase_id("the bar has"), "", "bar", end[bar]},
-        {phrase_id("former treasurers have"), "", "former_treasurers", end[former_treasurers]},
+        {phrase_id("former treasurers have"), "", "out_of_office",
+         held_out_of_office(books, period)},
+        {"", "", "former_treasurers", end[former_treasurers]},
         {"", "", "dues_paid", during[Kind::dues] + during[Kind::dues_in_cash]},
         {"", "", "treasurer", end[treasurer]},
         {"", "", "board", end[board]}};

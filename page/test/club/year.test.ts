@@ -170,7 +170,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await ben.press("Pay 12.00");
     await treasurer.at.sees(/Ben has paid 12\.00/, "cash-out-paid");
     await treasurer.order(["Pay out the cash"], {}, /Ben has paid, and gets 12\.00 in cash/, "cash-out-booked");
-    await treasurer.order(["Go on", "Leaves the club"], {}, /Ben leaves the club/, "leave");
+    await treasurer.order(["Ben", "Leaves the club"], {}, /Ben leaves the club/, "leave");
     await treasurer.order(["Other cash"], { "Out of the cash box": null, "Amount in cash": "18,40", "What for": "Crate of beer" }, /18\.40 in cash goes out/, "cash");
     money.cashBox -= 12 + 18.4;
     await treasurer.order(["Dues", "Charge dues"], { "For which period": "Autumn" }, /2 members owe 5\.00/);

@@ -237,8 +237,9 @@ Result<void> withdraw_request(const WalletLocation& location, const std::string&
                 "give the link of an open request, as 'bezant wallet requests --json' lists it";
         return done;
     }
-    print_result(location.is_json, json::object{{"address", address}},
-                 "the request is withdrawn; a payer who has its link can still pay it\n");
+    print_result(
+        location.is_json, json::object{{"address", address}},
+        "the request is withdrawn; unless a club's register has that, its link still works\n");
     return {};
 }
 

@@ -153,8 +153,7 @@ private:
         if (member_ != nullptr) {
             say(order_.amount > 0
                     ? phrase("{name} pays {amount} of dues in cash. Put it into the cash box.")
-                    : phrase(
-                          "{name} gets back {amount} that was paid in cash, and owes it again."));
+                    : phrase("{name} gets back {amount} that was paid in cash."));
         } else {
             say(order_.amount > 0 ? phrase("{amount} in cash goes into the cash box.")
                                   : phrase("{amount} in cash goes out of the cash box."));

@@ -81,6 +81,7 @@ class Journal(MembersTest):
         paid = self.listed("Mia", "send", link)["txid"]
         cash_box, unexplained = self.report("cash_box", "unexplained")
         self.assertEqual((cash_box, [(row["txid"], row["amount"]) for row in unexplained]), (40, [(paid, 4)]))
+        self.assertIn(paid, self.ada("cash-out", 4).stderr)
         self.assertIn("give no cash", self.ada("cash-out", "--payment", paid, "--member", "Ben", code=INPUT).stderr)
         for repeated in False, True:
             self.assertEqual(self.listed(ADA, "cash-out", "--payment", paid), {"amount": 4, "repeated": repeated})

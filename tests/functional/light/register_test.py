@@ -96,6 +96,7 @@ class Register(MembersTest):
                     "top_ups": 10, "expenses": 8, "takings": Decimal("1.5"), "dues": 8, "cash_outs": 4, "other_income": 0,
                     "cash_box": 100 + 10 + 1 - 4, "former_treasurers": 2, "treasurer": self.balance("nora")}
         self.assertEqual({key: report[key] for key in expected}, expected)
+        self.assertEqual([report["out_of_office"], self.listed("nora", "report", "--until", "2020-01-01")["out_of_office"]], [2, 0])
         self.assertEqual(self.listed(ADA, "hand-over")["amount"], 2)
         self.assertEqual(self.listed("nora", "report", "--since", "2099-01-01")["owed_before"], report["owed"])
 

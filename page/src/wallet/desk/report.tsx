@@ -56,15 +56,13 @@ export function ReportPage({ view }: { view: View }): ReactNode {
               {t("Print")}
             </button>
           </div>
-          <div className="pair">
-            <Form action={t("Save the journal as CSV")} look="secondary" submit={() => saveJournal("csv")} />
-            <Form action={t("Save the journal for hledger")} look="secondary" submit={() => saveJournal("journal")} />
-          </div>
+          <Form action={t("Save the journal as CSV")} look="secondary" submit={() => saveJournal("csv")} />
+          <Form action={t("Save the journal for hledger")} look="secondary" submit={() => saveJournal("journal")} />
           <table className="sheet report">
             <caption>{title}</caption>
             <tbody>
               {rows.map(({ label, mark, amount }, index) => (
-                <tr key={index} className={amount === undefined ? "title" : mark === "= " ? "total" : ""}>
+                <tr key={index} className={amount === undefined ? "title" : { "= ": "total", "  ": "part" }[mark]}>
                   <th scope="row" colSpan={amount === undefined ? 2 : 1}>
                     <span className="mark">{mark}</span>
                     <Note text={label} />

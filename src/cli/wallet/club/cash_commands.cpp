@@ -115,18 +115,24 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubWallet& club,
                            const CashFlags& flags) {
     if (!payment) return unexpected{payment.error()};
     const std::size_t undone = club.treasury().books().undone.size();
-    const auto outcome =
+    auto outcome =
         club.carry_out({.kind = ClubOrder::Kind::cash_out, .name = flags.member, .sale = *payment});
+    if (!outcome && flags.subject.empty())
+        outcome.error().advice += fmt::format(
+            "; the payment is {}, which 'bezant wallet refund' gives back and --payment books",
+            to_hex_reversed(payment->transaction.view()));
     if (!outcome) return unexpected{outcome.error()};
     const ClubBooks& books = club.treasury().books();
-    const Cents amount = books.row_of(*payment)->amount;
+    const JournalRow& row = *books.row_of(*payment);
     const bool is_repeated = !outcome->has_entered || books.undone.size() < undone;
-    print_result(
-        flags.location.is_json, {{"amount", cents_in_json(amount)}, {"repeated", is_repeated}},
-        is_repeated
-            ? "This was booked before. Give the cash only if you have not.\n"
-            : fmt::format("The books have it. Now give her {} in cash.\n", cents_text(amount)));
-    return amount;
+    std::string text =
+        fmt::format("The books have it. Now give her {} in cash.\n", cents_text(row.amount));
+    if (row.kind == RowKind::top_up)
+        text = "The top-up is taken back. Give her only cash that she has given you for it.\n";
+    if (is_repeated) text = "This was booked before. Give the cash only if you have not.\n";
+    print_result(flags.location.is_json,
+                 {{"amount", cents_in_json(row.amount)}, {"repeated", is_repeated}}, text);
+    return row.amount;
 }
 
 Result<void> cash_out(const CashFlags& flags) {
@@ -147,6 +153,13 @@ Result<void> cash_out(const CashFlags& flags) {
     auto ready = waits || !club.treasury().is_treasurer() ? club.prepare_entry() : Result<void>{};
     if (ready && waits) ready = club.ask_for_zone();
     if (!ready) return ready;
+    for (const JournalRow& row : club.treasury().books().journal) {
+        if (row.asks_for_cash() && row.is_unexplained())
+            print_warning(
+                fmt::format("{} has paid {} for cash already; book that with --payment {}",
+                            row.member.is_zero() ? "a wallet" : club.treasury().name_of(row.member),
+                            cents_text(row.amount), to_hex_reversed(row.coin.transaction.view())));
+    }
     const RequestReport request = club.treasury().cash_out(amount, node::key_or_random({}));
     const light::Link link = club.listed(request).link;
     print_result(flags.location.is_json,

@@ -370,8 +370,9 @@ Result<void> ClubWallet::check_payees(const std::vector<std::string>& names) {
 void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
                     const WalletLocation& location) {
     const auto opened = ClubWallet::open(wallet, location, ClubWallet::Use::board);
-    if (!opened || !(*opened)->treasury().may_enter()) return;
+    if (!opened) return;
     ClubWallet& club = **opened;
+    if (!club.treasury().is_treasurer() || club.treasury().book().entries.empty()) return;
     const auto state = await_block(wallet, payments.back(),
                                    std::chrono::steady_clock::now() + std::chrono::seconds{3});
     if (state && state->is_final && club.can_enter() && club.prepare_entry()) {

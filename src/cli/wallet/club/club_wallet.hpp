@@ -116,7 +116,8 @@ private:
 };
 
 /// Enters the notes of a treasurer's payments as their purposes, once those are final. It only
-/// warns of a failure, because the payments are made. It does nothing for another wallet.
+/// warns of a failure, because the payments are made. It does nothing for another wallet, or
+/// without a register.
 void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
                     const WalletLocation& location);
 

@@ -56,7 +56,8 @@ void add_member(const KnownMember& member, const MemberAccount& account, ClubWal
                             json_text(json::value(request.note)));
     }
     if (account.credit > Amount{})
-        text += fmt::format("    has paid {} more than her dues\n", club.money(account.credit));
+        text += fmt::format("    has paid {} more than her dues; a refund gives that back\n",
+                            club.money(account.credit));
     list.push_back({{"name", member.shown()},
                     {"address", address},
                     {"owes", std::move(owes)},
