@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "club/club_report.hpp"
 
+#include <algorithm>
+
 #include "core/base/phrase.hpp"
 
 namespace bezant {
@@ -52,46 +54,12 @@ Cents held_out_of_office(const ClubBooks& books, const Period& period) {
     return sum;
 }
 
-}  // namespace
-
-std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) {
+/// Returns how the club's debt and its cash box have come about.
+std::vector<ReportLine> changes_of(const JournalSums& start, const JournalSums& during,
+                                   const JournalSums& end) {
     using enum Account;
     using Kind = RowKind;
-    JournalSums start;
-    JournalSums during;
-    JournalSums end;
-    for (const JournalRow& row : books.journal) {
-        if (period.begins_after(row)) start.add(row);
-        if (period.contains(row)) during.add(row);
-        if (period.begins_after(row) || period.contains(row)) end.add(row);
-    }
-    const Cents income =
-        -during[takings] - during[dues] - during[cash_income] - during[unexplained_income];
-    const Cents spending = during[starting_money] + during[expenses] + during[cash_spending] +
-                           during[unexplained_spending];
-    const auto [open_dues, overpaid] = end.open_and_overpaid_dues();
     return {
-        {phrase_id("Income and spending")},
-        {phrase_id("income"), "+ ", "income", income},
-        {phrase_id("the bar's takings"), "  ", "takings", -during[takings]},
-        {phrase_id("dues that were charged"), "  ", "charged", -during[dues]},
-        {phrase_id("other cash"), "  ", "cash_income", -during[cash_income]},
-        {phrase_id("unexplained"), "  ", "other_income", -during[unexplained_income]},
-        {phrase_id("spending"), "- ", "spending", spending},
-        {phrase_id("starting money, by vouchers"), "  ", "starting_money", during[starting_money]},
-        {phrase_id("expenses"), "  ", "explained_expenses", during[expenses]},
-        {phrase_id("other cash"), "  ", "cash_spending", during[cash_spending]},
-        {phrase_id("unexplained"), "  ", "unexplained_spending", during[unexplained_spending]},
-        {phrase_id("result"), "= ", "result", income - spending},
-
-        {phrase_id("What the club holds and owes at the end")},
-        {phrase_id("the cash box"), "+ ", "cash_box", end[cash_box]},
-        {phrase_id("dues that members owe"), "+ ", "dues_owed", open_dues},
-        {phrase_id("money in wallets and vouchers"), "- ", "owed", end.owed()},
-        {phrase_id("dues that members have paid too much"), "- ", "dues_overpaid", overpaid},
-        {phrase_id("the club's net worth"), "= ", "net_worth",
-         end[cash_box] + end[dues_owed] - end.owed()},
-
         {phrase_id("What the club owes its members")},
         {phrase_id("at the start"), "", "owed_before", start.owed()},
         {phrase_id("starting money, by vouchers"), "+ ", "starting_money", during[Kind::voucher]},
@@ -116,16 +84,59 @@ std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) 
         {phrase_id("other cash"), "+ ", "other_cash",
          during[Kind::cash_in] + during[Kind::opening_cash] - during[Kind::cash_spent]},
         {phrase_id("cash paid out"), "- ", "cash_outs", during[Kind::cash_out]},
-        {phrase_id("at the end"), "= ", "cash_box", end[cash_box]},
+        {phrase_id("at the end"), "= ", "cash_box", end[cash_box]}};
+}
 
-        {phrase_id("Still to be handed to the treasurer")},
-        {phrase_id("the bar has"), "", "bar", end[bar]},
-        {phrase_id("former treasurers have"), "", "out_of_office",
-         held_out_of_office(books, period)},
-        {"", "", "former_treasurers", end[former_treasurers]},
-        {"", "", "dues_paid", during[Kind::dues] + during[Kind::dues_in_cash]},
-        {"", "", "treasurer", end[treasurer]},
-        {"", "", "board", end[board]}};
+}  // namespace
+
+std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) {
+    using enum Account;
+    using Kind = RowKind;
+    JournalSums start;
+    JournalSums during;
+    JournalSums end;
+    for (const JournalRow& row : books.journal) {
+        if (period.begins_after(row)) start.add(row);
+        if (period.contains(row)) during.add(row);
+        if (period.begins_after(row) || period.contains(row)) end.add(row);
+    }
+    const Cents income =
+        -during[takings] - during[dues] - during[cash_income] - during[unexplained_income];
+    const Cents spending = during[starting_money] + during[expenses] + during[cash_spending] +
+                           during[unexplained_spending];
+    const auto [open_dues, overpaid] = end.open_and_overpaid_dues();
+    std::vector<ReportLine> lines{
+        {phrase_id("Income and spending")},
+        {phrase_id("income"), "+ ", "income", income},
+        {phrase_id("the bar's takings"), "  ", "takings", -during[takings]},
+        {phrase_id("dues that were charged"), "  ", "charged", -during[dues]},
+        {phrase_id("other cash"), "  ", "cash_income", -during[cash_income]},
+        {phrase_id("unexplained"), "  ", "other_income", -during[unexplained_income]},
+        {phrase_id("spending"), "- ", "spending", spending},
+        {phrase_id("starting money, by vouchers"), "  ", "starting_money", during[starting_money]},
+        {phrase_id("expenses"), "  ", "explained_expenses", during[expenses]},
+        {phrase_id("other cash"), "  ", "cash_spending", during[cash_spending]},
+        {phrase_id("unexplained"), "  ", "unexplained_spending", during[unexplained_spending]},
+        {phrase_id("result"), "= ", "result", income - spending},
+
+        {phrase_id("What the club holds and owes at the end")},
+        {phrase_id("the cash box"), "+ ", "cash_box", end[cash_box]},
+        {phrase_id("dues that members owe"), "+ ", "dues_owed", open_dues},
+        {phrase_id("money in wallets and vouchers"), "- ", "owed", end.owed()},
+        {phrase_id("dues that members have paid too much"), "- ", "dues_overpaid", overpaid},
+        {phrase_id("the club's net worth"), "= ", "net_worth",
+         end[cash_box] + end[dues_owed] - end.owed()}};
+    std::ranges::copy(changes_of(start, during, end), std::back_inserter(lines));
+    lines.insert(lines.end(),
+                 {{phrase_id("Still to be handed to the treasurer")},
+                  {phrase_id("the bar has"), "", "bar", end[bar]},
+                  {phrase_id("former treasurers have"), "", "out_of_office",
+                   held_out_of_office(books, period)},
+                  {"", "", "former_treasurers", end[former_treasurers]},
+                  {"", "", "dues_paid", during[Kind::dues] + during[Kind::dues_in_cash]},
+                  {"", "", "treasurer", end[treasurer]},
+                  {"", "", "board", end[board]}});
+    return lines;
 }
 
 std::array<ReportList, 3> lists_of(const ClubBooks& books, const Period& period) {

@@ -236,7 +236,8 @@ Answer report(const Call& call) {
     if (!opened) return unexpected{opened.error()};
     const auto& [treasury, period] = *opened;
     json::array lines;
-    const auto add_line = [&](Phrase label, std::string_view mark, std::string amount) {
+    const auto add_line = [&](const Phrase& label, std::string_view mark,
+                              const std::string& amount) {
         lines.push_back({{"label", phrase_json(label)}, {"mark", mark}, {"amount", amount}});
     };
     for (const auto& [label, mark, key, amount] : report_of(treasury.books(), period))

@@ -57,7 +57,7 @@ Result<Period> PeriodFlags::read(const TimeZone& zone) const {
         return static_cast<std::uint32_t>(
             std::clamp<std::int64_t>(zone.local(moment), 0, UINT32_MAX));
     };
-    const Period period{local(since, false), local(until, true), zone};
+    Period period{local(since, false), local(until, true), zone};
     if (period.since <= period.until) return period;
     return unexpected{usage_error("--since is later than --until", "exchange the two")};
 }

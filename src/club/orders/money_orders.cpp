@@ -49,11 +49,12 @@ private:
                 return row.address == payout.address && row.amount == payout.amount &&
                        !has_failed(row.status) &&
                        (row.time >= recent || row.status == PaymentStatus::waiting);
-            }))
+            })) {
             warn(
                 phrase("{name} has got the same amount within the last hour. Go on only if this is "
                        "another payment."),
                 Doubt::repeat);
+        }
         RegisterChange first;
         if (order_.kind == ClubOrder::Kind::expense)
             first = treasury_.explain(payout.id.value(), order_.text);
@@ -158,11 +159,12 @@ private:
             say(order_.amount > 0 ? phrase("{amount} in cash goes into the cash box.")
                                   : phrase("{amount} in cash goes out of the cash box."));
         }
-        if (may_be_retyped() && treasury_.has_cash_twin(order_.amount, member_, facts_.run.now))
+        if (may_be_retyped() && treasury_.has_cash_twin(order_.amount, member_, facts_.run.now)) {
             warn(
                 phrase("You have noted the same amount within the last hour. Go on only if this is "
                        "other cash."),
                 Doubt::repeat);
+        }
         if (order_.amount < 0) warn_of_cash_box();
         return enter(treasury_.note_cash(order_.amount, member_, order_.text, order_.key));
     }
@@ -236,7 +238,7 @@ private:
         if (!is_one)
             say(member_ != nullptr ? phrase("{name} no longer owes the dues for {text}.")
                                    : phrase("Nobody owes the dues for {text} any more."));
-        if (payers > 0)
+        if (payers > 0) {
             warn(
                 plural_phrase("{count} member has paid these dues in full. All that was paid, "
                               "{paid} {unit}, then counts for other dues, unless you give it back.",
@@ -244,6 +246,7 @@ private:
                               "{paid} {unit}, then counts for other dues, unless you give it back.",
                               payers, {{"paid", paid}}),
                 Doubt::paid_dues);
+        }
         return enter(is_one ? treasury_.withdraw(order_.request) : treasury_.charge(dues));
     }
 };

@@ -188,11 +188,12 @@ private:
             const auto& step = steps.at(is_typed ? 1 : 0);
             const bool is_stale = given.order.head != desk.treasury->book().head;
             if (!step && is_stale) seen.insert("stale order");
-            if (step && step->kind == OrderStep::Kind::done && is_known(given, desk))
+            if (step && step->kind == OrderStep::Kind::done && is_known(given, desk)) {
                 for (const auto& [topic, due] : model_.charges)
                     expect(given.order.kind != ClubOrder::Kind::withdraw || due.amount == 0 ||
                                due.person != given.person || due.run != given.order.text,
                            "cancelled dues stay");
+            }
             if (!step || step->kind == OrderStep::Kind::done) return payments > 0;
             expect(!is_stale || step->kind == OrderStep::Kind::pay, "a stale order is entered");
             const auto payment = (is_typed ? terminal : desk).sign(step->payouts);

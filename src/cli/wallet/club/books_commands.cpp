@@ -32,13 +32,14 @@ Result<std::pair<OpenClub, Period>> open_period(const BooksFlags& flags) {
     if (!zone && flags.zone.empty()) zone.error().advice += "; or count other days with --zone";
     const auto period = zone ? flags.period.read(*zone) : unexpected{zone.error()};
     if (!period) return unexpected{period.error()};
-    if (treasury.book().entries.empty())
+    if (treasury.book().entries.empty()) {
         print_warning(
             "this club has no register yet, so the books know no member, bar or dues; 'bezant "
             "wallet register' starts one");
-    else if (name.empty())
+    } else if (name.empty()) {
         print_warning(
             "this club has no time zone yet; its treasurer runs 'bezant wallet zone NAME'");
+    }
     return std::pair{*std::move(opened), *period};
 }
 

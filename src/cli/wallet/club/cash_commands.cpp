@@ -117,10 +117,11 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubWallet& club,
     const std::size_t undone = club.treasury().books().undone.size();
     auto outcome =
         club.carry_out({.kind = ClubOrder::Kind::cash_out, .name = flags.member, .sale = *payment});
-    if (!outcome && flags.subject.empty())
+    if (!outcome && flags.subject.empty()) {
         outcome.error().advice += fmt::format(
             "; the payment is {}, which 'bezant wallet refund' gives back and --payment books",
             to_hex_reversed(payment->transaction.view()));
+    }
     if (!outcome) return unexpected{outcome.error()};
     const ClubBooks& books = club.treasury().books();
     const JournalRow& row = *books.row_of(*payment);
@@ -154,11 +155,12 @@ Result<void> cash_out(const CashFlags& flags) {
     if (ready && waits) ready = club.ask_for_zone();
     if (!ready) return ready;
     for (const JournalRow& row : club.treasury().books().journal) {
-        if (row.asks_for_cash() && row.is_unexplained())
+        if (row.asks_for_cash() && row.is_unexplained()) {
             print_warning(
                 fmt::format("{} has paid {} for cash already; book that with --payment {}",
                             row.member.is_zero() ? "a wallet" : club.treasury().name_of(row.member),
                             cents_text(row.amount), to_hex_reversed(row.coin.transaction.view())));
+        }
     }
     const RequestReport request = club.treasury().cash_out(amount, node::key_or_random({}));
     const light::Link link = club.listed(request).link;

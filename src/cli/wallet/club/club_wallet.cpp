@@ -300,7 +300,7 @@ Result<void> ClubWallet::ask_for_zone() {
 }
 
 Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking,
-                                                  RegisterChange first) {
+                                                  const RegisterChange& first) {
     using enum ClubOrder::Kind;
     const bool needs_office =
         order.kind != refund && !(order.kind == hand_over && treasury().has_handed_over());
@@ -323,7 +323,7 @@ Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking
             done = doubts_.settle(step->warnings);
             if (done) done = agree(lines, needs_office ? asking : Asking::never);
             const bool has_first = !first.records.empty();
-            if (done && has_first) done = enter(std::move(first), Asking::never);
+            if (done && has_first) done = enter(first, Asking::never);
             if (done && has_first) done = settle();
             if (!done) return unexpected{done.error()};
             order.head = treasury().book().head;

@@ -81,7 +81,7 @@ public:
     /// Says what an order does, settles its doubts, and takes its steps, after entering `first`. It
     /// waits for entries, but not for a last payment.
     [[nodiscard]] Result<Outcome> carry_out(ClubOrder order, Asking asking = Asking::at_terminal,
-                                            RegisterChange first = {});
+                                            const RegisterChange& first = {});
     /// Lets a person at a terminal choose the time zone of a club that has none.
     [[nodiscard]] Result<void> ask_for_zone();
     /// Before members are paid by name, a person at a terminal confirms their proposed addresses.
