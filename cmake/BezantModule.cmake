@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The WebAssembly modules: the simulator, bezant.wasm.gz; the phone of a student, phone.wasm.gz; the light wallet, wallet.wasm.gz;
-# the lab's judge, lab.wasm.gz. Each page builds only its own (BezantSite.cmake).
+# the same with the treasurer's desk, desk.wasm.gz; the lab's judge, lab.wasm.gz.
+# Each page builds only its own (BezantSite.cmake).
 set(folder ${PROJECT_SOURCE_DIR}/src/wasm)
 # Most of a run's time is spent in these layers. The others are optimised for size.
 foreach(layer base crypto chain participant)
@@ -24,9 +25,14 @@ endfunction()
 # A run has as much memory as it has natively.
 bezant_module(bezant web 1999962112 simulator.cpp)
 bezant_module(phone class 268435456 phone.cpp)
-bezant_module(wallet club 268435456 wallet.cpp wallet_club.cpp wallet_desk.cpp wallet_desk_view.cpp wallet_keys.cpp
-              wallet_paying.cpp wallet_view.cpp)
-target_link_libraries(wallet.wasm PRIVATE bezant_api)
+
+set(sources wallet.cpp wallet_club.cpp wallet_keys.cpp wallet_paying.cpp wallet_view.cpp)
+list(TRANSFORM sources PREPEND ${folder}/)
+bezant_units(units phone_wallet ${PROJECT_SOURCE_DIR}/src ${sources})
+add_library(bezant_phone_wallet STATIC ${units})
+target_link_libraries(bezant_phone_wallet PUBLIC bezant_club bezant_api)
+bezant_module(wallet phone_wallet 268435456 no_desk.cpp)
+bezant_module(desk phone_wallet 268435456 wallet_desk.cpp wallet_desk_view.cpp)
 
 # The lab's judge imports the functions that lab_host.cpp declares.
 bezant_module(lab lab 1999962112 lab.cpp lab_host.cpp)
@@ -37,7 +43,7 @@ if(NOT BEZANT_QUICK)
   foreach(target bezant_sim bezant_report bezant_web)
     target_compile_options(${target} PRIVATE -Oz)
   endforeach()
-  foreach(target bezant_keys bezant_books bezant_light bezant_club wallet.wasm)
+  foreach(target bezant_keys bezant_books bezant_light bezant_club bezant_phone_wallet wallet.wasm desk.wasm)
     target_compile_options(${target} PRIVATE -Oz -flto)
   endforeach()
 endif()

@@ -77,7 +77,7 @@ endforeach()
 # bezant_cold_kind(RESULT NAME): the kind of the units of this name that are not hot. Tests have that of their layer. A name that
 # is missing here only takes longer to compile, so remove one whose sources clash with the headers of its kind.
 function(bezant_cold_kind result name)
-  set(core chain mempool participant books light club phone_wallet wallet_module test_store "fuzz_(light_.*|message|signing|store_record)")
+  set(core chain mempool participant books light club phone_wallet "(desk|wallet)_module" test_store "fuzz_(light_.*|message|signing|store_record)")
   set(sim sim report fidelity sweep web class lab fleet "simulate.*" "(bezant|lab|phone)_module" test_system
           "example_(adversary|.*_rule|topology)" "fuzz_(class_message|page_request|plan|scenario)")
   set(node shared node stratum rpc serving view live commands bezant bezant_without_nodes python fuzzed_files

@@ -48,30 +48,32 @@ add_custom_command(
   COMMENT "Collecting the licences of the site"
   VERBATIM)
 
-# bezant_page(TARGET FOLDER MODULE argument...): a target that builds MODULE.wasm.gz, copies it into the folder, and runs the
+# bezant_page(TARGET FOLDER MODULES argument...): a target that builds each MODULE.wasm.gz, copies it into the folder, and runs the
 # commands among the arguments, which are those of add_custom_command.
 # The files are written only after a change, because a program that starts meanwhile reads them. It takes them only if
 # version.txt exists in their folder.
 file(GLOB site_pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/*.html)
-function(bezant_page target folder module)
-  set(module_file ${module_folder}/${module}.wasm.gz)
+function(bezant_page target folder modules)
+  list(TRANSFORM modules APPEND .wasm OUTPUT_VARIABLE module_targets)
+  list(TRANSFORM modules REPLACE ".+" ${module_folder}/\\0.wasm.gz OUTPUT_VARIABLE module_files)
+  list(GET modules 0 module)
   add_custom_target(
     ${target}_module
     DEPENDS module_build
-    BYPRODUCTS ${module_file}
+    BYPRODUCTS ${module_files}
     # tools/environment.sh tells this count from that of the first build.
     COMMAND ${CMAKE_COMMAND} -E env "NINJA_STATUS=[%f/%t] ${module}.wasm: "
-            ${CMAKE_COMMAND} --build ${module_folder} --target ${module}.wasm
+            ${CMAKE_COMMAND} --build ${module_folder} --target ${module_targets}
     COMMENT "Building ${module}.wasm"
     USES_TERMINAL VERBATIM)
   add_custom_command(
     OUTPUT ${folder}/version.txt
     COMMAND ${CMAKE_COMMAND} -E rm -f ${folder}/version.txt
     COMMAND ${CMAKE_COMMAND} -E make_directory ${folder}
-    COMMAND ${CMAKE_COMMAND} -E copy ${module_file} ${folder}
+    COMMAND ${CMAKE_COMMAND} -E copy ${module_files} ${folder}
     ${ARGN}
     COMMAND ${CMAKE_COMMAND} -E copy ${version_source}.txt ${folder}/version.txt
-    DEPENDS ${target}_module ${module_file} bezant_version_source ${version_source}.txt ${page_sources} ${site_pages}
+    DEPENDS ${target}_module ${module_files} bezant_version_source ${version_source}.txt ${page_sources} ${site_pages}
     COMMENT "Bundling the page of ${target}"
     VERBATIM)
   add_custom_target(${target} DEPENDS ${folder}/version.txt)
@@ -97,7 +99,7 @@ bezant_page(
 add_dependencies(class_site lessons_site)  # a class serves the lessons, too
 
 bezant_page(
-  wallet_site ${site_folder}/wallet wallet
+  wallet_site ${site_folder}/wallet "wallet;desk"
   DEPENDS ${catalogues} ${npm_folder}/installed
   COMMAND ${wallet_bundler} wallet=${wallet_sources}/main.tsx --outdir=${site_folder}/wallet
           --inject:${page_folder}/wallet_catalogue.js

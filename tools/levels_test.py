@@ -140,7 +140,7 @@ class Selection(unittest.TestCase):
     PARTS = {
         r"functional\..*": ["bezant"],
         r"tools\.torture": ["torture"],
-        r"wallet\..*": ["bezant", "module/wallet.wasm", *(f"page/src/wallet/{name}" for name in (
+        r"wallet\..*": ["bezant", "module/wallet.wasm", "module/desk.wasm", *(f"page/src/wallet/{name}" for name in (
             "main.tsx", "worker/worker.ts", "offline.ts", "wallet.webmanifest", "icon.svg"))],
         r"class\..*": ["module/phone.wasm", *(f"page/src/class/{name}/main.tsx" for name in ("phone", "wall", "rooms"))],
         r"browser\.(actions|attack|languages)|truth\..*": ["bezant", "page/src/served.ts", "page/src/main.tsx"],

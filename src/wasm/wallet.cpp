@@ -105,10 +105,6 @@ Answer statement(const Call& call) {
     return json::value(statement_csv(call.statement()));
 }
 
-struct Route {
-    std::string_view path;
-    Answer (*answer)(const Call&);
-};
 constexpr auto routes = std::to_array<Route>({
     {"/link", read_link},
     {"/network", read_network},
@@ -147,13 +143,6 @@ constexpr auto routes = std::to_array<Route>({
     {"/redeem", redeem},
     {"/redeemed", read_redeemed},
     {"/statement", statement},
-    {"/desk", desk_view},
-    {"/deskStep", desk_step},
-    {"/sealText", seal_text},
-    {"/cashOut", cash_out},
-    {"/report", report},
-    {"/journal", journal},
-    {"/challenge", sign_challenge},
 });
 
 }  // namespace
@@ -190,9 +179,11 @@ Reply module_reply(std::string_view target, std::string_view body) {
             path == "/save" ? wallet::save(call) : BooksCache{club->chain()}.bytes(club->club());
         return {.form = Reply::Form::ledger, .body = {parts.begin(), parts.end()}};
     }
-    const auto route = std::ranges::find(wallet::routes, path, &wallet::Route::path);
-    CHECK(route != wallet::routes.end(), "the page makes only known requests");
-    return reply_with(route->answer(call));
+    for (const auto routes :
+         {std::span<const wallet::Route>{wallet::routes}, wallet::desk_routes()})
+        for (const wallet::Route& route : routes)
+            if (route.path == path) return reply_with(route.answer(call));
+    CHECK(false, "the page makes only known requests");
 }
 
 bool advance_module() { return false; }

@@ -56,6 +56,11 @@ struct Call {
 };
 using Answer = Result<json::value>;
 
+struct Route {
+    std::string_view path;
+    Answer (*answer)(const Call&);
+};
+
 /// Says that a request cannot be answered yet. The worker repeats it after the next reply of a
 /// server.
 [[nodiscard]] inline unexpected<Error> too_early() {
@@ -152,6 +157,8 @@ void open_club(const Call& call, ByteView books_file);
 
 // The treasurer's desk (wallet_desk.cpp and wallet_desk_view.cpp). Each request has the `seed`.
 
+/// Returns its requests. Only desk.wasm has any, so that a member's phone loads less.
+[[nodiscard]] std::span<const Route> desk_routes();
 /// Reads the request's `amount`, which must be in whole hundredths.
 [[nodiscard]] Result<Amount> typed_cents(const Call& call);
 /// Returns the books with all names, once they are at the wallet's tip. They are valid for this

@@ -120,6 +120,19 @@ Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& s
 
 }  // namespace
 
+std::span<const Route> desk_routes() {
+    static constexpr auto routes = std::to_array<Route>({
+        {"/desk", desk_view},
+        {"/deskStep", desk_step},
+        {"/sealText", seal_text},
+        {"/cashOut", cash_out},
+        {"/report", report},
+        {"/journal", journal},
+        {"/challenge", sign_challenge},
+    });
+    return routes;
+}
+
 Result<Amount> typed_cents(const Call& call) {
     auto amount = typed_amount(call.text("amount"));
     if (!amount || !is_fractional(*amount, call.parameters().currency)) return amount;

@@ -12,7 +12,7 @@ import { DeskStart, OpenDesk, screenAtDesk } from "./desk/desk";
 import { choice, home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
 import { isDeskSlot, type Opened, type Standing, type Words } from "./protocol";
-import { renew } from "./renewal";
+import { keepDesk, renew } from "./renewal";
 import { AnotherCard, CardPin } from "./screens/card";
 import { PrintCards } from "./screens/print_cards";
 import { consider, consideredLink, Handover } from "./screens/handover";
@@ -92,6 +92,7 @@ function useUpLink(opened: Opened, isReady: boolean): void {
     // A reload must find the same wallet, also if the owner has chosen another one in another tab.
     const plain = `#network=${network}${slot === "own" && others.length === 0 ? "" : `&wallet=${slot}`}`;
     if (location.hash === plain) return;
+    if (isDeskSlot(slot)) keepDesk();
     if (isDeskSlot(slot)) replace(screenAtDesk(opened, link), plain);
     else if (isVoucher) replace({ name: "voucher", link }, plain);
     else if (cardId && cardId !== slot) replace({ name: "card", link }, plain);

@@ -6,7 +6,10 @@ import { recall, remember } from "../storage";
 export const version = new URL((document.currentScript as HTMLScriptElement).src).search;
 
 const files = ["wallet.js", "wallet.css", "worker.js", "wallet.wasm", "wallet.webmanifest", "icon.svg"];
-const keys = { renewed: "bezant-wallet-renewed", reloaded: "bezant-wallet-reloaded" };
+const keys = { renewed: "bezant-wallet-renewed", reloaded: "bezant-wallet-reloaded", desk: "bezant-wallet-desk" };
+
+/** Lets this browser keep the desk's module from now on. Members never load it. */
+export const keepDesk = (): void => void remember("localStorage", keys.desk, "yes");
 
 /** With TLS there is a store that the browser does not clear to make room, and that outlasts a reload. offline.ts serves it. */
 async function openStore(): Promise<Cache | null> {
@@ -30,7 +33,7 @@ const versionOf = async (page: Response): Promise<string> => /\?v=\w+/.exec(awai
  */
 export async function renew(): Promise<void> {
   const [store, served] = [await openStore(), await versionOf(await load("?newest", "no-store"))];
-  const urls = files.map((name) => new URL(name + served, location.href).href);
+  const urls = [...(recall("localStorage", keys.desk) ? ["desk.wasm"] : []), ...files].map((name) => new URL(name + served, location.href).href);
   if (served !== version) await Promise.all(urls.map((url) => load(url, "default")));
   const page = await load(".", "no-cache");
   if (store && (await versionOf(page)) === served && (served !== version || !(await store.match(urls[0])))) {

@@ -197,7 +197,7 @@ void test("the wallet's module answers each request with the members and kinds o
   const founder = await Founder.start("127.0.0.1");
   context.after(founder.end);
   const { server, invitation: link } = founder;
-  const file = fetch(`${server}/wallet.wasm`);
+  const file = fetch(`${server}/desk.wasm`);
   context.mock.method(globalThis, "fetch", () => file, { times: 1 });
   const module = await Module.start();
   const asked = context.mock.method(module, "ask");

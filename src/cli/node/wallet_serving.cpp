@@ -28,8 +28,9 @@ namespace {
 /// Reads the files of the phone's wallet, which cmake/BezantSite.cmake has built.
 Result<serving::WalletFiles> read_wallet_page() {
     serving::WalletFiles files;
-    for (const char* name : {serving::wallet_page_name, "wallet.js", "wallet.css", "worker.js",
-                             "wallet.wasm", "offline.js", "wallet.webmanifest", "icon.svg"}) {
+    for (const char* name :
+         {serving::wallet_page_name, "wallet.js", "wallet.css", "worker.js", "wallet.wasm",
+          "desk.wasm", "offline.js", "wallet.webmanifest", "icon.svg"}) {
         auto content = site_file("wallet/" + std::string{name} + ".gz");
         if (!content) return unexpected(content.error());
         files[name] = *std::move(content);

@@ -57,9 +57,9 @@ export class Module {
     [this.code, this.instance] = [code, instance];
   }
 
-  /** `version` is the query in the URLs of the page's files. */
-  static async start(version = ""): Promise<Module> {
-    const response = await fetch(`wallet.wasm${version}`).catch(() => null);
+  /** `version` is the query in the URLs of the page's files. The desk's module can do all that the wallet's can. */
+  static async start(version = "", name: "wallet" | "desk" = "wallet"): Promise<Module> {
+    const response = await fetch(`${name}.wasm${version}`).catch(() => null);
     if (!response?.ok)
       throw new ProgramError(phrasedFailure(phrase("the wallet has not loaded"), phrase("check your network, and reload the page")));
     const code = await WebAssembly.compile(await response.arrayBuffer());

@@ -6,7 +6,7 @@ import { isDeskSlot, type AnswerOf, type Link, type ModuleName, type Name, type 
 import { cardAnswers, keepCard, removals, type CardSession } from "./cards";
 import { deskAnswers, type Inviting } from "./desk";
 import { Keeper } from "./keeper";
-import { randomHex, toHex, type Module } from "./module";
+import { randomHex, toHex, Module } from "./module";
 import { post } from "./post";
 import { allRecords, type WalletRecord } from "./records";
 import { keyOf, slotFor, storedNetwork, walletsOf } from "./slots";
@@ -143,7 +143,8 @@ function answersOf(session: CardSession, opened: Opened, url: string): Answers {
 }
 
 /** A stored wallet opens without its server. The name of the network is then empty, and the view has it. */
-export async function openSession(module: Module, { link: text, choice }: RequestOf<"open">, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
+export async function openSession({ link: text, choice }: RequestOf<"open">, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
+  let module = await Module.start(location.search);
   const link = module.ask("link", { link: text });
   const records = await allRecords();
   const stored = storedNetwork(records, link);
@@ -153,6 +154,7 @@ export async function openSession(module: Module, { link: text, choice }: Reques
     const advice = phrase("open it with https, or in a browser on the club's machine, which shows the link when the club starts");
     throw new ProgramError(phrasedFailure(phrase("the desk holds the club's money, so it does not open on a connection without TLS"), advice));
   }
+  if (isDeskSlot(slot)) module = await Module.start(location.search, "desk");
   const others = wallets.filter((each) => each.slot !== slot);
   const found = stored && others.length < wallets.length ? { network: stored, name: "", unit: "", standIn: "" } : await findNetwork(module, text, link);
   const { network, standIn } = found;

@@ -3,7 +3,6 @@
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
 import type { FromWorker, RequestOf, ToWorker } from "../protocol";
-import { Module } from "./module";
 import { watchStalls } from "./records";
 import { openSession, type Answers } from "./session";
 
@@ -27,7 +26,7 @@ function stop(error: unknown): void {
 
 async function answer({ name, request }: ToWorker): Promise<unknown> {
   if (name !== "open") return answers?.[name](request as never);
-  const session = await openSession(await Module.start(location.search), request as RequestOf<"open">, (standing) => send({ standing }));
+  const session = await openSession(request as RequestOf<"open">, (standing) => send({ standing }));
   answers = session.answers;
   return session.opened;
 }
