@@ -121,7 +121,7 @@ Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& s
 }  // namespace
 
 std::span<const Route> desk_routes() {
-    static constexpr auto routes = std::to_array<Route>({
+    static constexpr auto all = std::to_array<Route>({
         {"/desk", desk_view},
         {"/deskStep", desk_step},
         {"/sealText", seal_text},
@@ -130,7 +130,7 @@ std::span<const Route> desk_routes() {
         {"/journal", journal},
         {"/challenge", sign_challenge},
     });
-    return routes;
+    return all;
 }
 
 Result<Amount> typed_cents(const Call& call) {
