@@ -124,7 +124,12 @@ TEST(Register, ADamagedEntryCountsAndHarmsNoReader) {
     for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(seeds_to_try(1'000), 200); ++seed) {
         Random random{seed};
         std::vector<Reference> rows = whole;
-        for (auto left = 1 + random.below(4); left > 0; --left) {
+        if (seed == 0) {
+            // The entry lacks its handover, and its first record gets a kind from 128 on.
+            rows.resize(4);
+            rows[1].topic.bytes.at(1) ^= 0x80U;
+        }
+        for (auto left = seed == 0 ? 0 : 1 + random.below(4); left > 0; --left) {
             Reference& row = rows[1 + random.index_below(rows.size() - 1)];
             (random.chance(1, 2) ? row.id.bytes : row.topic.bytes).at(random.index_below(16)) ^=
                 static_cast<Byte>(random.next());
