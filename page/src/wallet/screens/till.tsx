@@ -71,7 +71,7 @@ export function Till({ view: { till, entries } }: { view: View }): ReactNode {
   const newest = sales.at(0);
   const [before] = useState(sales.map(keyOf));
   const isNews = newest !== undefined && !before.includes(keyOf(newest));
-  const totalOf = (sum: string): Record<string, ReactNode> => ({ hour, zone, unit, amount: <Money amount={sum} /> });
+  const totalOf = (sum: string): Record<string, ReactNode> => ({ hour, zone: <Note text={zone} />, unit, amount: <Money amount={sum} /> });
   return (
     <>
       <section className={`stack till ${isNews ? "news" : ""}`} aria-live="polite">
