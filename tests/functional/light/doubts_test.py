@@ -95,15 +95,19 @@ class Doubts(MembersTest):
         self.ada("name", "Ben", self.join("Ben"))
         self.ada("top-up", "Ben", 20)
         self.write("name", "Ben")
-        may, _, july = (self.listed(ADA, *DUES, run)[0]["link"] for run in ("May", "June", "July"))
+        links = {run: self.listed(ADA, *DUES, run)[0]["link"] for run in ("May", "June", "July")}
         self.ada("cash-box", "add", 7, "--dues-of", "Ben")
         self.assertIn("--despite repeat", self.ada("cash-box", "add", 7, "--dues-of", "Ben", code=USAGE).stderr)
         self.settle()
-        self.assertIn("in cash", self.wallet("Ben", "send", may, code=INPUT).stderr)
+        # Dues of one second have no order, so the books say which the cash has covered.
+        owed = {each["run"]: each["amount"] for each in self.listed(ADA, "members")[0]["owes"]}
+        covered, _, unpaid = (links[run] for run in sorted(links, key=lambda run: owed.get(run, 0)))
+        self.assertEqual(sorted(owed.values()), [3, 5])
+        self.assertIn("in cash", self.wallet("Ben", "send", covered, code=INPUT).stderr)
         self.run_good("wallet", "servers", "Ben.bzw", "--remove", url_of(self.node))
         self.ada("top-up", "Ben", 1)  # the books that the wallet has kept are now out of date
-        self.settled("unread-books", "send", july, wallet="Ben")
-        self.assertTrue(self.listed("Ben", "send", july)["repeated"])
+        self.settled("unread-books", "send", unpaid, wallet="Ben")
+        self.assertTrue(self.listed("Ben", "send", unpaid)["repeated"])
 
     def test_the_wallet_of_a_member_cannot_become_the_bar(self):
         self.admit("Dee")
