@@ -83,7 +83,7 @@ ARGUMENTS = {"replay": ["a"], "show": ["a"], "wallet create": ["a"], "wallet res
 
 # Placeholders and flags for which any text is a right value.
 ANY_TEXT = {"FILE", "FILE.html", "FOLDER", "HOST", "TEXT", "--rpc-host", "--make-user", "--name", "--run",
-            "--not", "--was", "--dues-of"}
+            "--not", "--was", "--dues-of", "--member"}
 
 # Always the same, and no text from its first byte on: the errors below name line 1.
 NOISE = b"\x89" + random.Random(1).randbytes(5000)

@@ -2,6 +2,7 @@
 // `bezant wallet report`, `journal` and `zone`, on a network with a currency.
 #include <fmt/format.h>
 
+#include "cli/common/flag_values.hpp"
 #include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/period_flags.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -118,7 +119,9 @@ std::shared_ptr<BooksFlags> add_books_flags(CLI::App& app) {
     auto flags = std::make_shared<BooksFlags>();
     flags->period.add_to(app, "the club's time zone");
     app.add_option("--zone", flags->zone, "Count days in this time zone, and not in the club's")
-        ->option_text("NAME");
+        ->option_text("NAME")
+        ->check(allow("a zone that this system knows, such as Europe/Berlin or UTC",
+                      [](const std::string& name) { return zone_named(name).has_value(); }));
     add_wallet_location(app, flags->location);
     return flags;
 }
