@@ -123,7 +123,6 @@ run_sanitized_tests() {
 step_address() {
     build check site && build && rm -rf build/asan/site_files && cp -r build/check/site_files build/asan && run_sanitized_tests
 }
-step_sanitized() { build && run_sanitized_tests; }
 
 # Some tests serve the pages. `main` and `views` test what these show, so a page is no input of this step.
 # They would spend most of their time in Argon2id, so each key is derived only once. The other steps derive it each time.
