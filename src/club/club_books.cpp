@@ -9,23 +9,26 @@ namespace bezant {
 namespace {
 
 bool may_change_the_past(const RegisterRecord& record) {
+    if (const auto* const booking = std::get_if<BookingRecord>(&record))
+        return is_booking(booking->kind) && rule_of(booking->kind).debit == Account::dues_owed;
     return std::visit(
         []<class Kind>(const Kind&) {
             return !std::same_as<Kind, NameRecord> && !std::same_as<Kind, LeaveRecord> &&
                    !std::same_as<Kind, WithdrawalRecord> && !std::same_as<Kind, SignRecord> &&
-                   !std::same_as<Kind, CashRecord> && !std::same_as<Kind, PurposeRecord>;
+                   !std::same_as<Kind, CashRecord> && !std::same_as<Kind, PurposeRecord> &&
+                   !std::same_as<Kind, RateRecord>;
         },
         record);
 }
 
-JournalRow row_of_cash(const CashRecord& cash) {
-    JournalRow row{.kind = cash.is_out ? RowKind::cash_spent : RowKind::cash_in,
-                   .amount = cents_of(cash.amount),
-                   .reference = {cash.dues, {}}};
-    std::ranges::copy(cash.id.bytes, row.reference.id.bytes.begin());
-    if (cash.id == id_of_cash(opening_cash_key, 0)) row.kind = RowKind::opening_cash;
-    if (!cash.dues.is_zero()) row.kind = RowKind::dues_in_cash;
-    row.is_reversal = cash.is_out && row.kind != RowKind::cash_spent;
+JournalRow row_of_booking(const BookingRecord& booking) {
+    JournalRow row{.kind = booking.kind,
+                   .is_reversal = booking.is_reversal,
+                   .day = booking.day,
+                   .amount = cents_of(booking.amount),
+                   .member = booking.member,
+                   .reference = {booking.dues, {}}};
+    std::ranges::copy(booking.id.bytes, row.reference.id.bytes.begin());
     return row;
 }
 
@@ -113,26 +116,25 @@ std::multimap<ChainPlace, JournalRow> ClubBooks::register_rows(ChainPlace first)
                        .amount = cents_of(charge.line.amount),
                        .member = charge.line.member,
                        .reference = {topic, {}}};
-        if (charge.place >= first) rows.emplace(charge.place, row);
+        if (charge.booking) row = row_of_booking(book.bookings.at(*charge.booking).record);
+        if (charge.place >= first && !charge.booking) rows.emplace(charge.place, row);
         row.is_reversal = true;
         if (charge.withdrawn_at >= first) rows.emplace(*charge.withdrawn_at, row);
     }
-    for (const auto& [id, cash] : book.cash) {
-        if (cash.place < first || cash.record.amount == Amount{}) continue;
-        JournalRow& row = rows.emplace(cash.place, row_of_cash(cash.record))->second;
-        if (row.kind == RowKind::dues_in_cash)
-            row.member = book.charges.at(cash.record.dues).line.member;
-    }
+    for (const auto& [id, booking] : book.bookings)
+        if (booking.place >= first && booking.record.amount > Amount{})
+            rows.emplace(booking.place, row_of_booking(booking.record));
     return rows;
 }
 
 void ClubBooks::add(const JournalRow& row) {
     if (row.from != Account::none) balances_[row.payer] -= row.amount;
     if (row.to != Account::none) balances_[row.payee] += row.amount;
-    const bool may_pay_request = row.kind == RowKind::dues || row.kind == RowKind::dues_by_club ||
-                                 row.kind == RowKind::dues_in_cash ||
-                                 (row.kind == RowKind::unexplained_in && is_office(row.to));
-    if (may_pay_request) requests_.emplace(row.reference.topic, journal.size());
+    const bool lowers_debt = row.rule().credit == Account::dues_owed;
+    if (lowers_debt && row.reference.topic.is_zero())
+        ahead_[row.member] += row.signed_amount();
+    else if (lowers_debt || (row.kind == RowKind::unexplained_in && is_office(row.to)))
+        requests_.emplace(row.reference.topic, journal.size());
     // The outputs of an entry are one row.
     if (row.to == Account::board && row.from != Account::none && journal.back().to == row.to &&
         journal.back().coin.transaction == row.coin.transaction)

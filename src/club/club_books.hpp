@@ -8,14 +8,6 @@
 
 namespace bezant {
 
-/// The id of the cash record with a cash box's opening sum follows from this key.
-inline constexpr const char* opening_cash_key = "opening sum";
-
-/// Returns the id of one record of the cash with an idempotency key.
-[[nodiscard]] inline MemberId id_of_cash(std::string_view key, std::uint32_t part) {
-    return MemberId::from(id_of_key(key, part).view().first<MemberId::size_bytes>());
-}
-
 /// A club's register and journal (docs/design/journal.md). They need no secret, and are a function
 /// of the chain alone: any sequence of `follow` gives what one call on new books gives.
 class ClubBooks {
@@ -43,8 +35,13 @@ public:
     [[nodiscard]] Amount balance_of(const PublicKeyHash& owner) const {
         return balances_.contains(owner) ? amount_of(balances_.at(owner)) : Amount{};
     }
-    /// Returns what treasurers have got under the topic of a request, also in cash, oldest first.
+    /// Returns what treasurers have got under the topic of a request, also by bookings, oldest
+    /// first.
     [[nodiscard]] std::vector<const JournalRow*> paid_for(const PaymentTopic& request) const;
+    /// Returns what is booked for a member without a charge.
+    [[nodiscard]] Amount paid_ahead_by(const MemberId& member) const {
+        return ahead_.contains(member) ? amount_of(ahead_.at(member)) : Amount{};
+    }
     /// Returns all that an address has got, also from the club, oldest first. It reads the journal.
     [[nodiscard]] std::vector<const JournalRow*> paid_to(const Address& address) const;
     /// Returns the row of an output; null if there is none. It reads the journal from its end.
@@ -75,6 +72,7 @@ private:
     std::uint64_t revision_ = 0;
     std::map<PublicKeyHash, Account> wallets_;
     std::map<PublicKeyHash, Cents> balances_;
+    std::map<MemberId, Cents> ahead_;
     boost::unordered_flat_map<OutPoint, Cents, OutPointHasher> coins_;  ///< unspent, if known
     // These give positions in `vouchers` and in `journal`.
     std::map<OutPoint, std::size_t> voucher_at_;

@@ -125,9 +125,9 @@ Bytes BooksCache::bytes(const ClubIdentity& club) const {
         encode(out, each.transaction);
     }
     for (const JournalRow& row : chain.undone) {
-        out.fields(static_cast<Byte>(row.kind), static_cast<Byte>(row.is_reversal), row.time,
-                   row.member, row.payer, row.payee, row.reference.topic, row.reference.id,
-                   row.coin.transaction);
+        out.fields(static_cast<Byte>(row.kind), static_cast<Byte>(row.is_reversal), row.day,
+                   row.time, row.member, row.payer, row.payee, row.reference.topic,
+                   row.reference.id, row.coin.transaction);
         out.size(static_cast<std::uint64_t>(row.amount));
     }
     out.fields(checksum_of_cache(bytes, club));
@@ -161,6 +161,7 @@ BooksCache BooksCache::from_bytes(ByteView bytes, const ClubIdentity& club) {
         JournalRow& row = cache.chain.undone.emplace_back(
             JournalRow{.kind = static_cast<RowKind>(in.u8("kind") % row_rules.size()),
                        .is_reversal = in.u8("reversal") != 0,
+                       .day = in.u16("day"),
                        .time = in.u32("time"),
                        .member = in.fixed<MemberId>("member"),
                        .payer = in.fixed<PublicKeyHash>("payer"),

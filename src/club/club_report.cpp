@@ -43,7 +43,7 @@ Cents held_out_of_office(const ClubBooks& books, const Period& period) {
     std::map<PublicKeyHash, Cents> held;
     Height last;
     for (const JournalRow& row : books.journal) {
-        if (!period.begins_after(row) && !period.contains(row)) continue;
+        if (row.day > 0 || (!period.begins_after(row) && !period.contains(row))) continue;
         if (is_office(row.from)) held[row.payer] -= row.amount;
         if (is_office(row.to)) held[row.payee] += row.amount;
         last = row.height;
@@ -54,7 +54,7 @@ Cents held_out_of_office(const ClubBooks& books, const Period& period) {
     return sum;
 }
 
-/// Returns how the club's debt and its cash box have come about.
+/// Returns how the club's debt, its cash box and its bank account have come about.
 std::vector<ReportLine> changes_of(const JournalSums& start, const JournalSums& during,
                                    const JournalSums& end) {
     using enum Account;
@@ -62,6 +62,7 @@ std::vector<ReportLine> changes_of(const JournalSums& start, const JournalSums& 
     return {
         {phrase_id("What the club owes its members")},
         {phrase_id("at the start"), "", "owed_before", start.owed()},
+        {phrase_id("opening credits"), "+ ", "opening_credits", during[Kind::opening_credit]},
         {phrase_id("starting money, by vouchers"), "+ ", "starting_money", during[Kind::voucher]},
         {phrase_id("top-ups"), "+ ", "top_ups", during[Kind::top_up]},
         {phrase_id("expenses and other payments"), "+ ", "expenses",
@@ -82,9 +83,32 @@ std::vector<ReportLine> changes_of(const JournalSums& start, const JournalSums& 
         {phrase_id("top-ups"), "+ ", "top_ups", during[Kind::top_up]},
         {phrase_id("dues in cash"), "+ ", "dues_in_cash", during[Kind::dues_in_cash]},
         {phrase_id("other cash"), "+ ", "other_cash",
-         during[Kind::cash_in] + during[Kind::opening_cash] - during[Kind::cash_spent]},
+         during[Kind::cash_in] + during[Kind::opening_cash] - during[Kind::cash_spent] -
+             during[Kind::deposit]},
         {phrase_id("cash paid out"), "- ", "cash_outs", during[Kind::cash_out]},
-        {phrase_id("at the end"), "= ", "cash_box", end[cash_box]}};
+        {phrase_id("at the end"), "= ", "cash_box", end[cash_box]},
+
+        {phrase_id("What the bank account should hold")},
+        {phrase_id("at the start"), "", "bank_before", start[bank]},
+        {phrase_id("dues by bank"), "+ ", "dues_by_bank", during[Kind::dues_by_bank]},
+        {phrase_id("other bookings"), "+ ", "other_bank",
+         during[bank] - during[Kind::dues_by_bank]},
+        {phrase_id("at the end"), "= ", "bank", end[bank]}};
+}
+
+/// People see no lines on a bank account or on opening credits that the club has never had.
+void hide_unused(std::vector<ReportLine>& lines, const ClubBooks& books) {
+    bool has_bank = false;
+    bool has_credits = false;
+    for (const JournalRow& row : books.journal) {
+        has_bank = has_bank || row.rule().has(Account::bank);
+        has_credits = has_credits || row.kind == RowKind::opening_credit;
+    }
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const std::string_view key = lines[i].key.empty() ? lines.at(i + 1).key : lines[i].key;
+        if ((key.contains("bank") && !has_bank) || (key == "opening_credits" && !has_credits))
+            lines[i].label = {};
+    }
 }
 
 }  // namespace
@@ -101,8 +125,8 @@ std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) 
         if (period.begins_after(row) || period.contains(row)) end.add(row);
     }
     const Cents income =
-        -during[takings] - during[dues] - during[cash_income] - during[unexplained_income];
-    const Cents spending = during[starting_money] + during[expenses] + during[cash_spending] +
+        -during[takings] - during[dues] - during[other_income] - during[unexplained_income];
+    const Cents spending = during[starting_money] + during[expenses] + during[other_spending] +
                            during[unexplained_spending];
     const auto [open_dues, overpaid] = end.open_and_overpaid_dues();
     std::vector<ReportLine> lines{
@@ -110,22 +134,23 @@ std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) 
         {phrase_id("income"), "+ ", "income", income},
         {phrase_id("the bar's takings"), "  ", "takings", -during[takings]},
         {phrase_id("dues that were charged"), "  ", "charged", -during[dues]},
-        {phrase_id("other cash"), "  ", "cash_income", -during[cash_income]},
+        {phrase_id("other bookings"), "  ", "booked_income", -during[other_income]},
         {phrase_id("unexplained"), "  ", "other_income", -during[unexplained_income]},
         {phrase_id("spending"), "- ", "spending", spending},
         {phrase_id("starting money, by vouchers"), "  ", "starting_money", during[starting_money]},
         {phrase_id("expenses"), "  ", "explained_expenses", during[expenses]},
-        {phrase_id("other cash"), "  ", "cash_spending", during[cash_spending]},
+        {phrase_id("other bookings"), "  ", "booked_spending", during[other_spending]},
         {phrase_id("unexplained"), "  ", "unexplained_spending", during[unexplained_spending]},
         {phrase_id("result"), "= ", "result", income - spending},
 
         {phrase_id("What the club holds and owes at the end")},
         {phrase_id("the cash box"), "+ ", "cash_box", end[cash_box]},
+        {phrase_id("the bank account"), "+ ", "bank", end[bank]},
         {phrase_id("dues that members owe"), "+ ", "dues_owed", open_dues},
         {phrase_id("money in wallets and vouchers"), "- ", "owed", end.owed()},
         {phrase_id("dues that members have paid too much"), "- ", "dues_overpaid", overpaid},
         {phrase_id("the club's net worth"), "= ", "net_worth",
-         end[cash_box] + end[dues_owed] - end.owed()}};
+         end[cash_box] + end[bank] + end[dues_owed] - end.owed()}};
     std::ranges::copy(changes_of(start, during, end), std::back_inserter(lines));
     lines.insert(lines.end(),
                  {{phrase_id("Still to be handed to the treasurer")},
@@ -133,28 +158,32 @@ std::vector<ReportLine> report_of(const ClubBooks& books, const Period& period) 
                   {phrase_id("former treasurers have"), "", "out_of_office",
                    held_out_of_office(books, period)},
                   {"", "", "former_treasurers", end[former_treasurers]},
-                  {"", "", "dues_paid", during[Kind::dues] + during[Kind::dues_in_cash]},
+                  {"", "", "dues_paid",
+                   during[Kind::dues] + during[Kind::dues_in_cash] + during[Kind::dues_by_bank]},
                   {"", "", "treasurer", end[treasurer]},
                   {"", "", "board", end[board]}});
+    hide_unused(lines, books);
     return lines;
 }
 
-std::array<ReportList, 3> lists_of(const ClubBooks& books, const Period& period) {
+std::array<ReportList, 4> lists_of(const ClubBooks& books, const Period& period) {
     ReportList cash{phrase_id("Other cash"), "cash_entries"};
+    ReportList bank{phrase_id("Other bookings of the bank account"), "bank_entries"};
     ReportList unexplained{phrase_id("Unexplained payments"), "unexplained"};
     ReportList undone{phrase_id("Undone, and no longer counted"), "undone"};
     for (const JournalRow& row : books.journal) {
         if (!period.contains(row)) continue;
-        if (row.kind >= RowKind::cash_in)
-            cash.rows.emplace_back(&row,
-                                   row.debit() == Account::cash_box ? row.amount : -row.amount);
+        for (const auto& [list, account] :
+             {std::pair{&cash, Account::cash_box}, {&bank, Account::bank}})
+            if (is_booking(row.kind) && row.member.is_zero() && row.rule().has(account))
+                list->rows.emplace_back(&row, row.debit() == account ? row.amount : -row.amount);
         if (row.is_unexplained())
             unexplained.rows.emplace_back(
                 &row, is_club(row.to) ? row.amount - row.refunded : -row.amount);
     }
     for (const JournalRow& row : books.undone)
         if (period.contains(row)) undone.rows.emplace_back(&row, row.amount);
-    return {cash, unexplained, undone};
+    return {cash, bank, unexplained, undone};
 }
 
 }  // namespace bezant

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "club/club_books.hpp"
-#include "core/base/time_zone.hpp"
 
 namespace bezant {
 
@@ -15,10 +14,10 @@ struct Period {
 
     /// The first coins are older than any period.
     [[nodiscard]] bool begins_after(const JournalRow& row) const {
-        return row.time == 0 || zone.local(row.time) < since;
+        return row.time == 0 || row.date(zone) < since;
     }
     [[nodiscard]] bool contains(const JournalRow& row) const {
-        return !begins_after(row) && zone.local(row.time) <= until;
+        return !begins_after(row) && row.date(zone) <= until;
     }
 };
 
@@ -64,11 +63,12 @@ struct ReportLine {
 struct ReportList {
     std::string_view title;  ///< the id of a phrase
     std::string_view key;    ///< for programs
-    /// Each has its amount with a sign: what the cash box or the club's wallets gain by it.
+    /// Each has its amount with a sign: what the cash box, the bank account or the club's wallets
+    /// gain by it.
     std::vector<std::pair<const JournalRow*, Cents>> rows{};
 };
-/// Returns a period's other cash, its unexplained payments, and its undone rows, which have no
-/// sign.
-[[nodiscard]] std::array<ReportList, 3> lists_of(const ClubBooks& books, const Period& period);
+/// Returns a period's other cash, its other rows of the bank account, its unexplained payments, and
+/// its undone rows, which have no sign.
+[[nodiscard]] std::array<ReportList, 4> lists_of(const ClubBooks& books, const Period& period);
 
 }  // namespace bezant

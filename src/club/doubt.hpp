@@ -17,6 +17,7 @@ enum class Doubt : std::uint8_t {
     lost_wallet,
     similar_name,
     paid_dues,
+    paid_ahead,
     cash_box,
     other_signers,
     unread_books,

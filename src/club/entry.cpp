@@ -2,6 +2,7 @@
 #include "club/entry.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/check.hpp"
 #include "core/base/text_encoding.hpp"
@@ -16,6 +17,15 @@ constexpr std::size_t entry_rows_max = 500;
 
 /// Kinds from this one on must be understood.
 constexpr std::uint8_t first_essential_kind = 128;
+constexpr std::size_t first_essential_index = 12;
+static_assert(
+    std::same_as<std::variant_alternative_t<first_essential_index, RegisterRecord>, BookingRecord>);
+
+constexpr std::size_t kind_of_index(std::size_t index) {
+    return index < first_essential_index ? index + 1
+                                         : index - first_essential_index + first_essential_kind;
+}
+
 /// In hundredths; it is the largest Amount.
 constexpr std::uint64_t record_amount_max = UINT64_MAX / hundredth.value;
 
@@ -36,6 +46,8 @@ struct FieldWriter {
     void field(const FixedBytes<Tag, N>& value) {
         out.raw(value.view());
     }
+    void field(RowKind kind) { out.size(std::to_underlying(kind)); }
+    void field(std::uint16_t day) { out.size(day); }
     void field(bool flag) { write_flag(out, flag); }
     void field(Amount amount) { out.size(amount.value / hundredth.value); }
     void field(const std::string& text) { out.text(text); }
@@ -52,6 +64,10 @@ struct FieldReader {
     template <class Tag, std::size_t N>
     void field(FixedBytes<Tag, N>& value) {
         value = in.fixed<FixedBytes<Tag, N>>("bytes");
+    }
+    void field(RowKind& kind) { kind = static_cast<RowKind>(in.number("kind", UINT8_MAX)); }
+    void field(std::uint16_t& day) {
+        day = static_cast<std::uint16_t>(in.number("day", UINT16_MAX));
     }
     void field(bool& flag) { flag = read_flag(in, "flag"); }
     void field(Amount& amount) {
@@ -87,6 +103,10 @@ void visit_fields(Kind& record, auto& codec) {
     if constexpr (std::same_as<Plain, ZoneRecord>) all(record.name);
     if constexpr (std::same_as<Plain, PurposeRecord>) all(record.expense, record.sealed_text);
     if constexpr (std::same_as<Plain, CashOutRecord>) all(record.payer, record.id, record.amount);
+    if constexpr (std::same_as<Plain, RateRecord>) all(record.member, record.amount);
+    if constexpr (std::same_as<Plain, BookingRecord>)
+        all(record.id, record.kind, record.is_reversal, record.day, record.amount, record.member,
+            record.dues, record.sealed_text);
     if constexpr (std::same_as<Plain, ChargeRecord>) {
         all(record.note, record.run);
         codec.count(record.lines);
@@ -98,7 +118,7 @@ Bytes bytes_of_record(const RegisterRecord& record) {
     Bytes body;
     FieldWriter fields{Encoder{body}};
     std::visit([&](const auto& each) { visit_fields(each, fields); }, record);
-    Bytes bytes{static_cast<Byte>(record.index() + 1)};
+    Bytes bytes{static_cast<Byte>(kind_of_index(record.index()))};
     FieldWriter{Encoder{bytes}}.field(body);
     return bytes;
 }
@@ -108,7 +128,7 @@ std::optional<RegisterRecord> record_from(std::size_t kind, ByteView body) {
     if constexpr (index == std::variant_size_v<RegisterRecord>) {
         return std::nullopt;
     } else {
-        if (kind != index + 1) return record_from<index + 1>(kind, body);
+        if (kind != kind_of_index(index)) return record_from<index + 1>(kind, body);
         std::variant_alternative_t<index, RegisterRecord> record{};
         FieldReader fields{Decoder{body}};
         visit_fields(record, fields);
@@ -165,7 +185,8 @@ EntryContent content_of(const Transaction& entry) {
         fields.field(body);
         auto record = record_from(kind, body);
         if (!record) ++content.skipped;
-        if (kind >= first_essential_kind && !fields.in.failed()) content.needs_later_version = true;
+        if (kind > kind_of_index(std::variant_size_v<RegisterRecord> - 1) && !fields.in.failed())
+            content.needs_later_version = true;
         if (record) content.records.push_back(*std::move(record));
     }
     return content;

@@ -56,7 +56,7 @@ struct SignRecord {
     std::string note;
 };
 
-/// Says that cash has gone into the cash box or out of it, without a payment in the chain.
+/// How 0.4.0 has booked cash. The register reads it as a BookingRecord.
 struct CashRecord {
     MemberId id;  ///< of the record; a second one with this id does not count
     bool is_out = false;
@@ -90,10 +90,39 @@ struct CashOutRecord {
     friend auto operator<=>(const CashOutRecord&, const CashOutRecord&) = default;
 };
 
-/// A record's kind is its index here, plus 1.
+enum class RowKind : std::uint8_t;
+
+/// Books money without a payment in the chain (docs/design/journal.md, "Bookings").
+struct BookingRecord {
+    MemberId id{};  ///< of the record; a second one with this id does not count
+    RowKind kind{};
+    bool is_reversal = false;
+    std::uint16_t day = 0;  ///< since 1970, in the club's time zone; 0 for the day of its block
+    Amount amount{};
+    MemberId member{};    ///< zeros unless the kind concerns a member's account
+    PaymentTopic dues{};  ///< her charge that it settles; zeros if she pays ahead
+    Bytes sealed_text{};
+};
+
+/// Says what a member's next dues are, until she is charged again. With 0 she pays none.
+struct RateRecord {
+    MemberId member;
+    Amount amount;
+};
+
+/// A record's kind is its index here, plus 1. From BookingRecord on, kinds count from 128.
 using RegisterRecord =
     std::variant<NameRecord, PayeeRecord, LeaveRecord, ChargeRecord, WithdrawalRecord, BarRecord,
-                 SignRecord, CashRecord, HandoverRecord, ZoneRecord, PurposeRecord, CashOutRecord>;
+                 SignRecord, CashRecord, HandoverRecord, ZoneRecord, PurposeRecord, CashOutRecord,
+                 BookingRecord, RateRecord>;
+
+/// Returns the id of one booking of an order with an idempotency key.
+[[nodiscard]] inline MemberId id_of_booking(std::string_view key, std::uint32_t part = 0) {
+    return MemberId::from(id_of_key(key, part).view().first<MemberId::size_bytes>());
+}
+
+/// The id of the booking with which `wallet register` opens the cash box follows from this key.
+inline constexpr const char* opening_cash_key = "opening sum";
 
 inline constexpr std::size_t record_text_bytes_max = 200;
 

@@ -8,6 +8,7 @@
 
 #include "club/entry.hpp"
 #include "core/base/phrase.hpp"
+#include "core/base/time_zone.hpp"
 
 namespace bezant {
 
@@ -42,15 +43,16 @@ enum class Account : std::uint8_t {
     other_wallets,
     // Assets.
     cash_box,
+    bank,
     dues_owed,  ///< by each member; it is negative if she has paid too much
     // Income, spending and equity.
     takings,
     dues,
-    cash_income,
+    other_income,
     unexplained_income,
     starting_money,
     expenses,
-    cash_spending,
+    other_spending,
     unexplained_spending,
     opening,
 };
@@ -63,7 +65,7 @@ inline constexpr std::size_t account_count = std::to_underlying(Account::opening
     return wallet == Account::treasurer || wallet == Account::former_treasurers;
 }
 
-/// The books file stores these numbers.
+/// Blocks store the numbers of bookings, so none may ever change.
 enum class RowKind : std::uint8_t {
     transfer,     ///< between two wallets of the club, or between two others
     first_coins,  ///< of the genesis block, for somebody else than the club
@@ -76,18 +78,47 @@ enum class RowKind : std::uint8_t {
     cash_out,
     unexplained_in,
     dues_by_club,  ///< a wallet of the club has paid a member's link
+    opening_credit,
     charge,
+    // Bookings.
     dues_in_cash,
     cash_in,
     cash_spent,
     opening_cash,
+    dues_by_bank,
+    bank_in,
+    bank_spent,
+    opening_bank,
+    deposit,
+    other_charge,
+    write_off,
+    opening_debt,
 };
+
+[[nodiscard]] constexpr bool is_booking(RowKind kind) {
+    return kind >= RowKind::dues_in_cash && kind <= RowKind::opening_debt;
+}
+
+/// Returns the id of the payment of a member's opening credit, which the ledger thus confirms once.
+[[nodiscard]] inline OrderId id_of_opening_credit(const MemberId& member) {
+    static const OrderId mark = id_of_key("opening credit", 0);
+    OrderId id = mark;
+    std::ranges::copy_backward(member.bytes, id.bytes.end());
+    return id;
+}
+
+/// Returns the member in such an id; nothing for another id.
+[[nodiscard]] inline std::optional<MemberId> member_opened_by(const OrderId& id) {
+    const auto member = MemberId::from(id.view().last<MemberId::size_bytes>());
+    return id == id_of_opening_credit(member) ? std::optional{member} : std::nullopt;
+}
 
 /// Returns what a payment of the treasurer to somebody else is, unless it is a sale's refund. Only
 /// she chooses its id, so no payee's link can make it look like a top-up.
 [[nodiscard]] inline RowKind kind_of_spending(const Reference& reference) {
     if (is_kind(reference.topic, TopicKind::refund)) return RowKind::unexplained_out;
     if (is_top_up(reference.id)) return RowKind::top_up;
+    if (member_opened_by(reference.id)) return RowKind::opening_credit;
     return is_kind(reference.topic, TopicKind::voucher) ? RowKind::voucher : RowKind::expense;
 }
 
@@ -98,6 +129,10 @@ struct RowRule {
     std::string_view reversal_name;  ///< of a row that takes such a row back
     Account debit;
     Account credit;
+
+    [[nodiscard]] constexpr bool has(Account account) const {
+        return debit == account || credit == account;
+    }
 };
 
 /// In the order of RowKind.
@@ -115,14 +150,36 @@ inline constexpr auto row_rules = [] {
         {phrase_id("cash-out"), phrase_id("refund of cash-out"), none, cash_box},
         {phrase_id("unexplained"), phrase_id("refund"), none, unexplained_income},
         {phrase_id("dues paid by the club"), phrase_id("refund of dues"), expenses, dues_owed},
+        {phrase_id("opening credit"), "", opening, none},
         {phrase_id("dues charged"), phrase_id("dues cancelled"), dues_owed, dues},
         {phrase_id("dues in cash"), phrase_id("dues given back in cash"), cash_box, dues_owed},
-        {phrase_id("cash in"), "", cash_box, cash_income},
-        {phrase_id("cash spent"), "", cash_spending, cash_box},
+        {phrase_id("cash in"), phrase_id("cash in cancelled"), cash_box, other_income},
+        {phrase_id("cash spent"), phrase_id("cash spent cancelled"), other_spending, cash_box},
         {phrase_id("opening cash"), phrase_id("opening cash"), cash_box, opening},
+        {phrase_id("dues by bank"), phrase_id("dues given back by bank"), bank, dues_owed},
+        {phrase_id("bank income"), phrase_id("bank income cancelled"), bank, other_income},
+        {phrase_id("bank spending"), phrase_id("bank spending cancelled"), other_spending, bank},
+        {phrase_id("opening bank"), phrase_id("opening bank"), bank, opening},
+        {phrase_id("cash to bank"), phrase_id("cash from bank"), bank, cash_box},
+        {phrase_id("charge"), phrase_id("charge cancelled"), dues_owed, other_income},
+        {phrase_id("write-off"), phrase_id("write-off cancelled"), other_spending, dues_owed},
+        {phrase_id("opening debt"), phrase_id("opening debt cancelled"), dues_owed, opening},
     });
 }();
-static_assert(row_rules.size() == std::to_underlying(RowKind::opening_cash) + 1);
+static_assert(row_rules.size() == std::to_underlying(RowKind::opening_debt) + 1);
+
+[[nodiscard]] constexpr const RowRule& rule_of(RowKind kind) {
+    return row_rules.at(std::to_underlying(kind));
+}
+
+/// Returns the kind of booking with this name; nothing if there is none.
+[[nodiscard]] inline std::optional<RowKind> booking_called(std::string_view name) {
+    const auto kind = static_cast<RowKind>(std::ranges::find(row_rules, name, &RowRule::name) -
+                                           row_rules.begin());
+    return is_booking(kind) ? std::optional{kind} : std::nullopt;
+}
+
+inline constexpr std::int64_t seconds_per_day = 86'400;
 
 /// One output of a confirmed payment, or one amount of the register. It debits one account and
 /// credits another by the same amount. It has no name and no text; Treasury looks those up.
@@ -131,6 +188,7 @@ struct JournalRow {
     bool is_reversal = false;  ///< it takes such a row back, so debit and credit change places
     Account from{};            ///< the wallet that the coins leave; `none` in a row of the register
     Account to{};
+    std::uint16_t day = 0;  ///< see BookingRecord
     Height height{};
     std::uint32_t time = 0;     ///< of its block, in seconds since 1970; 0 for the first coins
     std::uint32_t refunds = 0;  ///< the position of the row that it refunds; 0 if there is none
@@ -140,11 +198,11 @@ struct JournalRow {
     PublicKeyHash payer{};
     PublicKeyHash payee{};
     /// The output's first reference. A row of the register has the topic of its dues, and the id of
-    /// its cash record before eight zeros.
+    /// its booking before eight zeros.
     Reference reference{};
     OutPoint coin{};  ///< the output; in a row of the register, the entry
 
-    [[nodiscard]] const RowRule& rule() const { return row_rules.at(std::to_underlying(kind)); }
+    [[nodiscard]] const RowRule& rule() const { return rule_of(kind); }
     [[nodiscard]] std::string_view name() const {
         return is_reversal ? rule().reversal_name : rule().name;
     }
@@ -168,8 +226,14 @@ struct JournalRow {
         return is_office(to) && (is_kind(reference.topic, TopicKind::cash_out) ||
                                  is_refund_of_top_up(reference.topic));
     }
-    [[nodiscard]] bool moves_cash() const {
-        return rule().debit == Account::cash_box || rule().credit == Account::cash_box;
+    [[nodiscard]] bool moves_cash() const { return rule().has(Account::cash_box); }
+    /// Returns the id of its booking, if its kind `is_booking`.
+    [[nodiscard]] MemberId booking() const {
+        return MemberId::from(reference.id.view().first<MemberId::size_bytes>());
+    }
+    /// Returns when it counts, in seconds since the club's clocks showed 1970.
+    [[nodiscard]] std::int64_t date(const TimeZone& zone) const {
+        return day > 0 ? day * seconds_per_day : zone.local(time);
     }
     /// Returns what stays the same if it is undone and then repeated by the same order. A payment
     /// whose cash is no longer booked has another identity.

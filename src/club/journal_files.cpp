@@ -13,9 +13,9 @@ namespace {
 /// From Account::members on.
 constexpr auto account_names = std::to_array<std::string_view>(
     {"liabilities:wallets", "liabilities:lost wallets", "liabilities:vouchers",
-     "liabilities:other wallets", "assets:cash box", "assets:dues", "income:takings", "income:dues",
-     "income:other cash", "income:unexplained", "expenses:starting money", "expenses:expenses",
-     "expenses:other cash", "expenses:unexplained", "equity:opening"});
+     "liabilities:other wallets", "assets:cash box", "assets:bank", "assets:dues", "income:takings",
+     "income:dues", "income:other", "income:unexplained", "expenses:starting money",
+     "expenses:expenses", "expenses:other", "expenses:unexplained", "equity:opening"});
 static_assert(std::to_underlying(Account::members) + account_names.size() == account_count);
 
 struct JournalLine {
@@ -27,6 +27,7 @@ struct JournalLine {
     std::string debit;
     std::string credit;
     std::string txid;
+    std::string entered{};  ///< if a booking has a day of its own
 };
 
 /// hledger cannot escape a character. So its separators become their wide forms, and the spaces
@@ -64,10 +65,11 @@ std::vector<JournalLine> lines_of(const Treasury& treasury, const Period& period
         const bool is_between_others = row.from == row.to && row.to == Account::other_wallets;
         if (row.kind == RowKind::transfer && (is_club(row.to) || is_between_others)) continue;
         if (period.contains(row)) {
-            lines.push_back({statement_time(period.zone.local(row.time)), std::string{row.name()},
+            lines.push_back({statement_time(row.date(period.zone)), std::string{row.name()},
                              treasury.name_of(row.member), treasury.text_of(row), row.amount,
                              account_of(row, true, treasury), account_of(row, false, treasury),
-                             to_hex_reversed(row.coin.transaction.view())});
+                             to_hex_reversed(row.coin.transaction.view()),
+                             row.day > 0 ? statement_time(period.zone.local(row.time)) : ""});
         }
         if (!period.begins_after(row)) continue;
         if (row.debit() <= Account::dues_owed)
@@ -75,6 +77,8 @@ std::vector<JournalLine> lines_of(const Treasury& treasury, const Period& period
         if (row.credit() <= Account::dues_owed)
             opening[account_of(row, false, treasury)] -= row.amount;
     }
+    std::ranges::stable_sort(lines, {},
+                             [](const JournalLine& each) { return each.time.substr(0, 10); });
     const std::string start =
         period.since > 0 || lines.empty() ? statement_time(period.since) : lines.front().time;
     const std::string equity = name_of(Account::opening);
@@ -92,11 +96,11 @@ std::vector<JournalLine> lines_of(const Treasury& treasury, const Period& period
 
 std::string journal_csv(const Treasury& treasury, const Period& period) {
     std::string text = "\ufeff" + csv_line_of("time", "kind", "member", "text", "amount", "debit",
-                                              "credit", "zone", "txid");
+                                              "credit", "zone", "txid", "entered");
     for (const JournalLine& line : lines_of(treasury, period)) {
         text += csv_line_of(line.time, line.kind, spreadsheet_text(line.member),
                             spreadsheet_text(line.text), cents_text(line.amount), line.debit,
-                            line.credit, period.zone.name, line.txid);
+                            line.credit, period.zone.name, line.txid, line.entered);
     }
     return text;
 }
@@ -112,7 +116,8 @@ json::array journal_json(const Treasury& treasury, const Period& period) {
                        {"debit", line.debit},
                        {"credit", line.credit},
                        {"zone", period.zone.name},
-                       {"txid", line.txid}});
+                       {"txid", line.txid},
+                       {"entered", line.entered}});
     }
     return all;
 }
@@ -123,10 +128,11 @@ std::string journal_for_hledger(const Treasury& treasury, const Period& period) 
         std::string description = line.kind;
         for (const std::string& part : {line.member, line.text})
             if (!part.empty()) description += ", " + hledger_text(part);
+        if (!line.txid.empty()) description += "  ; txid:" + line.txid;
+        if (!line.entered.empty()) description += ", entered:" + line.entered.substr(0, 10);
         text +=
-            fmt::format("\n{} {}{}{}\n    {}  {}\n    {}  {}\n", line.time.substr(0, 10),
-                        description, line.txid.empty() ? "" : "  ; txid:", line.txid, line.debit,
-                        cents_text(line.amount), line.credit, cents_text(-line.amount));
+            fmt::format("\n{} {}\n    {}  {}\n    {}  {}\n", line.time.substr(0, 10), description,
+                        line.debit, cents_text(line.amount), line.credit, cents_text(-line.amount));
     }
     return text;
 }

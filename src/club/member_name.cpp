@@ -85,6 +85,17 @@ bool are_similar_runs(std::string_view one, std::string_view other) {
            outline_of(one) == outline_of(other);
 }
 
+bool is_total_label(std::string text) {
+    constexpr std::string_view labels =
+        "|total|totals|grand "
+        "total|sum|summe|gesamt|gesamtsumme|gesamtergebnis|gesamtbetrag|insgesamt|total "
+        "general|suma|suma total|"
+        "total général|somme|合计|总计|总和|";
+    text.erase(text.find_last_not_of(": ") + 1);
+    if (text.ends_with("：")) text.resize(text.size() - std::string_view{"："}.size());
+    return !text.contains('|') && labels.contains('|' + folded(text) + '|');
+}
+
 bool looks_like_link(std::string_view text) {
     return text.contains("://") || text.starts_with('#') ||
            (text.contains('#') && text.contains('='));

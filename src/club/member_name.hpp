@@ -31,6 +31,9 @@ namespace bezant {
 /// Whether two names of runs have one outline, but give different ids.
 [[nodiscard]] bool are_similar_runs(std::string_view one, std::string_view other);
 
+/// Whether a text is one of the usual labels of a row of totals.
+[[nodiscard]] bool is_total_label(std::string text);
+
 /// Whether a text in the place of a payee is meant as a link.
 [[nodiscard]] bool looks_like_link(std::string_view text);
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/hex.hpp"
+
 namespace bezant {
 
 namespace {
@@ -83,10 +85,54 @@ struct RecordApplier {
         return true;
     }
 
-    bool operator()(const CashRecord& record) const {
-        return (record.dues.is_zero() || book.charges.contains(record.dues)) &&
-               book.cash.emplace(record.id, Register::Cash{record, entry.time, entry.place()})
-                   .second;
+    bool operator()(const CashRecord& cash) const {
+        const auto charge = book.charges.find(cash.dues);
+        RowKind kind = cash.is_out ? RowKind::cash_spent : RowKind::cash_in;
+        if (cash.id == id_of_booking(opening_cash_key)) kind = RowKind::opening_cash;
+        if (!cash.dues.is_zero()) kind = RowKind::dues_in_cash;
+        return (*this)(
+            BookingRecord{cash.id, kind, cash.is_out && kind != RowKind::cash_spent, 0, cash.amount,
+                          charge == book.charges.end() ? MemberId{} : charge->second.line.member,
+                          cash.dues, cash.sealed_note});
+    }
+
+    /// A booking that makes a member owe something is also a charge, so that she can pay it. Only a
+    /// withdrawal takes it back.
+    bool operator()(const BookingRecord& record) const {
+        if (!is_booking(record.kind) || book.bookings.contains(record.id)) return false;
+        const RowRule& rule = rule_of(record.kind);
+        const auto settled = book.charges.find(record.dues);
+        if (rule.has(Account::dues_owed) ? !book.members.contains(record.member)
+                                         : !record.member.is_zero())
+            return false;
+        if (!record.dues.is_zero() &&
+            (rule.credit != Account::dues_owed || settled == book.charges.end() ||
+             settled->second.line.member != record.member))
+            return false;
+        if (rule.debit == Account::dues_owed) {
+            const PaymentTopic topic = topic_of_booking(record.id);
+            if (record.is_reversal || book.charges.contains(topic)) return false;
+            const std::string_view note = record.kind == RowKind::opening_debt
+                                              ? phrase_id("Opening balance")
+                                              : phrase_id("Charge");
+            book.charges[topic] = {{record.member, record.amount, topic},
+                                   std::string{note},
+                                   {},
+                                   entry.time,
+                                   entry.place(),
+                                   {},
+                                   record.id};
+        }
+        book.bookings[record.id] = {record, entry.time, entry.place()};
+        return true;
+    }
+
+    bool operator()(const RateRecord& record) const {
+        const auto found = book.members.find(record.member);
+        if (found == book.members.end()) return false;
+        found->second.rate = record.amount;
+        found->second.rated_at = entry.place();
+        return true;
     }
 
     bool operator()(const HandoverRecord& record) const {
@@ -112,6 +158,10 @@ struct RecordApplier {
 };
 
 }  // namespace
+
+PaymentTopic topic_of_booking(const MemberId& booking) {
+    return topic_of(TopicKind::request, "booking\n" + to_hex(booking.view()));
+}
 
 Register Register::of(const ClubIdentity& club, std::span<const ChainPayment> payments) {
     Register book{.board = board_of(club.genesis), .head = {club.genesis.bytes}};

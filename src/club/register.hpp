@@ -5,9 +5,12 @@
 #include <set>
 
 #include "club/chain_payment.hpp"
-#include "club/entry.hpp"
+#include "club/journal.hpp"
 
 namespace bezant {
+
+/// Returns the topic under which a member pays a debt that a booking has made.
+[[nodiscard]] PaymentTopic topic_of_booking(const MemberId& booking);
 
 /// What the entries in a club's chain say (docs/design/register.md). It needs no secret, and is the
 /// same for all readers with the same chain. No part of it affects what the ledger accepts.
@@ -17,6 +20,8 @@ struct Register {
         std::vector<PublicKeyHash> addresses{};  ///< all that she has had, the first one first
         std::optional<PublicKeyHash> address{};  ///< at which she is paid now
         bool has_left = false;
+        std::optional<Amount> rate{};  ///< of her last RateRecord
+        ChainPlace rated_at{};
     };
     struct Charge {
         ChargeRecord::Line line;
@@ -25,14 +30,15 @@ struct Register {
         std::uint32_t time = 0;  ///< of its block
         ChainPlace place{};      ///< of its entry
         std::optional<ChainPlace> withdrawn_at{};
+        std::optional<MemberId> booking{};  ///< that has made it, if it is of no run
     };
     struct Sign {
         SignRecord record;
         bool is_withdrawn = false;
         Height withdrawn_in{};  ///< the block of its last withdrawal
     };
-    struct Cash {
-        CashRecord record;
+    struct Booking {
+        BookingRecord record;
         std::uint32_t time = 0;  ///< of its block
         ChainPlace place{};      ///< of its entry
     };
@@ -79,7 +85,7 @@ struct Register {
     std::map<PaymentTopic, Charge> charges{};
     std::vector<BarRecord> bars{};  ///< the present one is last
     std::map<Address, Sign> signs{};
-    std::map<MemberId, Cash> cash{};
+    std::map<MemberId, Booking> bookings{};
     std::map<OrderId, Bytes> purposes{};  ///< sealed
     std::set<CashOutRecord> cash_outs{};
     std::string zone{};  ///< empty until a treasurer has chosen one

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <deque>
 #include <ranges>
 
 #include "wallet/light/link.hpp"
@@ -23,24 +24,37 @@ std::map<OrderId, const StatementRow*> rows_by_id(const WalletStatement& stateme
     return rows;
 }
 
-/// Adds a request to its member's account, oldest first.
-void add_request(MemberAccount& account, const RequestReport& request) {
-    const Amount asked =
-        request.state == RequestState::withdrawn ? Amount{} : request.request.amount;
-    if (request.received < asked)
-        account.debts.push_back({request, Amount{asked.value - request.received.value}});
-    if (request.received > asked) add(account.credit, Amount{request.received.value - asked.value});
-}
-
-/// Lets what a member has paid too much cover her oldest debts.
-void use_credit(MemberAccount& account) {
-    for (MemberAccount::Debt& debt : account.debts) {
-        const std::uint64_t covered = std::min(debt.amount, account.credit).value;
-        debt.amount.value -= covered;
-        account.credit.value -= covered;
+/// Returns the account of a member with these requests, oldest first. What she has paid `ahead`
+/// counts as received for the oldest ones, and what she has paid too much covers the next.
+MemberAccount settled(std::span<RequestReport* const> requests, Amount ahead) {
+    const auto take = [](Amount& from, std::uint64_t most) {
+        const std::uint64_t taken = std::min(from.value, most);
+        from.value -= taken;
+        return taken;
+    };
+    MemberAccount account;
+    for (RequestReport* request : requests) {
+        Amount open =
+            request->state == RequestState::withdrawn ? Amount{} : request->request.amount;
+        account.credit.value += request->received.value - take(open, request->received.value);
+        if (const std::uint64_t covered = take(open, take(ahead, open.value)); covered > 0) {
+            request->received.value += covered;
+            request->state = open > Amount{} ? RequestState::paid_in_part : RequestState::paid;
+        }
+        if (open > Amount{}) account.debts.push_back({*request, open});
     }
+    add(account.credit, ahead);
+    for (MemberAccount::Debt& debt : account.debts)
+        debt.amount.value -= take(account.credit, debt.amount.value);
     std::erase_if(account.debts,
                   [](const MemberAccount::Debt& each) { return each.amount == Amount{}; });
+    return account;
+}
+
+/// Charges of one second have the order of their entries.
+bool is_charged_earlier(const Register::Charge* one, const Register::Charge* other) {
+    return std::tie(one->time, one->place, one->line.topic) <
+           std::tie(other->time, other->place, other->line.topic);
 }
 
 /// Returns the rows that the statements of the other treasurers have: what they paid in office, and
@@ -80,6 +94,7 @@ Treasury::Treasury(const ClubBooks& books, RegisterKeys keys, DeviceRecords devi
       device_(std::move(device)),
       members_(books_, keys_, device_) {
     list_requests();
+    settle_accounts();
 }
 
 bool Treasury::may_enter() const {
@@ -129,6 +144,7 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
 
 // The order of records is public, and must not follow the names or a table. Ids come from a secret
 // key, so their order tells nothing. One member's records keep theirs, and so do all others.
+// Bookings come last, because they may settle a new charge.
 std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) const {
     const auto is_zone = [](const RegisterRecord& each) {
         return std::holds_alternative<ZoneRecord>(each);
@@ -137,11 +153,13 @@ std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) con
         const bool is_new = book().entries.empty() && may_enter();
         records.insert(records.begin(), ZoneRecord{is_new ? device_.zone : ""});
     }
-    const auto place = [](const auto& record) -> std::pair<bool, MemberId> {
-        if constexpr (requires { record.member; })
-            return {false, record.member};
+    const auto place = [](const auto& record) -> std::pair<int, MemberId> {
+        if constexpr (requires { record.day; })
+            return {2, record.member};
+        else if constexpr (requires { record.member; })
+            return {0, record.member};
         else
-            return {true, {}};
+            return {1, {}};
     };
     std::ranges::stable_sort(records, {},
                              [&](const RegisterRecord& each) { return std::visit(place, each); });
@@ -162,13 +180,15 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
     for (const JournalRow* row : books_.paid_for(charge.line.topic)) {
         const Cents kept = row->signed_amount() - row->refunded;
         paid += kept;
-        if (row->kind == RowKind::dues_in_cash) continue;
+        if (is_booking(row->kind)) continue;
         if (kept > 0) smallest = std::min(smallest, kept);
         if (payments.empty() || payments.back() != row->coin.transaction)
             payments.push_back(row->coin.transaction);
     }
     const KnownMember* const person = members_.with_id(charge.line.member);
     const std::string name = person != nullptr ? person->shown() : "";
+    const std::string text =
+        charge.booking ? text_of(book().bookings.at(*charge.booking).record) : "";
     const Cents asked = cents_of(charge.line.amount);
     RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
     if (charge.withdrawn_at) state = RequestState::withdrawn;
@@ -176,7 +196,7 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
         state = paid - asked < smallest ? RequestState::paid : RequestState::paid_more_than_once;
     return {.owner = book().treasurer(),
             .request = {charge.line.amount, false, charge.time, {}},
-            .note = note_of_dues(charge.note, charge.run, name),
+            .note = note_of_dues(charge.note, charge.booking ? text : charge.run, name),
             .state = state,
             .received = amount_of(paid),
             .payments = {payments.rbegin(), payments.rend()},
@@ -216,7 +236,11 @@ void Treasury::list_requests() {
         }
         requests_.push_back(std::move(request));
     }
-    for (const auto& [topic, charge] : unlisted) requests_.push_back(report_on(charge));
+    std::vector<const Register::Charge*> rest;
+    for (const auto& [topic, charge] : unlisted) rest.push_back(&charge);
+    std::ranges::sort(rest, is_charged_earlier);
+    for (const Register::Charge* each : std::views::reverse(rest))
+        requests_.push_back(report_on(*each));
     std::ranges::stable_sort(requests_, std::greater{},
                              [](const RequestReport& each) { return each.request.time; });
 }
@@ -228,30 +252,59 @@ const KnownMember* Treasury::debtor_of(const RequestReport& request) const {
     return members_.debtor_of(request);
 }
 
-std::map<const KnownMember*, MemberAccount> Treasury::accounts() const {
-    std::map<const KnownMember*, MemberAccount> accounts;
-    for (const RequestReport& request : std::views::reverse(requests_))
-        if (const KnownMember* const person = debtor_of(request))
-            add_request(accounts[person], request);
-    for (auto& [person, account] : accounts) use_credit(account);
-    return accounts;
+void Treasury::settle_accounts() {
+    std::map<const KnownMember*, std::vector<RequestReport*>> dues;
+    for (RequestReport& request : std::views::reverse(requests_))
+        dues[debtor_of(request)].push_back(&request);
+    for (const KnownMember& each : members_.all())
+        accounts_[&each] = settled(dues[&each], books_.paid_ahead_by(each.id.value_or(MemberId{})));
 }
 
-// Charges of one second have the order that `accounts` gives them.
 MemberAccount Treasury::account_of(const MemberId& member) const {
-    std::multimap<std::uint32_t, const Register::Charge*> by_time;
-    for (const auto& [topic, charge] : std::views::reverse(book().charges))
-        if (charge.line.member == member) by_time.emplace(charge.time, &charge);
-    MemberAccount account;
-    for (const auto& [time, charge] : by_time) add_request(account, report_on(*charge));
-    use_credit(account);
-    return account;
+    std::vector<const Register::Charge*> charges;
+    for (const auto& [topic, charge] : book().charges)
+        if (charge.line.member == member) charges.push_back(&charge);
+    std::ranges::sort(charges, is_charged_earlier);
+    std::deque<RequestReport> reports;
+    std::vector<RequestReport*> dues;
+    for (const Register::Charge* each : charges)
+        dues.push_back(&reports.emplace_back(report_on(*each)));
+    return settled(dues, books_.paid_ahead_by(member));
+}
+
+Amount Treasury::stranded_of(const KnownMember& member) const {
+    Amount sum;
+    if (!member.id) return sum;
+    for (const PublicKeyHash& owner : book().members.at(*member.id).addresses)
+        if (owner != member.address) add(sum, books_.balance_of(owner));
+    return sum;
+}
+
+bool Treasury::is_settled(const KnownMember& member) const {
+    const MemberAccount& account = account_of(member);
+    return member.has_left && account.debts.empty() && account.credit == Amount{} &&
+           stranded_of(member) == Amount{} &&
+           (!member.address || books_.balance_of(*member.address) == Amount{});
+}
+
+std::map<MemberId, Amount> Treasury::rates() const {
+    std::map<MemberId, Amount> rates;
+    std::map<MemberId, ChainPlace> since;
+    for (const auto& [id, member] : book().members)
+        if (member.rate) std::tie(rates[id], since[id]) = std::tie(*member.rate, member.rated_at);
+    for (const auto& [topic, charge] : book().charges) {
+        const auto& [id, amount, link] = charge.line;
+        if (!charge.booking && !charge.withdrawn_at && charge.place > since[id])
+            std::tie(rates[id], since[id]) = std::tie(amount, charge.place);
+    }
+    return rates;
 }
 
 std::vector<RequestReport> Treasury::requests_of_run(const std::string& run) const {
     std::vector<RequestReport> all;
     for (const RequestReport& each : requests_)
-        if (run_spelling(each.run) == run_spelling(run) && each.state != RequestState::withdrawn)
+        if (!each.run.empty() && run_spelling(each.run) == run_spelling(run) &&
+            each.state != RequestState::withdrawn)
             all.push_back(each);
     return all;
 }
@@ -322,11 +375,14 @@ std::string Treasury::text_of(const JournalRow& row) const {
         return keys_.open(id_of_purpose(id), purpose->second).value_or("");
     std::vector<std::string> parts;
     if (const auto charge = book().charges.find(topic);
-        row.kind >= RowKind::dues && charge != book().charges.end())
-        parts = {charge->second.note == dues_note ? "" : charge->second.note, charge->second.run};
-    if (const auto cash = book().cash.find(MemberId::from(id.view().first<MemberId::size_bytes>()));
-        row.kind >= RowKind::dues_in_cash && cash != book().cash.end())
-        parts.push_back(keys_.open(cash->first, cash->second.record.sealed_note).value_or(""));
+        row.kind >= RowKind::dues && charge != book().charges.end()) {
+        const auto& [line, note, run, time, place, withdrawn_at, booking] = charge->second;
+        parts = {note == dues_note ? "" : note,
+                 booking ? text_of(book().bookings.at(*booking).record) : run};
+    }
+    if (const auto booking = book().bookings.find(row.booking());
+        is_booking(row.kind) && booking != book().bookings.end())
+        parts.push_back(text_of(booking->second.record));
     std::erase(parts, "");
     return fmt::to_string(fmt::join(parts, ", "));
 }

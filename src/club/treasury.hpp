@@ -102,14 +102,8 @@ public:
     /// Names the bar's wallet, unless that is the treasurer's. With a `sign`, it enters that, too.
     [[nodiscard]] Result<RegisterChange> name_bar(const BarRecord& bar,
                                                   const std::optional<SignRecord>& sign) const;
-    /// Notes cash without a payment. Cash from a `member` pays her oldest debts, and cash to her
-    /// takes back what she has paid. The same idempotency key counts once, and is refused for other
-    /// cash.
-    [[nodiscard]] Result<RegisterChange> note_cash(Cents amount, const KnownMember* member,
-                                                   const std::string& note,
-                                                   std::string_view key) const;
-    /// Whether the register has got such cash within `retyped_time`.
-    [[nodiscard]] bool has_cash_twin(Cents amount, const KnownMember* member, Time now) const;
+    /// Enters a booking with a text that only treasurers can read.
+    [[nodiscard]] RegisterChange booking(BookingRecord record, const std::string& text) const;
     /// Enters the purpose of the expense with this id, unless it is empty or the register has one.
     [[nodiscard]] RegisterChange explain(const OrderId& expense, const std::string& text) const;
     /// Does that for the notes of the expenses among these rows of the wallet's statement.
@@ -132,15 +126,25 @@ public:
     // Accounts and payments (treasury.cpp).
 
     /// Returns the device's requests and the register's charges, newest first. Each has its
-    /// member's present name, and a charge asks for payment to the present treasurer.
+    /// member's present name, has `received` what she has paid ahead, and a charge asks for payment
+    /// to the present treasurer.
     [[nodiscard]] const std::vector<RequestReport>& requests() const { return requests_; }
     /// Returns who is to pay one of them; null if it is not for dues.
     [[nodiscard]] const KnownMember* debtor_of(const RequestReport& request) const;
     /// Returns those of a run that are not withdrawn.
     [[nodiscard]] std::vector<RequestReport> requests_of_run(const std::string& run) const;
-    [[nodiscard]] std::map<const KnownMember*, MemberAccount> accounts() const;
+    [[nodiscard]] const MemberAccount& account_of(const KnownMember& member) const {
+        return accounts_.at(&member);
+    }
     /// Returns a member's account as the register has it. Any wallet can read that, without names.
     [[nodiscard]] MemberAccount account_of(const MemberId& member) const;
+    /// Returns what a member's former wallets hold.
+    [[nodiscard]] Amount stranded_of(const KnownMember& member) const;
+    /// Whether she has left, and has and owes nothing. Lists then leave her out.
+    [[nodiscard]] bool is_settled(const KnownMember& member) const;
+    /// Returns what each member was last charged in a run that still holds, unless a RateRecord is
+    /// later.
+    [[nodiscard]] std::map<MemberId, Amount> rates() const;
     /// Returns the request by which a member turns her money into cash.
     [[nodiscard]] RequestReport cash_out(Amount amount, std::string_view key) const;
     /// Returns the terms of a member's dues. Unless only this device knows her, their topic follows
@@ -155,6 +159,9 @@ public:
     [[nodiscard]] std::string name_of(const MemberId& member) const;
     /// Returns what a row of the journal is for, as far as this wallet can read it.
     [[nodiscard]] std::string text_of(const JournalRow& row) const;
+    [[nodiscard]] std::string text_of(const BookingRecord& booking) const {
+        return keys_.open(booking.id, booking.sealed_text).value_or("");
+    }
 
     /// Returns the wallet's statement after the rows of the other treasurers, if it is the
     /// treasurer's. Vouchers have their members' present names.
@@ -188,6 +195,7 @@ private:
     [[nodiscard]] std::string first_address_of(const std::string& address) const;
     [[nodiscard]] RequestReport report_on(const Register::Charge& charge) const;
     void list_requests();
+    void settle_accounts();
     [[nodiscard]] Result<SinglePayout> pay_once(const KnownMember& member, Payout payout,
                                                 const PaymentTopic& topic,
                                                 const WalletStatement& history) const;
@@ -205,6 +213,7 @@ private:
     DeviceRecords device_;
     MemberList members_;
     std::vector<RequestReport> requests_;
+    std::map<const KnownMember*, MemberAccount> accounts_;
 };
 
 }  // namespace bezant

@@ -16,9 +16,6 @@ void describe(RegisterChange& change, const std::string& line) {
     change.description += line + '\n';
 }
 
-/// Returns what goes into the cash box.
-Cents cash_of(const CashRecord& cash) { return (cash.is_out ? -1 : 1) * cents_of(cash.amount); }
-
 }  // namespace
 
 void Treasury::add_name(const MemberId& id, const std::string& name, RegisterChange& change) const {
@@ -273,67 +270,9 @@ Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
     return change;
 }
 
-Result<RegisterChange> Treasury::note_cash(Cents amount, const KnownMember* member,
-                                           const std::string& note, std::string_view key) const {
-    RegisterChange change;
-    std::uint32_t parts = 0;
-    Cents noted = 0;
-    for (; book().cash.contains(id_of_cash(key, parts)); ++parts) {
-        const CashRecord& part = book().cash.at(id_of_cash(key, parts)).record;
-        if (member == debtor_of({.owner = {}, .request = {}, .note = {}, .topic = part.dues}))
-            noted += cash_of(part);
-    }
-    if (parts > 0 && noted == amount) return change;
-    if (parts > 0)
-        return unexpected{input_error("this idempotency key was used for other cash",
-                                      "use a new key for each entry")};
-    const auto add_part = [&](Cents part, const PaymentTopic& dues) {
-        const MemberId id = id_of_cash(key, parts++);
-        change.records.emplace_back(
-            CashRecord{id, amount < 0, amount_of(part), dues, keys_.seal(id, note)});
-    };
-    Cents left = std::abs(amount);
-    if (member == nullptr) add_part(std::exchange(left, 0), {});
-    // Cash pays the oldest debts. Only what was paid in cash goes back so, the newest first.
-    std::vector<std::pair<RequestReport, Amount>> open;
-    for (const MemberAccount::Debt& debt :
-         amount > 0 ? accounts()[member].debts : std::vector<MemberAccount::Debt>{})
-        open.emplace_back(debt.request, debt.amount);
-    for (const RequestReport& request : requests_) {
-        if (amount > 0 || debtor_of(request) != member) continue;
-        Cents in_cash = 0;
-        for (const JournalRow* row : books_.paid_for(request.topic))
-            if (row->kind == RowKind::dues_in_cash) in_cash += row->signed_amount();
-        if (in_cash > 0) open.emplace_back(request, amount_of(in_cash));
-    }
-    for (const auto& [request, most] : open) {
-        if (left == 0) break;
-        add_charges({&request, 1}, change);
-        add_part(std::min(left, cents_of(most)), request.topic);
-        left -= std::min(left, cents_of(most));
-    }
-    if (left > 0) {
-        const std::vector<Phrase::Named> values{{"name", member->shown()},
-                                                {"amount", amount_of(std::abs(amount) - left)}};
-        return unexpected{input_error(amount > 0
-                                          ? phrase("{name} owes only {amount}", values)
-                                          : phrase("{name} has paid in cash only {amount}", values),
-                                      phrase("check the amount"))};
-    }
-    return change;
-}
-
-bool Treasury::has_cash_twin(Cents amount, const KnownMember* member, Time now) const {
-    std::map<std::uint32_t, Cents> by_time;  // cash that pays several debts has a record for each
-    for (const auto& [id, cash] : book().cash) {
-        const auto& [record, time, place] = cash;
-        if (time < unix_seconds(now - retyped_time) ||
-            member != debtor_of({.owner = {}, .request = {}, .note = {}, .topic = record.dues}))
-            continue;
-        if (cash_of(record) == amount) return true;
-        by_time[time] += cash_of(record);
-    }
-    return std::ranges::any_of(by_time, [&](const auto& each) { return each.second == amount; });
+RegisterChange Treasury::booking(BookingRecord record, const std::string& text) const {
+    if (!text.empty()) record.sealed_text = keys_.seal(record.id, text);
+    return {{std::move(record)}};
 }
 
 RegisterChange Treasury::explain(const OrderId& expense, const std::string& text) const {

@@ -3,7 +3,7 @@
 // decides on.
 #include <algorithm>
 
-#include "club/orders/order.hpp"
+#include "club/orders/member_sheet.hpp"
 #include "core/crypto/aead.hpp"
 #include "core/ledger/currency.hpp"
 #include "wallet/books/payment_advice.hpp"
@@ -17,8 +17,9 @@ namespace {
 
 /// In the order of ClubOrder::Kind. The desk gives none of the later ones.
 constexpr auto desk_order_names = std::to_array<std::string_view>(
-    {"add", "replace", "confirm", "lose", "rename", "leave", "topUp", "expense", "refund",
-     "cashOut", "cash", "charge", "withdraw", "bar", "price", "handOver", "zone"});
+    {"add",     "replace",  "confirm", "lose",  "rename",   "leave",  "topUp",
+     "expense", "refund",   "cashOut", "book",  "tickOff",  "cancel", "moveIn",
+     "charge",  "withdraw", "bar",     "price", "handOver", "zone"});
 
 Result<PublicKeyHash> typed_card(const Call& call) {
     const auto link = typed_link(call, call.text("code"));
@@ -45,36 +46,153 @@ Result<std::string> text_of_order(const Call& call) {
     const Bytes sealed = bytes_in(member_of(call.request, "sealedText"));
     Decoder in{sealed};
     const auto nonce = in.fixed<SealNonce>("nonce");
-    const ByteView box = in.raw(light::note_bytes_max + seal_overhead_bytes, "text");
+    const ByteView box = in.raw(in.left(), "text");
     const auto padded =
         in.failed() ? std::nullopt : xchacha20_poly1305_decrypt(box, *key, nonce, {});
     if (padded) return std::string{padded->begin(), std::ranges::find(*padded, Byte{0})};
     return unexpected{input_error(phrase("another treasurer has entered this"))};
 }
 
+std::string unit_in(const Call& call) { return own_unit_of(call.parameters()); }
+
+/// Reads a `Sheet`, with the meaning that the treasurer has given its columns.
+Result<MemberSheet> sheet_in(const Call& call, const json::value& pasted) {
+    auto sheet = MemberSheet::of(text_in(pasted, "text"), unit_in(call));
+    const auto& chosen = items_of(member_of(pasted, "columns"));
+    if (!sheet || chosen.size() != sheet->columns.size()) return sheet;
+    sheet->heading_rows =
+        std::min<std::size_t>(number_in(pasted, "headingRows").value_or(0), sheet->rows.size());
+    for (std::size_t i = 0; i < chosen.size(); ++i) {
+        sheet->columns[i] = static_cast<SheetColumn>(
+            std::ranges::find(sheet_column_names, std::string_view{chosen[i].as_string()}) -
+            sheet_column_names.begin());
+    }
+    return sheet;
+}
+
+/// The text of an order `moveIn` is a `Sheet` with its `cards`.
+Result<std::vector<Newcomer>> people_of_order(const Call& call, const std::string& text) {
+    const json::value pasted = json_or_null(text);
+    const auto sheet = sheet_in(call, pasted);
+    auto people = sheet ? sheet->people() : unexpected{sheet.error()};
+    const auto& cards = items_of(member_of(pasted, "cards"));
+    for (std::size_t i = 0; people && i < std::min(cards.size(), people->size()); ++i)
+        (*people)[i].card = owner_of_address(cards[i].as_string(), call.parameters().address_prefix)
+                                .value_or(PublicKeyHash{});
+    return people;
+}
+
+Result<void> read_amounts(const Call& call, ClubOrder& order) {
+    for (const json::value& each : items_of(member_of(call.request, "rates"))) {
+        const auto rate = cents_in_cell(std::string{each.as_string()}, unit_in(call));
+        if (!rate) return unexpected{rate.error()};
+        if (*rate < 0)
+            return unexpected{
+                input_error(phrase("only a balance can be below 0"), phrase("check the amount"))};
+        order.rates.push_back(amount_of(*rate));
+    }
+    if (call.text("amount").empty()) return {};
+    const auto amount = typed_cents(call);
+    if (!amount) return unexpected{amount.error()};
+    order.amount = is_true_in(call.request, "isReversal") ? -cents_of(*amount) : cents_of(*amount);
+    return {};
+}
+
+/// Returns what the treasurer sees of a sheet's members before she prints their cards.
+Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasury) {
+    const auto people = sheet.people();
+    const auto arrivals = people ? arrivals_of(*people, treasury) : unexpected{people.error()};
+    if (!arrivals) return unexpected{arrivals.error()};
+    json::array rows;
+    std::array<Cents, 2> sums{};
+    for (std::size_t i = 0; i < people->size(); ++i) {
+        const Newcomer& person = (*people)[i];
+        const Arrival& arrival = (*arrivals)[i];
+        const Cents balance = arrival.is_left_out ? 0 : arrival.opened.value_or(person.balance);
+        sums.at(balance < 0 ? 1 : 0) += std::abs(balance);
+        rows.push_back({{"name", person.name},
+                        {"credit", text_unless_zero(amount_of(balance))},
+                        {"debt", text_unless_zero(amount_of(-balance))},
+                        {"rate", arrival.needs_rate ? to_text(person.rate.value()) : ""},
+                        {"needsCard", arrival.needs_card},
+                        {"isLeftOut", arrival.is_left_out},
+                        {"isOpened", arrival.opened.has_value()}});
+    }
+    json::array warnings;
+    for (const Warning& each : doubts_about(*people, *arrivals, treasury))
+        warnings.push_back(phrase_json(each.text));
+    return json::object{{"people", std::move(rows)},
+                        {"credits", cents_text(sums[0])},
+                        {"debts", cents_text(sums[1])},
+                        {"lacksLastRow", sheet.heading_rows + people->size() < sheet.rows.size()},
+                        {"warnings", std::move(warnings)}};
+}
+
+/// The desk calls an order final once it is done, and prints no card that one may still enter.
+bool has_pending_payment(const WalletStatement& statement) {
+    return std::ranges::any_of(statement, [](const StatementRow& row) {
+        return row.is_outgoing && row.status == PaymentStatus::waiting;
+    });
+}
+
+Answer read_sheet(const Call& call) {
+    const auto sheet = sheet_in(call, call.request);
+    const auto treasury = sheet ? named_treasury(call) : unexpected{sheet.error()};
+    if (!treasury) return unexpected{treasury.error()};
+    if (has_pending_payment(call.statement())) return too_early();
+    json::array columns;
+    json::array samples;
+    for (std::size_t at = 0; at < sheet->columns.size(); ++at) {
+        columns.emplace_back(sheet_column_names.at(std::to_underlying(sheet->columns[at])));
+        json::array cells;
+        for (std::size_t i = std::max<std::size_t>(sheet->heading_rows, 1) - 1;
+             i < sheet->rows.size() && cells.size() < 3; ++i)
+            if (!sheet->rows[i][at].empty()) cells.emplace_back(sheet->rows[i][at]);
+        samples.emplace_back(std::move(cells));
+    }
+    auto preview = preview_of(*sheet, *treasury);
+    json::object answer{{"columns", std::move(columns)},
+                        {"samples", std::move(samples)},
+                        {"headingRows", sheet->heading_rows}};
+    if (preview) answer["preview"] = *preview;
+    if (preview) return answer;
+    answer["row"] = std::exchange(preview.error().where, {});
+    answer["problem"] = failure_json(preview.error());
+    return answer;
+}
+
 Result<ClubOrder> desk_order_of(const Call& call) {
     using enum ClubOrder::Kind;
     const auto index =
         std::ranges::find(desk_order_names, call.text("kind")) - desk_order_names.begin();
-    CHECK(index < std::ssize(desk_order_names), "the page gives only known orders");
+    // A browser's history may have an order that only an earlier version knew.
+    if (index == std::ssize(desk_order_names))
+        return unexpected{input_error(phrase("this is an order of an earlier version"),
+                                      phrase("look whether the books have it"))};
     const auto text = text_of_order(call);
     if (!text) return unexpected{text.error()};
     ClubOrder order{
         .kind = static_cast<ClubOrder::Kind>(index),
         .text = *text,
+        .booking = booking_called(call.text("booking")).value_or(RowKind{}),
+        .day = static_cast<std::uint16_t>(number_in(call.request, "day", UINT16_MAX).value_or(0)),
+        .cancelled = fixed_from_hex<MemberId>(call.text("cancelled")).value_or(MemberId{}),
         .sale = {fixed_from_hex_reversed<TransactionId>(call.text("id")).value_or(TransactionId{}),
                  static_cast<std::uint32_t>(
                      number_in(call.request, "output", UINT32_MAX).value_or(0))},
+        .request = address_from_text(call.text("request"), call.parameters().address_prefix)
+                       .value_or(Address{}),
         .key = std::string{random_key_prefix} + call.text("key"),
         .head = fixed_from_hex<Hash256>(call.text("head"))};
+    if (order.kind == move_in) {
+        auto people = people_of_order(call, std::exchange(order.text, {}));
+        if (!people) return unexpected{people.error()};
+        order.people = *std::move(people);
+    }
     if (auto plain = light::check_note(order.text); !plain) return unexpected{plain.error()};
     for (const json::value& id : items_of(member_of(call.request, "members")))
         order.members.push_back(fixed_from_hex<MemberId>(id.as_string()).value());
-    if (!call.text("amount").empty()) {
-        const auto amount = typed_cents(call);
-        if (!amount) return unexpected{amount.error()};
-        order.amount = is_true_in(call.request, "isOut") ? -cents_of(*amount) : cents_of(*amount);
-    }
+    if (auto read = read_amounts(call, order); !read) return unexpected{read.error()};
     if (order.kind == add || order.kind == replace || order.kind == confirm || order.kind == bar) {
         const auto card = typed_card(call);
         if (!card) return unexpected{card.error()};
@@ -125,6 +243,7 @@ std::span<const Route> desk_routes() {
         {"/desk", desk_view},
         {"/deskStep", desk_step},
         {"/sealText", seal_text},
+        {"/readSheet", read_sheet},
         {"/cashOut", cash_out},
         {"/report", report},
         {"/journal", journal},
@@ -157,12 +276,8 @@ Answer desk_step(const Call& call) {
     const RunFacts run{.now = call.now,
                        .has_signed_blocks = call.parameters().is_signed(),
                        .currency = call.parameters().currency};
-    // The desk calls an order final once it is done.
     const WalletStatement statement = call.statement();
-    if (std::ranges::any_of(statement, [](const StatementRow& row) {
-            return row.is_outgoing && row.status == PaymentStatus::waiting;
-        }))
-        return too_early();
+    if (has_pending_payment(statement)) return too_early();
     const SecretBytes<64> seed = seed_of(call).value();
     const auto step = next_step(
         *order, {*treasury, statement, &seed, run, call.light().books().free_coins().size()});
@@ -187,11 +302,10 @@ Answer desk_step(const Call& call) {
 // The padding hides how long a name is.
 Answer seal_text(const Call& call) {
     std::string text = call.text("text");
-    if (auto plain = light::check_note(text); !plain) return unexpected{plain.error()};
     const auto key = key_of_texts(call);
     if (!key) return unexpected{key.error()};
     const auto nonce = fixed_from_hex<SealNonce>(call.text("nonce")).value();
-    text.resize(light::note_bytes_max);
+    text.resize((text.size() / light::note_bytes_max + 1) * light::note_bytes_max);
     return json::value(to_hex(nonce.view()) +
                        to_hex(xchacha20_poly1305_encrypt(as_bytes(text), *key, nonce, {})));
 }

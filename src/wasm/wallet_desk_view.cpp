@@ -19,29 +19,37 @@ std::string id_text(const KnownMember* member) {
 }
 
 json::array members_json(const Call& call, const Treasury& treasury) {
-    auto accounts = treasury.accounts();
+    const std::map<MemberId, Amount> rates = treasury.rates();
     json::array all;
     for (const KnownMember& member : treasury.members().all()) {
         if (!member.id) continue;
+        const MemberAccount& account = treasury.account_of(member);
         Amount owes;
         json::array debts;
-        for (const auto& [request, amount] : accounts[&member].debts) {
+        for (const auto& [request, amount] : account.debts) {
             add(owes, amount);
-            debts.push_back({{"run", request.run}, {"amount", to_text(amount)}});
+            const Register::Charge& charge = treasury.book().charges.at(request.topic);
+            debts.push_back(
+                {{"run", request.run},
+                 {"title", charge.note},
+                 {"text", charge.booking ? treasury.text_of(
+                                               treasury.book().bookings.at(*charge.booking).record)
+                                         : ""},
+                 {"amount", to_text(amount)},
+                 {"request", call.text_of(request.address())}});
         }
-        Amount stranded;
-        for (const PublicKeyHash& owner : treasury.book().members.at(*member.id).addresses)
-            if (owner != member.address) add(stranded, treasury.books().balance_of(owner));
         all.push_back({{"id", id_text(&member)},
                        {"name", member.shown()},
                        {"address", member.address ? call.text_of({*member.address}) : ""},
                        {"isConfirmed", member.is_confirmed},
                        {"hasLeft", member.has_left},
+                       {"isSettled", treasury.is_settled(member)},
                        {"balance", to_text(treasury.books().balance_of(
                                        member.address.value_or(PublicKeyHash{})))},
-                       {"stranded", text_unless_zero(stranded)},
+                       {"stranded", text_unless_zero(treasury.stranded_of(member))},
                        {"owes", text_unless_zero(owes)},
-                       {"credit", text_unless_zero(accounts[&member].credit)},
+                       {"credit", text_unless_zero(account.credit)},
+                       {"rate", rates.contains(*member.id) ? to_text(rates.at(*member.id)) : ""},
                        {"debts", std::move(debts)}});
     }
     return all;
@@ -51,29 +59,44 @@ json::array members_json(const Call& call, const Treasury& treasury) {
 json::array runs_json(const Treasury& treasury) {
     struct Run {
         std::string name;
-        Amount amount;
+        Amount sum{};
         std::size_t charged = 0;
-        std::size_t unpaid = 0;
+        json::array debtors{};
     };
     std::vector<Run> runs;
     std::map<std::string, std::size_t> places;
     for (const RequestReport& each : treasury.requests()) {
-        if (each.state == RequestState::withdrawn) continue;
+        if (each.state == RequestState::withdrawn || each.run.empty()) continue;
         const auto [place, is_new] = places.emplace(run_spelling(each.run), runs.size());
-        if (is_new) runs.push_back({each.run, each.request.amount});
+        if (is_new) runs.push_back({each.run});
         ++runs[place->second].charged;
+        add(runs[place->second].sum, each.request.amount);
     }
-    for (const auto& [member, account] : treasury.accounts())
-        for (const MemberAccount::Debt& debt : account.debts)
-            ++runs.at(places.at(run_spelling(debt.request.run))).unpaid;
+    for (const KnownMember& member : treasury.members().all())
+        for (const auto& [request, amount] : treasury.account_of(member).debts)
+            if (!request.run.empty())
+                runs.at(places.at(run_spelling(request.run)))
+                    .debtors.push_back({{"member", id_text(&member)}, {"amount", to_text(amount)}});
     json::array all;
-    for (const Run& run : runs) {
+    for (Run& run : runs) {
         all.push_back({{"name", run.name},
-                       {"amount", to_text(run.amount)},
+                       {"sum", to_text(run.sum)},
                        {"charged", run.charged},
-                       {"unpaid", run.unpaid}});
+                       {"debtors", std::move(run.debtors)}});
     }
     return all;
+}
+
+/// Returns the `DeskOrder` that takes a row's booking back, without its key; null if there is none.
+json::value cancellation_json(const Call& call, const Register& book, const JournalRow& row) {
+    const MemberId id = row.booking();
+    if (!is_booking(row.kind) || !book.bookings.contains(id) ||
+        book.bookings.contains(id_of_cancellation(id)))
+        return {};
+    const auto charge = book.charges.find(topic_of_booking(id));
+    if (charge == book.charges.end()) return {{"kind", "cancel"}, {"cancelled", to_hex(id.view())}};
+    if (charge->second.withdrawn_at) return {};
+    return {{"kind", "withdraw"}, {"request", call.text_of({book.treasurer(), charge->first})}};
 }
 
 Result<json::array> signs_json(const Call& call, const Register& book) {
@@ -117,6 +140,8 @@ json::object row_json(const Call& call, const Treasury& treasury, const JournalR
             {"id", to_hex_reversed(row.coin.transaction.view())},
             {"output", row.coin.index},
             {"time", row.time},
+            {"day", row.day},
+            {"cancellation", cancellation_json(call, treasury.book(), row)},
             {"kind", phrase_json(phrase(row.name()))},
             {"note", text},
             {"amount", cents_text(row.amount)},
@@ -124,8 +149,8 @@ json::object row_json(const Call& call, const Treasury& treasury, const JournalR
             {"awaitsCash", is_open && row.asks_for_cash() && row.is_unexplained()}};
 }
 
-/// Returns the newest rows that concern a member or, without one, the treasurers' wallets and cash.
-/// Each has the `sign` that it has for her card, or for those.
+/// Returns the newest rows that concern a member or, without one, the treasurers' wallets and
+/// bookings. Each has the `sign` that it has for her card, or for those.
 json::array rows_json(const Call& call, const Treasury& treasury) {
     const auto count = number_in(call.request, "entries").value_or(0);
     const KnownMember* const member = treasury.members().with_id(
@@ -138,11 +163,12 @@ json::array rows_json(const Call& call, const Treasury& treasury) {
         if (all.size() == count) break;
         const bool pays = is_meant(row.from, row.payer);
         const bool gets = is_meant(row.to, row.payee);
-        const bool is_noted =
-            member != nullptr ? row.member == member->id : row.kind >= RowKind::dues_in_cash;
+        const bool is_noted = member != nullptr ? row.member == member->id : is_booking(row.kind);
         if (row.time == 0 || row.to == Account::board || (!pays && !gets && !is_noted)) continue;
-        const bool is_cash = member == nullptr && is_noted;
-        const bool is_less = is_cash ? row.credit() == Account::cash_box : pays;
+        const bool is_cash =
+            member == nullptr && is_noted && row.moves_cash() != row.rule().has(Account::bank);
+        const bool is_less =
+            is_cash ? row.credit() == Account::cash_box || row.credit() == Account::bank : pays;
         json::object item = row_json(call, treasury, row);
         item["sign"] = pays == gets && !is_cash ? "" : is_less ? "−" : "+";
         all.push_back(std::move(item));
@@ -199,6 +225,7 @@ Answer desk_view(const Call& call) {
         {"code", successor_code(seed_of(call).value(), treasury->books().club)},
         {"owed", cents_text(sums.owed())},
         {"cashBox", cents_text(sums[Account::cash_box])},
+        {"bank", sums[Account::bank] == 0 ? "" : cents_text(sums[Account::bank])},
         {"formerHave", text_unless_zero(amount_of(sums[Account::former_treasurers]))},
         {"members", members_json(call, *treasury)},
         {"runs", runs_json(*treasury)},
@@ -247,7 +274,9 @@ Answer report(const Call& call) {
         for (const auto& [row, amount] : rows) {
             add_line(phrase(row->name()), "", cents_text(amount));
             lines.back().as_object().insert(
-                {{"day", statement_time(period.zone.local(row->time)).substr(0, 10)},
+                {{"day", statement_time(row->date(period.zone)).substr(0, 10)},
+                 {"entered",
+                  row->day > 0 ? statement_time(period.zone.local(row->time)).substr(0, 10) : ""},
                  {"note", treasury.text_of(*row)}});
         }
     }

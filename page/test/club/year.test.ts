@@ -92,7 +92,7 @@ void test("a club lives a year without a terminal", async (context) => {
   await month("dues: one pays by phone, one partly in cash, and one is let off", 40, async () => {
     await treasurer.order(["Dues", "Charge dues"], { "For which period": "Spring", "Amount for each": "5" }, /3 members owe 5\.00 Pawn each/, "charge");
     await payDues(mia, 5);
-    await treasurer.order(["Ben", "Dues in cash"], { "Amount in cash": "2", "The member pays it": null }, /Ben pays 2\.00 of dues/, "dues-in-cash");
+    await treasurer.order(["Ben", "Book dues or a charge"], { "Amount in Pawn": "2", "The member pays dues in cash": null }, /Ben pays 2\.00 of dues/, "dues-in-cash");
     money.cashBox += 2;
     await treasurer.at.sees(/Ben\s+15\.00\s+owes 3\.00\s+Cy.*owes 5\.00\s+Mia\s+11\.00\s+Payments/s, "home");
     await treasurer.ask(["Dues"]);
@@ -171,7 +171,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.at.sees(/Ben has paid 12\.00/, "cash-out-paid");
     await treasurer.order(["Pay out the cash"], {}, /Ben has paid, and gets 12\.00 in cash/, "cash-out-booked");
     await treasurer.order(["Ben", "Leaves the club"], {}, /Ben leaves the club/, "leave");
-    await treasurer.order(["Other cash"], { "Out of the cash box": null, "Amount in cash": "18,40", "What for": "Crate of beer" }, /18\.40 in cash goes out/, "cash");
+    await treasurer.order(["Cash and bank"], { "Out of the cash box": null, "Amount in Pawn": "18,40", "What for": "Crate of beer" }, /18\.40 in cash goes out/, "cash");
     money.cashBox -= 12 + 18.4;
     await treasurer.order(["Dues", "Charge dues"], { "For which period": "Autumn" }, /2 members owe 5\.00/);
     await payDues(cy, 5);

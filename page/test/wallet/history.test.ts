@@ -38,7 +38,7 @@ void test("a browser's history", async (context) => {
     await at.choosePassword("Open the desk");
     await treasurer.add("Wilhelmina", card, "20");
     await treasurer.order(["Wilhelmina", "Rename"], { Name: "Philippa" }, /Philippa/);
-    await treasurer.ask(["Other cash"], { "Into the cash box": null, "Amount in cash": "5", "What for": "From Bartholomew" });
+    await treasurer.ask(["Cash and bank"], { "Into the cash box": null, "Amount in Pawn": "5", "What for": "From Bartholomew" });
     await at.sees(/Is this right/);
     await at.page.reload();
     await at.type("Password", password);

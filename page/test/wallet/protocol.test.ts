@@ -19,7 +19,7 @@ const answers: Record<ModuleName, unknown[]> = {
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
   refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [], journal: [],
-  challenge: [], unlockCard: [], sealText: [],
+  challenge: [], unlockCard: [], sealText: [], readSheet: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -158,7 +158,8 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   const members = module.ask("desk", atDesk).members.map(({ id }) => id);
   await order({ kind: "topUp", members, amount: "20" });
   await order({ kind: "charge", members, amount: "5", text: "May" });
-  await order({ kind: "cash", amount: "3", text: "Donation" });
+  await order({ kind: "book", booking: "cash in", amount: "3", text: "Donation" });
+  for (const text of ["Ben\t5", "Name\tBalance\tRate\nMia\t-2\t5"]) module.ask("readSheet", { ...atDesk, text });
   await order({ kind: "bar", text: "The bar", code: bar.address });
   await order({ kind: "price", text: "Beer", amount: "2" });
   const cashing = { ...atDesk, member: members[0], amount: "1", key: "1" };

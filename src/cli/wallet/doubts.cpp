@@ -18,7 +18,7 @@ namespace {
 
 constexpr auto doubt_names = std::to_array<std::string_view>(
     {"repeat", "old-run", "sum-row", "unconfirmed", "left", "lost-wallet", "similar-name",
-     "paid-dues", "cash-box", "other-signers", "unread-books"});
+     "paid-dues", "paid-ahead", "cash-box", "other-signers", "unread-books"});
 static_assert(doubt_names.size() == std::to_underlying(Doubt::unread_books) + 1);
 
 std::string_view name_of(Doubt kind) { return doubt_names.at(std::to_underlying(kind)); }

@@ -9,10 +9,6 @@
 
 namespace bezant::cli {
 
-namespace {
-
-/// Reads a date with or without a time of day. Missing parts are those of the first second,
-/// or with `is_end` of the last. The result is in seconds since 1970.
 std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
     const std::string whole = is_end ? "0000-00-00 23:59:59" : "0000-00-00 00:00:00";
     if (text.ends_with('Z')) text.pop_back();
@@ -34,8 +30,6 @@ std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
     return static_cast<std::uint32_t>(
         std::clamp<std::int64_t>(moment.time_since_epoch().count(), 0, UINT32_MAX));
 }
-
-}  // namespace
 
 void PeriodFlags::add_to(CLI::App& app, const std::string& zone) {
     const ValueCheck is_date =

@@ -9,6 +9,10 @@
 
 namespace bezant::cli {
 
+/// Reads a date with or without a time of day. Missing parts are those of the first second,
+/// or with `is_end` of the last. The result is in seconds since 1970.
+[[nodiscard]] std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end);
+
 /// The flags --since and --until.
 struct PeriodFlags {
     std::string since;

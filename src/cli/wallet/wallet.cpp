@@ -31,7 +31,7 @@ Command add_wallet(CLI::App& program) {
         add_wallet_bar(*app),       add_wallet_register(*app),     add_wallet_top_up(*app),
         add_wallet_cash_out(*app),  add_wallet_cash_box(*app),     add_wallet_report(*app),
         add_wallet_take_over(*app), add_wallet_hand_over(*app),    add_wallet_journal(*app),
-        add_wallet_zone(*app)};
+        add_wallet_zone(*app),      add_wallet_book(*app)};
     return {app, [commands] {
                 if (const auto forbidden = system::forbid_core_files(); !forbidden)
                     return print_failure(forbidden.error());

@@ -53,6 +53,7 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_top_up(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_cash_out(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_cash_box(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_book(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_report(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_journal(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_zone(CLI::App& wallet);

@@ -218,8 +218,8 @@ Command add_wallet_send(CLI::App& wallet) {
     app->require_option(1, 0);
     app->footer(
         "A locked wallet is unlocked for this payment only. On a signed network the command waits "
-        "up to three seconds, and says whether the payment is final. With --json it does not "
-        "wait.\n"
+        "up to three seconds, and says whether the payment is final. With --json it waits only "
+        "to enter a treasurer's note.\n"
         "Example: bezant wallet send tbzt1example 1.5 --data one\n"
         "Example: bezant wallet send tbzt1example 2.5 --wallet mia.bzw");
     return {app, [options] { return exit_code_of(send(*options)); }};

@@ -2,8 +2,8 @@
 // The orders that pay, or that concern cash or dues.
 #include <algorithm>
 
-#include "club/club_report.hpp"
 #include "club/orders/planner.hpp"
+#include "core/base/hex.hpp"
 
 namespace bezant {
 
@@ -24,8 +24,6 @@ public:
                 return pay_refund();
             case cash_out:
                 return pay_cash_out();
-            case cash:
-                return note_cash();
             case charge:
                 return charge_dues();
             case withdraw:
@@ -36,7 +34,6 @@ public:
     }
 
 private:
-    [[nodiscard]] bool may_be_retyped() const { return order_.key.starts_with(random_key_prefix); }
     /// A register of 0.4.0 first gets the record from which on cash-outs need an entry. An expense
     /// first gets its purpose, so that no crash loses that.
     Step pay(const Result<SinglePayout>& plan, const WalletStatement& history) {
@@ -101,13 +98,6 @@ private:
         return pay(plan, {});
     }
 
-    void warn_of_cash_box() {
-        if (const Cents box = sums_of(treasury_.books())[Account::cash_box];
-            cents_of(amount_) > box)
-            warn(phrase("By the books, the cash box holds only {box}.", {{"box", cents_text(box)}}),
-                 Doubt::cash_box);
-    }
-
     /// The entry comes before the cash, so that no cash leaves the box twice for one payment.
     Step pay_cash_out() {
         const JournalRow* const row = treasury_.books().row_of(order_.sale);
@@ -150,71 +140,98 @@ private:
         return enter(change);
     }
 
-    Step note_cash() {
-        if (member_ != nullptr) {
-            say(order_.amount > 0
-                    ? phrase("{name} pays {amount} of dues in cash. Put it into the cash box.")
-                    : phrase("{name} gets back {amount} that was paid in cash."));
-        } else {
-            say(order_.amount > 0 ? phrase("{amount} in cash goes into the cash box.")
-                                  : phrase("{amount} in cash goes out of the cash box."));
+    /// Returns whom the order charges, and how much. `change` gets the new exemptions.
+    std::vector<Due> dues_to_charge(RegisterChange& change) {
+        const std::map<MemberId, Amount> rates = treasury_.rates();
+        std::vector<Due> dues;
+        for (std::size_t i = 0; i < people_.size(); ++i) {
+            const Amount rate = order_.rates.empty() ? amount_ : order_.rates.at(i);
+            if (rate > Amount{}) {
+                dues.push_back({{}, people_[i]->shown(), rate});
+            } else if (const MemberId id = people_[i]->id.value();
+                       !rates.contains(id) || rates.at(id) != rate) {
+                change.records.emplace_back(RateRecord{id, rate});
+                say(phrase("{other} pays no dues from now on.", {{"other", people_[i]->shown()}}));
+            }
         }
-        if (may_be_retyped() && treasury_.has_cash_twin(order_.amount, member_, facts_.run.now)) {
-            warn(
-                phrase("You have noted the same amount within the last hour. Go on only if this is "
-                       "other cash."),
-                Doubt::repeat);
+        return dues;
+    }
+
+    void say_charges(std::span<const RequestReport> requests) {
+        std::map<Amount, std::uint64_t> counts;
+        for (const RequestReport& each : requests) ++counts[each.request.amount];
+        std::vector<Phrase> others = std::exchange(step_.says, {});
+        for (const auto& [rate, count] : counts) {
+            amount_ = rate;
+            say(plural_phrase("{count} member owes {amount} {unit} for {text}.",
+                              "{count} members owe {amount} {unit} each for {text}.", count));
         }
-        if (order_.amount < 0) warn_of_cash_box();
-        return enter(treasury_.note_cash(order_.amount, member_, order_.text, order_.key));
+        if (!requests.empty()) say(phrase("Each phone shows that, with a button to pay."));
+        step_.says.insert(step_.says.end(), others.begin(), others.end());
     }
 
     // One member's withdrawn or reduced dues must not refuse the run: under another name, everybody
-    // would owe it again.
+    // would owe it again. So the plan sees no amounts, and this compares them.
     Step charge_dues() {
         if (auto plain = check_text(); !plain) return unexpected{plain.error()};
+        RegisterChange change;
+        const std::vector<Due> dues = dues_to_charge(change);
         std::vector<KnownRequest> known;
         for (const RequestReport& each : treasury_.requests())
-            known.push_back({each.note, amount_, each.request.time, each.received > Amount{}});
-        std::vector<Due> dues;
-        for (const KnownMember* each : people_) dues.push_back({{}, each->shown(), amount_});
+            known.push_back({each.note, {}, each.request.time, each.received > Amount{}});
+        std::vector<Due> names = dues;
+        for (Due& each : names) each.amount = {};
         const RunTerms run{order_.text};
-        const auto plan = plan_dues(dues, known, dues_note, run, facts_.run);
-        const auto differs = [&](const std::optional<std::size_t>& kept) {
-            return kept && (treasury_.requests()[*kept].state == RequestState::withdrawn ||
-                            treasury_.requests()[*kept].request.amount != amount_);
-        };
-        if (!plan || std::ranges::all_of(plan->kept, differs))
+        const auto plan = plan_dues(names, known, dues_note, run, facts_.run);
+        std::vector<RequestReport> requests;
+        std::size_t left_out = 0;
+        for (std::size_t i = 0; plan && i < dues.size(); ++i) {
+            if (!plan->kept[i]) {
+                const RequestTerms terms = treasury_.dues_of(dues[i], dues_note, run);
+                requests.push_back({.owner = book_.treasurer(),
+                                    .request = {dues[i].amount, false, 0, {}},
+                                    .note = terms.note,
+                                    .topic = topic_of(TopicKind::request, terms.key),
+                                    .run = terms.run,
+                                    .member = terms.member});
+            } else if (const RequestReport& kept = treasury_.requests()[*plan->kept[i]];
+                       kept.state == RequestState::withdrawn ||
+                       kept.request.amount != dues[i].amount) {
+                ++left_out;
+                warn(
+                    phrase("{other} is left out: these dues were withdrawn, or had another amount.",
+                           {{"other", dues[i].member}}));
+            }
+        }
+        if (!plan || (left_out > 0 && left_out == dues.size()))
             return refusal(
                 phrase("dues called {text} were withdrawn, had another amount, or are long past"),
                 phrase("choose another name"));
         if (!plan->similar_note.empty())
             warn(phrase("There are dues with a similar name. Go on only if these are other dues."),
                  Doubt::repeat);
-        std::vector<RequestReport> requests;
-        for (std::size_t i = 0; i < dues.size(); ++i) {
-            if (differs(plan->kept[i]))
-                warn(
-                    phrase("{other} is left out: these dues were withdrawn, or had another amount.",
-                           {{"other", dues[i].member}}));
-            if (plan->kept[i]) continue;
-            const RequestTerms terms = treasury_.dues_of(dues[i], dues_note, run);
-            requests.push_back({.owner = book_.treasurer(),
-                                .request = {amount_, false, 0, {}},
-                                .note = terms.note,
-                                .topic = topic_of(TopicKind::request, terms.key),
-                                .run = terms.run,
-                                .member = terms.member});
-        }
-        say(
-            plural_phrase("{count} member owes {amount} {unit} for {text}. The phone shows that, "
-                          "with a button to pay.",
-                          "{count} members owe {amount} {unit} each for {text}. Their phones show "
-                          "that, with a button to pay.",
-                          requests.size()));
+        say_charges(requests);
         if (requests.size() < dues.size())
             say(phrase("The others were charged these dues before."));
-        return enter(treasury_.charge(requests));
+        change.add(treasury_.charge(requests));
+        return enter(change);
+    }
+
+    /// A write-off of dues that are withdrawn would become a credit, so it is cancelled with them.
+    RegisterChange without_write_offs(RequestReport& dues) const {
+        Cents left = 0;
+        for (const JournalRow* row : treasury_.books().paid_for(dues.topic))
+            if (row->kind == RowKind::write_off) left += row->signed_amount();
+        if (left <= 0) return {};
+        dues.received = amount_of(cents_of(dues.received) - left);
+        dues.state = RequestState::paid_in_part;
+        return treasury_.booking({.id = id_of_booking("write-off\n" + to_hex(dues.topic.view())),
+                                  .kind = RowKind::write_off,
+                                  .is_reversal = true,
+                                  .amount = amount_of(left),
+                                  .member = book_.charges.at(dues.topic).line.member,
+                                  .dues = dues.topic},
+                                 {});
     }
 
     // Paid dues are cancelled, too. Otherwise their refund would bring the debt back.
@@ -228,7 +245,9 @@ private:
         });
         std::uint64_t payers = 0;
         Amount paid;
+        RegisterChange change;
         for (RequestReport& each : dues) {
+            change.add(without_write_offs(each));
             add(paid, each.received);
             if (std::exchange(each.state, RequestState::withdrawn) >= RequestState::paid &&
                 !each.member.empty())
@@ -247,7 +266,8 @@ private:
                               payers, {{"paid", paid}}),
                 Doubt::paid_dues);
         }
-        return enter(is_one ? treasury_.withdraw(order_.request) : treasury_.charge(dues));
+        change.add(is_one ? treasury_.withdraw(order_.request) : treasury_.charge(dues));
+        return enter(change);
     }
 };
 

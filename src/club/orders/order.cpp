@@ -22,14 +22,22 @@ public:
     Step step() {
         using enum ClubOrder::Kind;
         const bool needs_member = order_.kind >= replace && order_.kind <= expense;
-        if ((needs_member || order_.kind == charge) && member_ == nullptr)
+        if ((needs_member || order_.kind == charge || order_.kind == tick_off) &&
+            member_ == nullptr)
             return refusal(phrase("no member is chosen"), phrase("choose one"));
         const bool needs_amount = order_.kind == top_up || order_.kind == expense ||
-                                  order_.kind == cash || order_.kind == charge;
+                                  order_.kind == book ||
+                                  (order_.kind == charge && order_.rates.empty());
         if (needs_amount && amount_ == Amount{})
             return refusal(phrase("the amount is missing"), phrase("write it as 2.50 or 2,50"));
         if (auto step = money_step(*this)) return *std::move(step);
         switch (order_.kind) {
+            case book:
+            case tick_off:
+            case cancel:
+                return booking_step(*this);
+            case move_in:
+                return move_in_step(*this);
             case add:
                 return add_member();
             case replace:
@@ -153,7 +161,9 @@ private:
         say(phrase("{name} leaves the club, and is charged no more dues."));
         const Amount balance =
             treasury_.books().balance_of(member_->address.value_or(PublicKeyHash{}));
-        const MemberAccount account = treasury_.accounts()[member_];
+        const MemberAccount& account = treasury_.account_of(*member_);
+        if (const Amount stranded = treasury_.stranded_of(*member_); stranded > Amount{})
+            warn(phrase("Former cards still have {balance} {unit}.", {{"balance", stranded}}));
         if (balance > Amount{})
             warn(phrase("The card still has {balance} {unit}, which can be cashed out.",
                         {{"balance", balance}}));

@@ -5,6 +5,14 @@
 
 namespace bezant {
 
+/// A row of the sheet with which a club moves in.
+struct Newcomer {
+    std::string name;
+    Cents balance = 0;  ///< her credit, or less than 0 her debt
+    std::optional<Amount> rate{};
+    PublicKeyHash card{};  ///< that was printed for her; zeros for none
+};
+
 /// What a treasurer asks for, at the desk or in the terminal (docs/design/desk.md).
 struct ClubOrder {
     enum class Kind : std::uint8_t {
@@ -18,8 +26,11 @@ struct ClubOrder {
         expense,    ///< she gets `amount` for `text`
         refund,     ///< `amount` of `sale` has gone back in all; with 0, all of it. Any wallet may
         cash_out,   ///< the payer of `sale`, who must be the member if there is one, gets cash
-        cash,       ///< `amount` goes into the cash box, for `text` or as a member's dues
-        charge,     ///< the members owe `amount` for the run `text`
+        book,       ///< `amount` as `booking` on `day`, for `text`; less than 0 reverses one
+        tick_off,   ///< the members have paid the rest of the run `text` as `booking`, on `day`
+        cancel,     ///< the booking `cancelled` was wrong
+        move_in,    ///< the `people` get their cards, rates and opening balances
+        charge,     ///< the members owe `amount`, or each her own of `rates`, for the run `text`
         withdraw,   ///< `request`; or the dues of the run `text`, of the member or of all
         bar,        ///< the bar is called `text`, and has `card`, to which all drinks move
         price,      ///< the drink `text` costs `amount`; with 0 it is no longer sold
@@ -34,6 +45,11 @@ struct ClubOrder {
     std::string name{};  ///< in place of `members`; the register may lack her
     std::string text{};
     Cents amount = 0;
+    std::vector<Amount> rates{};  ///< in the order of `members`; 0 exempts her
+    RowKind booking{};
+    std::uint16_t day = 0;  ///< see BookingRecord
+    MemberId cancelled{};
+    std::vector<Newcomer> people{};
     PublicKeyHash card{};
     bool is_misused = false;  ///< `card` is not the wallet of the member for whom it is proposed
     OutPoint sale{};
@@ -82,6 +98,9 @@ struct OrderFacts {
     RunFacts run;
     std::size_t coins = 0;  ///< of the wallet
 };
+
+/// Returns the id of the booking that cancels this one.
+[[nodiscard]] MemberId id_of_cancellation(const MemberId& booking);
 
 /// Returns the next step of an order. It follows from the chain alone, so an order may be repeated
 /// at any time and on any device. The caller makes the payment, waits until that is final, and asks

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "club/club_report.hpp"
 #include "club/orders/order.hpp"
 #include "core/base/text_encoding.hpp"
 
@@ -53,6 +54,16 @@ protected:
         return step_;
     }
 
+    [[nodiscard]] bool may_be_retyped() const { return order_.key.starts_with(random_key_prefix); }
+
+    /// Warns if `amount_` is more than the cash box holds.
+    void warn_of_cash_box() {
+        if (const Cents box = sums_of(treasury_.books())[Account::cash_box];
+            cents_of(amount_) > box)
+            warn(phrase("By the books, the cash box holds only {box}.", {{"box", cents_text(box)}}),
+                 Doubt::cash_box);
+    }
+
     [[nodiscard]] Result<void> check_text() const {
         if (!folded(order_.text).empty() && order_.text.size() <= MemberName::bytes_max &&
             is_one_line(order_.text))
@@ -70,7 +81,10 @@ protected:
     OrderStep step_;
 };
 
-/// Decides on an order that pays, or that concerns cash or dues; nothing for another one.
+/// Decides on an order that pays a member, or that concerns a run of dues; nothing for another one.
 [[nodiscard]] std::optional<Planner::Step> money_step(Planner planner);
+/// Decides on `book`, `tick_off` and `cancel`.
+[[nodiscard]] Planner::Step booking_step(Planner planner);
+[[nodiscard]] Planner::Step move_in_step(Planner planner);
 
 }  // namespace bezant

@@ -99,7 +99,7 @@ class Doubts(MembersTest):
         self.ada("cash-box", "add", 7, "--dues-of", "Ben")
         self.assertIn("--despite repeat", self.ada("cash-box", "add", 7, "--dues-of", "Ben", code=USAGE).stderr)
         self.settle()
-        # Dues of one second have no order, so the books say which the cash has covered.
+        # The books say which dues the cash has covered.
         owed = {each["run"]: each["amount"] for each in self.listed(ADA, "members")[0]["owes"]}
         covered, _, unpaid = (links[run] for run in sorted(links, key=lambda run: owed.get(run, 0)))
         self.assertEqual(sorted(owed.values()), [3, 5])

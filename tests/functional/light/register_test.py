@@ -83,7 +83,7 @@ class Register(MembersTest):
         self.assertIn("former treasurer", self.wallet("nora", *prize, code=INPUT).stderr)
         for name, code in ("Mia", GOOD), ("Mia", GOOD), ("Cy", INPUT):
             self.wallet("nora", "cash-box", "add", "1", "--dues-of", name, "--idempotency-key", "k", code=code)
-        self.assertIn("in cash only 0.00", self.wallet("nora", "cash-box", "take", "1", "--dues-of", "Dee Berg", code=INPUT).stderr)
+        self.assertIn("settled only 0.00", self.wallet("nora", "cash-box", "take", "1", "--dues-of", "Dee Berg", code=INPUT).stderr)
         for repeated in False, True:
             self.assertEqual(self.listed("nora", "refund", paid_by_dee, "--amount", "1")["repeated"], repeated)
         cashed = self.listed("Dee", "send", self.listed("nora", "cash-out", "4")["link"])["txid"]

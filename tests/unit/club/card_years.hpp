@@ -17,8 +17,8 @@ protected:
     void give_order() {
         using enum ClubOrder::Kind;
         const auto kind =
-            std::array{add, replace, rename, top_up, top_up, expense, charge, cash, withdraw}.at(
-                random_.below(9));
+            std::array{add, replace, rename, top_up, top_up, expense, charge, withdraw}.at(
+                random_.below(8));
         const auto person = some_member();
         if (kind == add && people_.size() < 8) {
             people_.push_back({fmt::format("Jürgen Ωмега {}", people_.size()), ++wallets_});
@@ -31,7 +31,7 @@ protected:
             if (kind == replace) people_[*person].wallet = ++wallets_;
             ClubOrder order{.kind = kind,
                             .members = {id},
-                            .amount = kind == cash ? 100 : 500,
+                            .amount = 500,
                             .card = club_keys(people_[*person].wallet).owner};
             if (kind == charge || kind == withdraw) order.text = some_run();
             if (kind == rename) order.text = fmt::format("=Zoë; Берг | #{}: (a)", story_.size());
@@ -41,6 +41,50 @@ protected:
                 order.key = fmt::format("{} {}", *person, some_run());
             begin({order, *person});
         }
+    }
+
+    /// She books anything for any day, ticks off a run, or cancels a booking.
+    void book_money() {
+        using enum RowKind;
+        const auto person = some_member();
+        if (!person) return;
+        const ClubSitting at = treasurer();
+        const RowKind kind = std::array{dues_in_cash, dues_by_bank, dues_by_bank, write_off,
+                                        other_charge, cash_in,      bank_spent,   deposit}
+                                 .at(random_.below(8));
+        ClubOrder order{.kind = ClubOrder::Kind::book,
+                        .amount = std::array<Cents, 4>{100, 100, 700, -100}.at(random_.below(4)),
+                        .booking = kind};
+        if (rule_of(kind).has(Account::dues_owed))
+            order.members = {at.treasury->member_id(name_of(*person))};
+        if (random_.chance(1, 3))
+            order.day =
+                static_cast<std::uint16_t>(chain_.time_at(chain_.height() / 2) / seconds_per_day);
+        if (kind == dues_by_bank && random_.chance(1, 3))
+            std::tie(order.kind, order.text, order.amount) =
+                std::tuple{ClubOrder::Kind::tick_off, some_run(), 0};
+        if (const auto& all = at.treasury->book().bookings; !all.empty() && random_.chance(1, 5)) {
+            order = {.kind = ClubOrder::Kind::cancel,
+                     .cancelled = std::next(all.begin(),
+                                            static_cast<std::ptrdiff_t>(random_.below(all.size())))
+                                      ->first};
+        }
+        begin({order, *person});
+    }
+
+    /// She pastes a row of her sheet, perhaps again and with another balance.
+    void move_in() {
+        auto person = some_member();
+        Newcomer row{.name = {},
+                     .balance = std::array<Cents, 3>{-500, 300, 900}.at(random_.below(3)),
+                     .rate = bezants(5)};
+        if (!person || (people_.size() < 8 && random_.chance(1, 3))) {
+            person = people_.size();
+            people_.push_back({fmt::format("Jürgen Ωмега {}", *person), ++wallets_});
+            row.card = club_keys(wallets_).owner;
+        }
+        row.name = name_of(*person);
+        begin({{.kind = ClubOrder::Kind::move_in, .people = {row}}, *person});
     }
 
     /// She pays cash for any payment that asks for it, perhaps once more.
@@ -70,10 +114,12 @@ protected:
         const bool is_read_again = is_done && given.order.kind != ClubOrder::Kind::price &&
                                    given.order.kind != ClubOrder::Kind::rename &&
                                    given.order.kind != ClubOrder::Kind::withdraw &&
+                                   given.order.kind != ClubOrder::Kind::move_in &&
                                    random_.chance(1, 2);
         if (is_read_again) given.order.head = treasurer().treasury->book().head;
         const bool has_paid = carry_out(given);
-        expect(!is_done || !has_paid, "an order is done twice");
+        expect(!is_done || !has_paid || given.order.kind == ClubOrder::Kind::move_in,
+               "an order is done twice");
         if (is_done) seen.insert("done before");
     }
 
@@ -200,7 +246,7 @@ private:
             if (!payment) return payments > 0;
             if (given.order.kind != ClubOrder::Kind::expense || step->kind == OrderStep::Kind::pay)
                 order_of_[transaction_id(*payment)] = given.order.key;
-            if (!submit(payment, intents_of(given, *payment))) return true;
+            if (!submit(payment, intents_of(given, *payment, *desk.treasury))) return true;
             if (step->kind == OrderStep::Kind::enter)
                 given.order.head = Hash256{transaction_id(*payment).bytes};
         }
@@ -225,15 +271,50 @@ private:
         return text;
     }
 
-    std::vector<Intent> intents_of(const Given& given, const Transaction& payment) const {
+    /// The model takes from the records only how a booking is divided among a member's debts.
+    std::vector<Intent> bookings_in(const Transaction& payment, std::size_t person,
+                                    const Treasury& treasury) {
+        std::vector<Intent> all;
+        for (const RegisterRecord& each : content_of(payment).records) {
+            const auto* const record = std::get_if<BookingRecord>(&each);
+            if (record == nullptr) continue;
+            for (const auto& [other, name] : model_.names)
+                if (treasury.name_of(record->member) == name) person = other;
+            const bool is_debt = rule_of(record->kind).debit == Account::dues_owed;
+            all.push_back({Kind::booking,
+                           person,
+                           {},
+                           (record->is_reversal ? -1 : 1) * cents_of(record->amount),
+                           model_.treasurers.back(),
+                           is_debt ? topic_of_booking(record->id) : record->dues,
+                           {},
+                           record->kind});
+            if (record->kind == RowKind::opening_debt) all.push_back({Kind::opening, person});
+            if (record->is_reversal) seen.insert("reversal");
+            if (record->kind == RowKind::dues_by_bank && record->dues.is_zero())
+                seen.insert("paid ahead");
+        }
+        return all;
+    }
+
+    std::vector<Intent> intents_of(const Given& given, const Transaction& payment,
+                                   const Treasury& treasury) {
         using enum ClubOrder::Kind;
         const auto& [order, person] = given;
         if (order.kind == cash_out)
             return {{.kind = Kind::cash_out, .sale = order.sale.transaction}};
         if (order.kind == rename) return {{Kind::name, person, order.text}};
         if (order.kind == expense) return {};
+        std::vector<Intent> all = bookings_in(payment, person, treasury);
+        if (order.kind == move_in && payment.outputs.at(0).owner != treasury.book().board) {
+            seen.insert("opening credit");
+            return {{Kind::opening,
+                     person,
+                     {},
+                     order.people[0].balance,
+                     wallet_with(payment.outputs.at(0).owner)}};
+        }
         if (order.kind == withdraw) {
-            std::vector<Intent> all;
             for (const auto& [topic, due] : model_.charges)
                 if (due.person == person && due.run == order.text)
                     all.push_back({.kind = Kind::withdrawal, .topic = topic});
@@ -243,13 +324,17 @@ private:
         if (order.kind == top_up)
             return {{Kind::top_up, person, order.key, order.amount,
                      wallet_with(payment.outputs.at(0).owner)}};
-        std::vector<Intent> all;
         if (order.kind == add) all.push_back({Kind::name, person, order.text});
         if (order.kind == add || order.kind == replace)
             all.push_back({Kind::address, person, {}, 0, wallet_with(order.card)});
+        Cents booked = 0;
+        for (const Intent& each : all) booked += each.kind == Kind::booking ? each.amount : 0;
+        expect(order.kind != book || booked == order.amount, "another amount is booked");
         for (const RegisterRecord& each : content_of(payment).records) {
-            if (const auto* const paid = std::get_if<CashRecord>(&each))
-                all.push_back({Kind::cash, person, {}, cents_of(paid->amount), 0, paid->dues});
+            if (order.kind == move_in && std::holds_alternative<NameRecord>(each))
+                all.push_back({Kind::name, person, order.people[0].name});
+            if (order.kind == move_in && std::holds_alternative<PayeeRecord>(each))
+                all.push_back({Kind::address, person, {}, 0, wallet_with(order.people[0].card)});
             if (const auto* const run = std::get_if<ChargeRecord>(&each))
                 all.push_back({Kind::charge, person, order.text, order.amount,
                                model_.treasurers.back(), run->lines.at(0).topic});

@@ -49,7 +49,6 @@ public:
         for (const auto& [person, name] : model_.names) wanted.insert(name);
         expect(listed == wanted, fmt::format("the members are {}, and not {}", listed, wanted));
         expect(of_device.head == treasury.book().head, "two devices disagree");
-        auto accounts = treasury.accounts();
         for (const auto& [person, name] : model_.names) {
             const KnownMember* const member = treasury.members().find(name).value_or(nullptr);
             if (member == nullptr || member->name != name)
@@ -59,10 +58,14 @@ public:
                              member->address == club_keys(model_.wallets[person]).owner
                        : !member->is_confirmed,
                    "an address is wrong");
-            Cents debt = -cents_of(accounts[member].credit);
-            for (const MemberAccount::Debt& each : accounts[member].debts)
+            Cents debt = -cents_of(treasury.account_of(*member).credit);
+            for (const MemberAccount::Debt& each : treasury.account_of(*member).debts)
                 debt += cents_of(each.amount);
-            expect(debt == model_.debt_of(person), "a debt is wrong");
+            Cents booked = 0;
+            for (const JournalRow& row : treasury.books().journal)
+                if (row.member == member->id && row.rule().has(Account::dues_owed))
+                    booked += row.debit() == Account::dues_owed ? row.amount : -row.amount;
+            expect(debt == model_.debt_of(person) && booked == debt, "a debt is wrong");
         }
         audit_report(treasury);
         audit_secrecy(treasury.book());
@@ -83,21 +86,28 @@ private:
         auto& sums = model_.sums;
         expect(all.owed() == owed && all[Account::other_wallets] >= 0,
                "what the club owes is wrong");
-        expect(
-            all[Account::cash_box] == sums[Kind::top_up] + sums[Kind::cash] - sums[Kind::cash_out],
-            "the cash box is wrong");
+        expect(all[Account::cash_box] ==
+                       sums[Kind::top_up] + model_.booked_cash - sums[Kind::cash_out] &&
+                   all[Account::bank] == model_.bank &&
+                   all[RowKind::opening_credit] == sums[Kind::opening],
+               "the cash box, the bank or the opening credits are wrong");
         expect(all[RowKind::sale] == sums[Kind::sale] && all[RowKind::dues] == sums[Kind::dues] &&
                    all[RowKind::voucher] == sums[Kind::voucher],
                "the report is wrong");
         const std::uint32_t middle = chain_.time_at(chain_.height() / 2);
         auto first = figures_of(treasury, {0, middle - 1});
         auto second = figures_of(treasury, {middle, UINT32_MAX});
+        JournalSums later;
+        for (const JournalRow& row : treasury.books().journal)
+            if (Period{middle, UINT32_MAX}.contains(row)) later.add(row);
+        const Cents opened = later[Account::opening];
         expect(first["owed"] == second["owed_before"] &&
                    first["cash_box"] == second["cash_box_before"] &&
-                   first["net_worth"] + second["result"] == second["net_worth"] &&
-                   second["owed_before"] + second["starting_money"] + second["top_ups"] +
-                           second["expenses"] - second["takings"] - second["dues"] -
-                           second["cash_outs"] - second["other_income"] ==
+                   first["bank"] == second["bank_before"] &&
+                   first["net_worth"] + second["result"] - opened == second["net_worth"] &&
+                   second["owed_before"] + second["opening_credits"] + second["starting_money"] +
+                           second["top_ups"] + second["expenses"] - second["takings"] -
+                           second["dues"] - second["cash_outs"] - second["other_income"] ==
                        owed,
                "two periods do not add up");
         std::map<PublicKeyHash, Cents> held;

@@ -17,7 +17,8 @@ struct Intent {
         voucher,
         charge,
         dues,
-        cash,
+        booking,
+        opening,
         row,
         top_up,
         withdrawal,
@@ -35,6 +36,7 @@ struct Intent {
     std::size_t wallet = 0;  ///< that is named or paid. Wallets are numbered as they are made
     PaymentTopic topic{};    ///< of dues
     TransactionId sale{};    ///< that is refunded, or for which cash is paid out
+    RowKind booked{};        ///< a negative `amount` reverses it
 };
 
 /// People and debts, as the intents of a chain's payments say.
@@ -59,6 +61,9 @@ struct ClubModel {
     std::map<TransactionId, Intent> asking{};            ///< for cash
     std::map<std::string, std::vector<Cents>> prices{};  ///< of each drink; the present one is last
     std::map<Intent::Kind, Cents> sums{};
+    std::map<std::size_t, Cents> ahead{};  ///< what each has paid without a charge
+    Cents booked_cash = 0;
+    Cents bank = 0;
     std::string breach{};
 
     /// Adds the intents of the chain's next payment.
@@ -73,20 +78,21 @@ struct ClubModel {
             charges[intent.topic].amount = 0;
         if (intent.kind == asks_for_cash) asking[id] = intent;
         if (intent.kind == price) prices[intent.text].push_back(intent.amount);
-        if (intent.kind == cash) paid[intent.topic] += intent.amount;
+        if (intent.kind == booking) add_booking(intent);
         if (intent.kind == sale || intent.kind == dues) sales[id] = {intent};
         if (intent.kind == refund || intent.kind == cash_out) late_.push_back(intent);
-        if (intent.kind == cash || intent.kind == top_up || intent.kind == voucher)
+        if (intent.kind == opening || intent.kind == top_up || intent.kind == voucher)
             sums[intent.kind] += intent.amount;
         const bool is_once = intent.kind == voucher || intent.kind == charge ||
-                             intent.kind == row || intent.kind == top_up;
+                             intent.kind == row || intent.kind == top_up || intent.kind == opening;
         if (is_once && !done_.emplace(intent.kind, intent.person, intent.text).second)
             breach = fmt::format("{} twice", intent.kind == voucher  ? "a voucher"
                                              : intent.kind == charge ? "dues"
                                                                      : "an order");
         const auto confirmed = wallets.find(intent.person);
-        if ((intent.kind == row || intent.kind == top_up) && confirmed != wallets.end() &&
-            intent.wallet < confirmed->second)
+        if ((intent.kind == row || intent.kind == top_up ||
+             (intent.kind == opening && intent.amount > 0)) &&
+            confirmed != wallets.end() && intent.wallet < confirmed->second)
             breach = "a replaced wallet is paid";
     }
 
@@ -116,7 +122,7 @@ struct ClubModel {
 
     /// Returns what was charged, less what was paid, plus what was refunded.
     [[nodiscard]] Cents debt_of(std::size_t person) const {
-        Cents debt = 0;
+        Cents debt = ahead.contains(person) ? -ahead.at(person) : 0;
         for (const auto& [topic, each] : charges)
             if (each.person == person)
                 debt += each.amount - (paid.contains(topic) ? paid.at(topic) : 0);
@@ -124,6 +130,20 @@ struct ClubModel {
     }
 
 private:
+    void add_booking(const Intent& intent) {
+        using enum RowKind;
+        const RowKind kind = intent.booked;
+        if (kind == dues_in_cash || kind == cash_in) booked_cash += intent.amount;
+        if (kind == cash_spent || kind == deposit) booked_cash -= intent.amount;
+        if (kind == dues_by_bank || kind == deposit) bank += intent.amount;
+        if (kind == bank_spent) bank -= intent.amount;
+        if (kind == other_charge || kind == opening_debt)
+            charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
+        if (kind != dues_in_cash && kind != dues_by_bank && kind != write_off) return;
+        Cents& settled = intent.topic.is_zero() ? ahead[intent.person] : paid[intent.topic];
+        if ((settled += intent.amount) < 0) breach = "more is taken back than was booked";
+    }
+
     std::set<std::tuple<Intent::Kind, std::size_t, std::string>> done_;
     std::vector<Intent> late_;
 };

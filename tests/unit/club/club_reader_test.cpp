@@ -18,7 +18,7 @@ public:
         order({.kind = bar, .text = "The bar", .card = club_keys(1).owner});
         order({.kind = add, .text = "Mia", .card = club_keys(2).owner});
         order({.kind = top_up,
-               .members = {book().member_at.begin()->second},
+               .members = {entered().member_at.begin()->second},
                .amount = 2'000,
                .key = "random-1"});
         order({.kind = price, .text = "Beer", .amount = 200});
@@ -28,7 +28,7 @@ public:
         ClubSitting at{club, treasurer};
         ASSERT_TRUE(club.confirm(at.sign(at.step_of(given).value().payouts).value()));
     }
-    Register book() { return ClubSitting{club, treasurer}.treasury->book(); }
+    Register entered() { return ClubSitting{club, treasurer}.treasury->book(); }
     static Address beer(Cents cents) {
         return {club_keys(1).owner, standing_topic(amount_of(cents), "Beer")};
     }
@@ -75,7 +75,7 @@ TEST_F(ClubWithBar, AnEntryThatOneServerHidesComesFromAnother) {
     order({.kind = price, .text = "Cola", .amount = 100});
     server.follow(club);
     server.serve(reader, {"liar", "honest"}, hide);
-    EXPECT_EQ(reader.treasury().book().head, book().head);
+    EXPECT_EQ(reader.treasury().book().head, entered().head);
     EXPECT_TRUE(reader.treasury().book().signs.at(beer(200)).is_withdrawn);
 }
 
@@ -110,11 +110,11 @@ TEST_F(ClubWithBar, ARegisterThatIsBehindDoesNotCountAsRead) {
 }
 
 TEST_F(ClubWithBar, OneWaivedChargeDoesNotRefuseItsRunForANewMember) {
-    const MemberId first = book().member_at.at(club_keys(2).owner);
+    const MemberId first = entered().member_at.at(club_keys(2).owner);
     order({.kind = charge, .members = {first}, .text = "2027", .amount = 500});
     order({.kind = withdraw, .members = {first}, .text = "2027"});
     order({.kind = add, .text = "Ben", .card = club_keys(3).owner});
-    const MemberId second = book().member_at.at(club_keys(3).owner);
+    const MemberId second = entered().member_at.at(club_keys(3).owner);
     order({.kind = charge, .members = {first, second}, .text = "2027", .amount = 500});
     const ClubSitting at{club, mia};
     EXPECT_TRUE(at.treasury->account_of(first).debts.empty());

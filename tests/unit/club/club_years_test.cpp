@@ -50,7 +50,9 @@ public:
              &ClubYears::give_order,   &ClubYears::set_price,
              &ClubYears::repeat_order, &ClubYears::repeat_order,
              &ClubYears::scan_sign,    &ClubYears::scan_sign,
-             &ClubYears::tap_dues});
+             &ClubYears::tap_dues,     &ClubYears::book_money,
+             &ClubYears::book_money,   &ClubYears::book_money,
+             &ClubYears::book_money,   &ClubYears::move_in});
         for (int step = 1; step <= steps && breach_.empty(); ++step) {
             const std::size_t action = people_.empty() ? 0 : random_.index_below(actions.size());
             story_ += fmt::format("{}@{} ", action, chain_.height());
@@ -181,7 +183,7 @@ private:
         expect(bill.has_value() == (due.amount > 0), "withdrawn dues are misjudged");
         if (!bill || bill->kind != ClubPayment::Kind::dues || bill->amount == Amount{}) return;
         const Cents amount = cents_of(bill->amount);
-        expect(amount <= std::min(500 - model_.paid[topic], model_.debt_of(due.person)),
+        expect(amount <= std::min(due.amount - model_.paid[topic], model_.debt_of(due.person)),
                "dues are paid twice");
         const auto payment = at.sign(order_to(link, *bill));
         expect(payment || cents_of(balance_of(at.statement)) < amount, "an instalment is dropped");
@@ -362,7 +364,8 @@ TEST(ClubYears, TheBooksAgreeWithAPlainModel) {
     EXPECT_EQ(seen,
               (std::set<std::string>{"came back", "done before", "forged", "instalment", "old sign",
                                      "stale order", "tapped dues", "rest of a run", "same payment",
-                                     "same refusal", "undone row", "second refund", "successor"}));
+                                     "same refusal", "undone row", "second refund", "successor",
+                                     "opening credit", "paid ahead", "reversal"}));
 }
 
 /// Returns the balances that hledger finds, by the first two parts of their accounts. A member's
@@ -417,16 +420,19 @@ TEST(ClubYears, HledgerFindsTheBalancesOfTheReportEastAndWestOfUtc) {
                                                {"overpaid", "dues_overpaid"}})
                 EXPECT_EQ(-sums[account], report[key]) << key << seed;
             EXPECT_EQ(sums["assets:cash box"], report["cash_box"]) << seed;
+            EXPECT_EQ(sums["assets:bank"], report["bank"]) << seed;
             EXPECT_EQ(sums["assets:dues"], report["dues_owed"]) << seed;
         }
         for (auto sums : {part, hledger_balances(whole, end + " --begin " + day(first))}) {
             for (const auto& [account, key] : {std::pair{"income:takings", "takings"},
                                                {"income:dues", "charged"},
+                                               {"income:other", "booked_income"},
                                                {"income:unexplained", "other_income"}})
                 EXPECT_EQ(-sums[account], report[key]) << key << seed;
             for (const auto& [account, key] :
                  {std::pair{"expenses:starting money", "starting_money"},
                   {"expenses:expenses", "explained_expenses"},
+                  {"expenses:other", "booked_spending"},
                   {"expenses:unexplained", "unexplained_spending"}})
                 EXPECT_EQ(sums[account], report[key]) << key << seed;
         }

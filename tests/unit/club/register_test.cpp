@@ -68,6 +68,9 @@ std::vector<RegisterRecord> records_of_each_kind() {
             ZoneRecord{"Europe/Berlin"},
             PurposeRecord{{{6}}, Bytes(64, 2)},
             CashOutRecord{{{2}}, {{7}}, bezants(1)},
+            BookingRecord{{{8}}, RowKind::dues_by_bank, false, 20'000, bezants(1), mia, dues},
+            BookingRecord{{{9}}, RowKind::other_charge, false, 0, bezants(1), mia},
+            RateRecord{mia, bezants(5)},
             HandoverRecord{{{5}}, Bytes(90, 1)}};
 }
 
@@ -138,7 +141,9 @@ TEST(Register, ADamagedEntryCountsAndHarmsNoReader) {
         const ClubBooks books{club, followed};
         const Treasury treasury{books, RegisterKeys::of(club_keys(0).seed, club, books.book), {}};
         ASSERT_EQ(treasury.book().entries.size(), 1U) << seed;
-        ASSERT_LE(treasury.accounts().size(), treasury.members().all().size()) << seed;
+        for (const KnownMember& each : treasury.members().all())
+            ASSERT_LE(treasury.account_of(each).debts.size(), treasury.book().charges.size())
+                << seed;
         if (!treasury.book().needs_later_version || !treasury.is_treasurer()) continue;
         has_essential_kind = true;
         ASSERT_THAT(treasury.check({}).error().what, testing::HasSubstr("later version"));

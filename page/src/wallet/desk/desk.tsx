@@ -17,6 +17,7 @@ import { DuesPage } from "./dues";
 import { DeskForm } from "./forms";
 import { DeskHome, Payments } from "./home";
 import { MemberPage, Scanned } from "./member";
+import { MoveIn } from "./move_in";
 import { OutOfOffice } from "./office";
 import { OrderPage } from "./order";
 import { newsOf, useAnswer, type DeskProps } from "./parts";
@@ -73,6 +74,8 @@ function InOffice({ screen, opened, ...props }: DeskProps & { screen: Screen; op
       return <CashOutPage key={screen.key} terms={screen} {...props} />;
     case "dues":
       return <DuesPage {...props} />;
+    case "moveIn":
+      return <MoveIn {...props} />;
     case "bar":
       return <BarPage {...props} />;
     case "signs":

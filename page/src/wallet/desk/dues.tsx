@@ -1,25 +1,123 @@
 // SPDX-License-Identifier: Apache-2.0
-// The runs of dues, and who has not paid.
+// The runs of dues: charging the next one, and ticking off who has paid.
 import type { ReactNode } from "react";
-import { listText, t } from "../../language/language";
-import { Money, Note, Page } from "../parts";
+import { locale, localAmount, plural, t } from "../../language/language";
+import { useUnit } from "../../unit";
+import { go, newKey } from "../navigation";
+import { Field, Form, Money, Note, Page, refusal, type Typed } from "../parts";
+import { ask } from "../wallet";
 import { byName, Go, Order, type DeskProps } from "./parts";
+import type { Desk, DeskOrder, Member } from "./protocol";
 
-export function DuesPage({ desk: { runs, members } }: DeskProps): ReactNode {
-  const debtorsOf = (name: string): string[] => byName(members.filter(({ debts }) => debts.some(({ run }) => run === name))).map((each) => each.name);
+export const millisecondsPerDay = 86_400_000;
+
+export const DayField = (): ReactNode => <Field label={t("Day, unless it is today")} name="day" type="date" min="2000-01-01" max="2099-12-31" />;
+export const dayIn = (typed: Typed): number => Date.parse(typed("day")) / millisecondsPerDay || 0;
+
+const present = ({ members }: Desk): Member[] => byName(members.filter(({ hasLeft }) => !hasLeft));
+
+function monthName(fromNow: number): string {
+  const today = new Date();
+  return new Date(today.getFullYear(), today.getMonth() + fromNow).toLocaleDateString(locale(), { month: "long", year: "numeric" });
+}
+
+/** Gives the month or the year after the last run, or this month before the first. It is empty after a run with another name. */
+function nextPeriod({ runs }: Desk): string {
+  const last = runs.at(0)?.name ?? monthName(-1);
+  if (/^\d{4}$/.test(last)) return `${Number(last) + 1}`;
+  for (let month = -24; month < 24; month += 1) if (monthName(month) === last) return monthName(month + 1);
+  return "";
+}
+
+/** The fields of a new run. Members with the same rate share one, and each can have her own. */
+export function Rates({ desk }: { desk: Desk }): ReactNode {
+  const { unit } = useUnit();
+  const members = present(desk);
+  const rates = [...new Set(members.map(({ rate }) => rate))].sort((one, other) => Number(other) - Number(one));
+  const countOf = (rate: string): number => members.filter((each) => each.rate === rate).length;
+  const usual = rates.filter(Number).sort((one, other) => countOf(other) - countOf(one)).at(0) ?? "";
+  const labelOf = (rate: string): string => {
+    const count = countOf(rate);
+    if (rates.length === 1) return t("Amount for each member, in {unit}", { unit });
+    if (!rate) return plural("Amount for {count} member without a rate", "Amount for each of {count} members without a rate", count);
+    return plural("Amount for {count} member with the rate {rate}", "Amount for each of {count} members with the rate {rate}", count, { rate: localAmount(rate) });
+  };
+  return (
+    <>
+      <Field label={t("For which period")} name="text" defaultValue={nextPeriod(desk) || monthName(0)} required />
+      {rates.map((rate) => <Field key={rate} label={labelOf(rate)} name={`rate ${rate}`} inputMode="decimal" defaultValue={localAmount(rate || usual)} />)}
+      <p className="soft small">{t("Anybody can read the period, so put no name there.")}</p>
+      <details>
+        <summary>{t("Leave somebody out, or change one rate")}</summary>
+        <div className="stack">
+          {members.map(({ id, name, rate }) => (
+            <div key={id} className="payer">
+              <label className="choice">
+                <input type="checkbox" name={id} defaultChecked /> <Note text={name} />
+              </label>
+              <input name={`own ${id}`} aria-label={t("Rate of {name}", { name })} inputMode="decimal" autoComplete="off" placeholder={localAmount(rate)} />
+            </div>
+          ))}
+        </div>
+      </details>
+    </>
+  );
+}
+
+export function ratesIn(typed: Typed, desk: Desk): Pick<DeskOrder, "members" | "rates"> {
+  const chosen = desk.members.filter(({ id }) => typed(id));
+  const rates = chosen.map(({ id, rate }) => typed(`own ${id}`).trim() || typed(`rate ${rate}`).trim());
+  if (rates.includes("")) throw refusal(t("the amount is missing"), t("write it as 2.50 or 2,50"));
+  return { members: chosen.map(({ id }) => id), rates };
+}
+
+function Payers({ run: { name, debtors }, desk }: { run: Desk["runs"][number]; desk: Desk }): ReactNode {
+  const owed = new Map(debtors.map(({ member, amount }) => [member, amount]));
+  const tickOff = async (typed: Typed): Promise<void> => {
+    const order: DeskOrder = { kind: "tickOff", key: newKey(), text: name, members: [...owed.keys()].filter(typed), booking: typed("booking"), day: dayIn(typed) };
+    await ask("deskStep", order);
+    go({ name: "order", order });
+  };
+  return (
+    <Form action={t("Book the ticked dues")} look="secondary" submit={tickOff}>
+      {byName(desk.members.filter(({ id }) => owed.has(id))).map((member) => (
+        <label key={member.id} className="choice payer">
+          <input type="checkbox" name={member.id} /> <Note text={member.name} /> <Money amount={owed.get(member.id) ?? ""} />
+        </label>
+      ))}
+      <label>
+        {t("They have paid")}
+        <select name="booking">
+          <option value="dues by bank">{t("by bank")}</option>
+          <option value="dues in cash">{t("in cash")}</option>
+        </select>
+      </label>
+      <DayField />
+    </Form>
+  );
+}
+
+export function DuesPage({ desk }: DeskProps): ReactNode {
+  const [members, period] = [present(desk), nextPeriod(desk)];
+  const isKnown = period !== "" && members.every(({ rate }) => rate) && members.some(({ rate }) => Number(rate) > 0);
+  const next = { kind: "charge", text: period, members: members.map(({ id }) => id), rates: members.map(({ rate }) => rate) } as const;
   return (
     <Page title={t("Dues")}>
-      <p>{t("Each member's phone shows what is owed, with a button to pay it. For cash, open the member.")}</p>
-      <Go to={{ name: "form", kind: "charge" }} look="primary">{t("Charge dues")}</Go>
+      <p>{t("Each member's phone shows what is owed, with a button to pay it. Tick off here who has paid by bank or in cash.")}</p>
+      {isKnown && <Order order={next} look="primary">{t("Charge {period}", { period })}</Order>}
+      <Go to={{ name: "form", kind: "charge" }} look={isKnown ? "" : "primary"}>{isKnown ? t("Charge other dues") : t("Charge dues")}</Go>
       <ul className="stack">
-        {runs.map(({ name, amount, charged, unpaid }) => (
-          <li key={name} className="card sale">
-            <strong><Note text={name} /></strong>
-            <span className="amount"><Money amount={amount} /></span>
-            <span className="soft small">
-              {t("{paid} of {charged} have paid.", { paid: charged - unpaid, charged })} {unpaid > 0 && t("Still owing: {names}.", { names: listText(debtorsOf(name)) })}
-            </span>
-            <Order order={{ kind: "withdraw", text: name }} look="plain link">{t("Cancel these dues")}</Order>
+        {desk.runs.map((run, index) => (
+          <li key={run.name} className="card stack">
+            <p className="payer"><strong><Note text={run.name} /></strong> <Money amount={run.sum} /></p>
+            <p className="soft small">{t("{paid} of {charged} have paid.", { paid: run.charged - run.debtors.length, charged: run.charged })}</p>
+            {run.debtors.length > 0 && (
+              <details open={index === 0}>
+                <summary>{t("Who still owes")}</summary>
+                <Payers run={run} desk={desk} />
+              </details>
+            )}
+            <Order order={{ kind: "withdraw", text: run.name }} look="plain link">{t("Cancel these dues")}</Order>
           </li>
         ))}
       </ul>

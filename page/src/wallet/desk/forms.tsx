@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // The desk's forms. Each leads to the screen that says what its order will do.
-import { useState, type ReactNode } from "react";
-import { locale, localAmount, t } from "../../language/language";
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
-import { go, newKey, openNewDesk } from "../navigation";
-import { Field, Form, Link, Note, Page, refusal, type Typed } from "../parts";
+import { go, newKey, openNewDesk, replace } from "../navigation";
+import { Field, Form, Link, Page, refusal, type Typed } from "../parts";
 import { isDeskSlot, type Opened } from "../protocol";
 import { ask } from "../wallet";
 import { deviceZone } from "../worker/zones";
-import { byName, CodeField, memberOf, publicCode, type DeskProps } from "./parts";
+import { DayField, dayIn, Rates, ratesIn } from "./dues";
+import { CodeField, memberOf, publicCode, type DeskProps } from "./parts";
 import type { Desk, DeskOrder } from "./protocol";
 import type { DeskScreen, FormKind } from "./screens";
 
@@ -23,7 +24,7 @@ function titleOf({ kind, member }: FormScreen, name: string): string {
     topUp: t("Top up {name}", { name }),
     cashOut: t("Cash for {name}", { name }),
     expense: t("Pay {name} an expense", { name }),
-    cash: member ? t("Dues of {name} in cash", { name }) : t("Other cash"),
+    book: member ? t("Book for {name}", { name }) : t("Cash and bank"),
     charge: t("Charge dues"),
     bar: t("The bar's card"),
     price: t("Set a price"),
@@ -33,28 +34,36 @@ function titleOf({ kind, member }: FormScreen, name: string): string {
   return titles[kind];
 }
 
-function Direction({ labels }: { labels: [string, string] }): ReactNode {
-  return labels.map((label, index) => (
-    <label key={label} className="choice">
-      <input type="radio" name="isOut" value={index === 0 ? "" : "yes"} required /> {label}
+/** Each value is the name of a kind of booking. A minus before it makes a reversal. */
+function BookingKinds({ isOfMember }: { isOfMember: boolean }): ReactNode {
+  const kinds = isOfMember
+    ? {
+        "dues in cash": t("The member pays dues in cash"),
+        "dues by bank": t("The member pays dues by bank"),
+        "-dues in cash": t("The member gets cash back"),
+        "-dues by bank": t("The member gets a transfer back"),
+        charge: t("Charge the member, such as for a lost key"),
+        "write-off": t("Write a debt off"),
+      }
+    : {
+        "cash in": t("Into the cash box, such as a donation"),
+        "cash spent": t("Out of the cash box, such as for a crate of beer"),
+        "bank income": t("Into the bank account, such as a grant"),
+        "bank spending": t("Out of the bank account, such as for rent"),
+        "cash to bank": t("From the cash box to the bank"),
+        "-cash to bank": t("From the bank to the cash box"),
+        "opening cash": t("What the cash box held before these books"),
+        "opening bank": t("What the bank account held before these books"),
+      };
+  return Object.entries(kinds).map(([value, label]) => (
+    <label key={value} className="choice">
+      <input type="radio" name="booking" value={value} required /> {label}
     </label>
   ));
 }
 
-function Debtors({ desk }: { desk: Desk }): ReactNode {
-  return (
-    <details>
-      <summary>{t("Leave somebody out")}</summary>
-      <div className="stack">
-        {byName(desk.members.filter(({ hasLeft }) => !hasLeft)).map(({ id, name }) => (
-          <label key={id} className="choice">
-            <input type="checkbox" name={id} defaultChecked /> <Note text={name} />
-          </label>
-        ))}
-      </div>
-    </details>
-  );
-}
+/** What was typed for each order, so that "No, go back" finds it again. It has names, so it stays in memory. */
+const drafts = new Map<string, Typed>();
 
 function Zones(): ReactNode {
   return (
@@ -78,13 +87,14 @@ function Successor({ code, opened: { network, others } }: { code?: string; opene
   );
 }
 
-function Fields({ form: { kind, member, code, text }, desk, opened }: { form: FormScreen; desk: Desk; opened: Opened }): ReactNode {
+function Fields({ form: { kind, member, code, text, draft = "" }, desk, opened }: { form: FormScreen; desk: Desk; opened: Opened }): ReactNode {
   const { unit } = useUnit();
-  const known = { price: desk.signs.find(({ note }) => note === text)?.price, charge: desk.runs.at(0)?.amount, cash: memberOf(desk, member)?.owes };
-  const [amount, setAmount] = useState(localAmount((kind === "price" || kind === "charge" || kind === "cash" ? known[kind] : "") ?? ""));
+  const typed = drafts.get(draft);
+  const known = kind === "price" ? desk.signs.find(({ note }) => note === text)?.price : kind === "book" ? memberOf(desk, member)?.owes : "";
+  const [amount, setAmount] = useState(typed?.("amount") ?? localAmount(known ?? ""));
   const money = (label: string): ReactNode => <AmountField label={label} text={amount} change={setAmount} />;
   const line = (label: string, usual = ""): ReactNode => <Field label={label} name="text" defaultValue={usual} required />;
-  const card = <CodeField label={t("The card's public code")} code={code} />;
+  const card = <CodeField label={t("The card's public code")} code={typed?.("code") ?? code} />;
   const hint = !code && <p className="soft small">{t("On a phone, you can also scan the public code with the camera app.")}</p>;
   switch (kind) {
     case "add":
@@ -99,18 +109,10 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
       return <>{money(t("Cash to pay out"))}<p className="soft small">{t("The card has {amount} {unit}.", { amount: localAmount(memberOf(desk, member)?.balance ?? ""), unit })}</p></>;
     case "expense":
       return <>{money(t("Amount in {unit}", { unit }))}{line(t("What for"))}</>;
-    case "cash":
-      if (member) return <>{money(t("Amount in cash"))}<Direction labels={[t("The member pays it"), t("The member gets it back")]} /></>;
-      return <><Direction labels={[t("Into the cash box, such as a donation"), t("Out of the cash box, such as for a crate of beer")]} />{money(t("Amount in cash"))}{line(t("What for"))}</>;
+    case "book":
+      return <><BookingKinds isOfMember={Boolean(member)} />{money(t("Amount in {unit}", { unit }))}<Field label={t("What for")} name="text" required={!member} /><DayField /></>;
     case "charge":
-      return (
-        <>
-          {line(t("For which period"), new Date().toLocaleDateString(locale(), { month: "long", year: "numeric" }))}
-          {money(t("Amount for each member, in {unit}", { unit }))}
-          <p className="soft small">{t("Anybody can read the period, so put no name there.")}</p>
-          <Debtors desk={desk} />
-        </>
-      );
+      return <Rates desk={desk} />;
     case "bar":
       return <><p>{t("The bar needs a blank card of its own, which gets the takings.")}</p>{line(t("The bar's name"), (desk.bar?.name ?? "") || t("The bar"))}{card}</>;
     case "price":
@@ -118,7 +120,7 @@ function Fields({ form: { kind, member, code, text }, desk, opened }: { form: Fo
     case "zone":
       return <Zones />;
     case "handOver":
-      return <Successor code={code} opened={opened} />;
+      return <Successor code={typed?.("code") ?? code} opened={opened} />;
   }
 }
 
@@ -130,18 +132,32 @@ export function DeskForm({ form, desk, opened }: DeskProps & { form: FormScreen;
     const balance = memberOf(desk, member)?.balance ?? "";
     if (kind === "cashOut" && Number(amount) > Number(balance)) throw refusal(t("the card has only {amount}", { amount: localAmount(balance) }), t("check the amount"));
     if (kind === "cashOut") return ask("cashOut", { member, amount, key }).then(() => go({ name: "cashOut", member, amount, key }));
-    const members = kind === "charge" ? desk.members.map(({ id }) => id).filter(typed) : [member].filter(Boolean);
+    const who = kind === "charge" ? ratesIn(typed, desk) : { members: [member].filter(Boolean) };
     // A successor's code may come as a link, or within the terminal's command.
     const code = kind === "handOver" ? (/[0-9a-f]{72}$/i.exec(typed("code").replace(/\s/g, ""))?.[0] ?? "?") : publicCode(typed("code"));
     const sealedText = await ask("sealText", { text: typed("text").trim() });
-    const order: DeskOrder = { kind, key, members, amount, code, sealedText, isOut: typed("isOut") !== "" };
-    await ask("deskStep", order);
+    const booking = { booking: typed("booking").replace(/^-/, ""), isReversal: typed("booking").startsWith("-"), day: dayIn(typed) };
+    const order: DeskOrder = { kind, key, ...who, ...booking, amount, code, sealedText };
+    const { isDone } = await ask("deskStep", order);
+    if (isDone && kind === "replace") throw refusal(t("the member has this card already"), t("take a blank card"));
+    drafts.set(key, typed);
+    replace({ ...form, draft: key });
     go({ name: "order", order });
   };
+  const fields = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const typed = drafts.get(form.draft ?? "");
+    for (const input of typed ? (fields.current?.querySelectorAll<HTMLInputElement>("input, select") ?? []) : []) {
+      if (input.type === "radio" || input.type === "checkbox") input.checked = typed?.(input.name) === input.value;
+      else input.value = typed?.(input.name) ?? "";
+    }
+  }, [form.draft]);
   return (
     <Page title={titleOf(form, memberOf(desk, member)?.name ?? "")}>
       <Form action={t("Continue")} submit={next}>
-        <Fields form={form} desk={desk} opened={opened} />
+        <div ref={fields} className="stack">
+          <Fields form={form} desk={desk} opened={opened} />
+        </div>
       </Form>
     </Page>
   );

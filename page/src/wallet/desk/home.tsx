@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The desk's first screen: the node's state, the main figures, and the members.
 import { useEffect, useState, type ReactNode } from "react";
-import { localAmount, plural, t } from "../../language/language";
+import { locale, localAmount, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { go } from "../navigation";
 import { Alert, errorText, Field, Link, Money, Note, Page } from "../parts";
@@ -9,6 +9,7 @@ import { entriesStep } from "../protocol";
 import { EntryCard, When } from "../screens/entry";
 import { Problems, State } from "../screens/state";
 import { ask } from "../wallet";
+import { millisecondsPerDay } from "./dues";
 import { byName, Figure, Go, Order, partyText, useAnswer, type DeskProps } from "./parts";
 import type { Desk, DeskRow, Member } from "./protocol";
 
@@ -45,18 +46,18 @@ function Status(): ReactNode {
   );
 }
 
-export function remarksOn({ hasLeft, address, isConfirmed, owes }: Member): string {
+export function remarksOn({ hasLeft, address, isConfirmed, owes, stranded }: Member): string {
   const wallet = address ? !isConfirmed && t("wallet not confirmed") : t("no card");
-  return [hasLeft ? t("has left") : wallet, owes && t("owes {amount}", { amount: localAmount(owes) })].filter(Boolean).join(" · ");
+  return [hasLeft ? t("has left") : wallet, owes && t("owes {amount}", { amount: localAmount(owes) }), stranded && t("{amount} on former cards", { amount: localAmount(stranded) })].filter(Boolean).join(" · ");
 }
 
 function Members({ members }: { members: Member[] }): ReactNode {
   const [wanted, setWanted] = useState("");
-  const isSettled = ({ hasLeft, balance, owes, credit }: Member): boolean => hasLeft && balance === "0.00" && !owes && !credit;
-  const shown = members.filter((each) => (wanted ? each.name.toLocaleLowerCase().includes(wanted.trim().toLocaleLowerCase()) : !isSettled(each)));
+  const plain = (name: string): string => name.trim().normalize("NFKD").replace(/\p{Mark}/gu, "").toLocaleLowerCase();
+  const shown = members.filter((each) => (wanted ? plain(each.name).includes(plain(wanted)) : !each.isSettled));
   return (
     <>
-      {(members.length > membersAtAGlance || members.some(isSettled)) && (
+      {(members.length > membersAtAGlance || members.some(({ isSettled }) => isSettled)) && (
         <Field label={t("Find a member, also one who has left")} type="search" value={wanted} onChange={({ target }) => setWanted(target.value)} />
       )}
       <ul className="rows" aria-label={t("Members")}>
@@ -97,21 +98,24 @@ export function DeskHome({ desk, view }: DeskProps): ReactNode {
       <Notice text={t("Blocks were undone, so these rows no longer count. Enter each again once. It still stays in this list for 30 days.")} rows={desk.undone} desk={desk} />
       <dl className="figures">
         <Figure label={t("The cash box should hold")}><Money amount={desk.cashBox} /></Figure>
+        {desk.bank && <Figure label={t("The bank account should hold")}><Money amount={desk.bank} /></Figure>}
         <Figure label={t("Members have")}><Money amount={desk.owed} /></Figure>
       </dl>
+      {desk.members.length === 0 && <Go to={{ name: "moveIn" }}>{t("Move in from a spreadsheet")}</Go>}
       <FirstSteps desk={desk} />
       <nav className="actions">
         <Go to={{ name: "form", kind: "add" }} look="primary">{t("Add a member")}</Go>
         <Go to={{ name: "cards" }}>{t("Print blank cards")}</Go>
         <Go to={{ name: "bar" }}>{t("Bar and prices")}</Go>
         <Go to={{ name: "dues" }}>{t("Dues")}</Go>
-        <Go to={{ name: "form", kind: "cash" }}>{t("Other cash")}</Go>
+        <Go to={{ name: "form", kind: "book" }}>{t("Cash and bank")}</Go>
         <Go to={{ name: "report" }}>{t("Report")}</Go>
       </nav>
       {desk.members.length > 0 && <h2>{t("Members")}</h2>}
       {desk.members.length > 0 && <Members members={desk.members} />}
       <footer>
         <Link press={() => go({ name: "payments" })}>{t("Payments")}</Link>
+        {desk.members.length > 0 && <Link press={() => go({ name: "moveIn" })}>{t("Move in from a spreadsheet")}</Link>}
         <Link press={() => go({ name: "form", kind: "handOver" })}>{t("Hand over")}</Link>
         <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
         <Link press={() => void ask("lockDesk", {})}>{t("Lock")}</Link>
@@ -131,9 +135,11 @@ function Rows({ rows, desk, label }: { rows: (DeskRow & { sign?: string })[]; de
             <Money amount={row.amount} />
           </span>
           <span className="soft small">
+            {row.day > 0 && <><Note text={new Date(row.day * millisecondsPerDay).toLocaleDateString(locale(), { dateStyle: "medium", timeZone: "UTC" })} /> · {t("entered:")} </>}
             <When seconds={row.time} />{row.party !== "none" && <> · <Note text={partyText(row, desk)} /></>}
           </span>
           {row.awaitsCash && <Order order={{ kind: "cashOut", id: row.id, output: row.output }} look="plain link">{t("Pay out the cash")}</Order>}
+          {row.cancellation && <Order order={row.cancellation} look="plain link">{t("This was a mistake")}</Order>}
           {row.canRefund && <Order order={{ kind: "refund", id: row.id, output: row.output }} look="plain link">{t("Give it back")}</Order>}
         </li>
       ))}
@@ -157,7 +163,7 @@ export function PaymentList({ desk, view }: DeskProps): ReactNode {
 export function Payments(props: DeskProps): ReactNode {
   return (
     <Page title={t("Payments")}>
-      <p className="soft">{t("These are the treasurers' payments and the cash. The journal, which you can save with the report, has all rows.")}</p>
+      <p className="soft">{t("These are the treasurers' payments and the bookings. The journal, which you can save with the report, has all rows.")}</p>
       <PaymentList {...props} />
     </Page>
   );

@@ -6,6 +6,7 @@ import { rich } from "../../language/rich";
 import { openLink } from "../navigation";
 import { Link, Money, Note, Page } from "../parts";
 import { isDeskSlot, type Opened } from "../protocol";
+import { duesText } from "../screens/entry";
 import { DeskHome, PaymentList } from "./home";
 import { byName, Figure, Go, memberOf, Order, type DeskProps } from "./parts";
 import type { Member } from "./protocol";
@@ -14,10 +15,10 @@ import type { FormKind } from "./screens";
 function Debts({ member: { id, debts } }: { member: Member }): ReactNode {
   return (
     <ul className="stack" aria-label={t("Dues")}>
-      {debts.map(({ run, amount }, index) => (
+      {debts.map(({ title, run, text, amount, request }, index) => (
         <li key={index} className="card due">
-          <p>{rich("Owes <b>{amount}</b> for {run}", { amount: <Money amount={amount} />, run: <Note text={run} /> })}</p>
-          <Order order={{ kind: "withdraw", members: [id], text: run }} look="plain link">{t("Cancel these dues")}</Order>
+          <p>{rich("Owes <b>{amount}</b> for {run}", { amount: <Money amount={amount} />, run: <Note text={run || duesText(title, text)} /> })}</p>
+          <Order order={{ kind: "withdraw", members: [id], text: run, request: run ? "" : request }} look="plain link">{t("Cancel these dues")}</Order>
         </li>
       ))}
     </ul>
@@ -42,7 +43,7 @@ export function MemberPage({ id, desk, view, children }: DeskProps & { id: strin
         {isConfirmed && form("topUp", t("Top up"), "primary")}
         {address && form("cashOut", t("Cash out"))}
         {isConfirmed && form("expense", t("Pay an expense"))}
-        {form("cash", t("Dues in cash"))}
+        {form("book", t("Book dues or a charge"))}
         {!hasLeft && form("replace", address ? t("Replace the card") : t("Give a new card"), address ? "" : "primary")}
         {form("rename", t("Rename"))}
       </nav>

@@ -31,12 +31,13 @@ export function Identity({ address }: { address: string }): ReactNode {
 /** Offers what the treasurer probably does next. */
 function Done({ order: { kind, members, code }, said, desk }: { order: DeskOrder; said: Phrase[]; desk: Desk | null }): ReactNode {
   const added = kind === "add" ? desk?.members.find(({ address }) => address === code) : undefined;
-  const back = kind === "price" || kind === "bar" ? ({ name: "bar" } as const) : members?.length === 1 && kind !== "charge" ? ({ name: "member", member: members[0] } as const) : home;
+  const list = ({ price: "bar", bar: "bar", charge: "dues", tickOff: "dues" } as Record<string, "bar" | "dues" | undefined>)[kind];
+  const back = list ? { name: list } : members?.length === 1 ? ({ name: "member", member: members[0] } as const) : home;
   return (
     <Page title={t("Done")}>
       <section className="card receipt safe stack" role="status">
         <p className="when">{t("✓ It is final.")}</p>
-        {said.length > 0 ? <Sentences all={said.slice(0, 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
+        {said.length > 0 ? <Sentences all={kind === "charge" ? said : said.slice(0, kind === "moveIn" ? 2 : 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
       </section>
       {kind === "topUp" && <p className="soft small">{t("To undo a wrong top-up, use “Cash out”.")}</p>}
       {added && (

@@ -21,7 +21,7 @@ interface Row {
 const secondsOf = (day: string, time: string): number | undefined => (day ? Math.min(Math.max(Date.parse(`${day}T${time}Z`) / 1000, 0), 2 ** 32 - 1) : undefined);
 
 const rowsOf = ({ lines }: Report): Row[] =>
-  lines.map(({ label, mark, amount, day, note }) => ({ label: [day, say(label) + (note ? ":" : ""), note].filter(Boolean).join(" "), mark, amount: amount ? localAmount(amount) : undefined }));
+  lines.map(({ label, mark, amount, day, entered, note }) => ({ label: [day, say(label) + (note ? ":" : ""), note, entered && t("(entered on {day})", { day: entered })].filter(Boolean).join(" "), mark, amount: amount ? localAmount(amount) : undefined }));
 
 const textOf = (title: string, rows: Row[]): string =>
   `${[title, ...rows.map(({ label, mark, amount }) => (amount === undefined ? `\n${label}` : `${amount.padStart(14)}  ${mark}${label}`))].join("\n")}\n`;
@@ -31,9 +31,9 @@ export function ReportPage({ view }: { view: View }): ReactNode {
   const period = { since: secondsOf(since, "00:00:00"), until: secondsOf(until, "23:59:59") };
   const report = useAnswer(() => ask("report", period), [newsOf(view), since, until].join());
   const zone = report && typeof report !== "string" ? report.zone : "UTC";
-  const isTurned = since !== "" && until !== "" && since > until;
-  const rows = report && typeof report !== "string" && !isTurned ? rowsOf(report) : [];
   const last = until || new Date().toLocaleDateString("sv", { timeZone: zone }); // Swedish dates are those of ISO 8601
+  const isTurned = since > last;
+  const rows = report && typeof report !== "string" && !isTurned ? rowsOf(report) : [];
   const values = { club: view.name, since, last, zone, unit: view.unit };
   const title = since ? t("{club}, from {since} to {last} ({zone}), in {unit}", values) : t("{club}, from its founding to {last} ({zone}), in {unit}", values);
   const saveJournal = async (ending: "csv" | "journal"): Promise<void> =>

@@ -34,7 +34,7 @@ export function stateText({ status, isDelivered, isUndone, isFinal, confirmation
 }
 
 /** "Dues, May". The desk calls all dues so in English. */
-export const duesText = (title: string, run: string): string => [title === "Dues" ? t("Dues") : title, run].filter(Boolean).join(", ");
+export const duesText = (title: string, run: string): string => [new Map([["Dues", t("Dues")], ["Charge", t("Charge")], ["Opening balance", t("Opening balance")]]).get(title) ?? title, run].filter(Boolean).join(", ");
 
 /** "2 × Beer". */
 export const goodsText = ({ quantity, note }: Entry): string => (quantity > 1 && note ? `${quantity} × ${note}` : note);

@@ -14,12 +14,12 @@ const cardsOnPage = 4;
 export const grouped = (code: string): string => code.replace(/.{4}(?=.)/g, "$& ");
 
 /** The right third folds over the middle one, which hides all secrets. */
-function Card({ card: { publicLink, secretLink, pin, address, words }, club }: { card: BlankCard; club: string }): ReactNode {
+export function Card({ card: { publicLink, secretLink, pin, address, words }, club, name, mark }: { card: BlankCard; club: string; name?: string; mark?: string }): ReactNode {
   return (
     <section className="printed-card">
       <div>
         <strong><Note text={club} /></strong>
-        <p className="write">{t("Name:")}</p>
+        <p className="write">{name ? <b><Note text={name} /></b> : t("Name:")}</p>
         <QrCode text={publicLink} name={t("the public code")} />
         <p><b>{t("Public code")}</b> · {t("for the treasurer")}</p>
         <code translate="no">{grouped(address)}</code>
@@ -32,6 +32,7 @@ function Card({ card: { publicLink, secretLink, pin, address, words }, club }: {
           ))}
         </ol>
         <p>{t("A card is pocket money. Whoever holds it can spend its money, and so could whoever printed it.")}</p>
+        {mark && <p translate="no">{mark}</p>}
       </div>
       <div>
         <strong>{t("Secret code")}</strong>
@@ -44,28 +45,33 @@ function Card({ card: { publicLink, secretLink, pin, address, words }, club }: {
   );
 }
 
+/** Gives a text on the progress, and what makes cards. That stops with its screen, because a hundred can take a phone minutes. */
+export function useCardMaker(): [string, (count: number) => Promise<BlankCard[]>] {
+  const [progress, setProgress] = useState("");
+  const isShown = useRef(true);
+  useEffect(() => ((isShown.current = true), () => void (isShown.current = false)), []);
+  const make = async (count: number): Promise<BlankCard[]> => {
+    const made: BlankCard[] = [];
+    while (isShown.current && made.length < count) {
+      setProgress(t("Cards that are ready: {made} of {count}", { made: `${made.length}`, count: `${count}` }));
+      made.push(...(await ask("blankCards", { count: Math.min(cardsOnPage, count - made.length) })));
+    }
+    return made;
+  };
+  return [progress, (count) => make(count).finally(() => setProgress(""))];
+}
+
 export function PrintCards({ club }: { club: string }): ReactNode {
   const [cards, setCards] = useState<BlankCard[]>([]);
-  const [progress, setProgress] = useState("");
+  const [progress, make] = useCardMaker();
   const [hasPrinted, setPrinted] = useState(false);
   // A second print of the same cards would give two members one wallet.
   const printOnce = (): void => (print(), setPrinted(true));
   useEffect(() => setPrinted(false), [cards]);
-  const isShown = useRef(true);
-  useEffect(() => ((isShown.current = true), () => void (isShown.current = false)), []);
-  // A hundred cards can take a phone minutes.
-  const make = async (count: number): Promise<void> => {
-    const made: BlankCard[] = [];
-    while (isShown.current && made.length < count) {
-      setProgress(t("Cards that are ready: {made} of {count}", { made: `${made.length}`, count: `${count}` }));
-      made.push(...(await ask("blankCards", { count: cardsOnPage })));
-    }
-    setCards(made);
-  };
   return (
     <Page title={t("Print blank cards")} hasSheet={cards.length > 0}>
       {cards.length === 0 ? (
-        <Form action={t("Make the cards")} submit={(typed) => make(cardsOnPage * Number(typed("pages"))).finally(() => setProgress(""))}>
+        <Form action={t("Make the cards")} submit={(typed) => make(cardsOnPage * Number(typed("pages"))).then(setCards)}>
           <p>{t("Each card is a new, empty wallet. This device keeps none of their secrets.")}</p>
           <Field label={t("Pages, with four cards each")} name="pages" type="number" min={1} max={25} defaultValue={1} required />
           <PocketMoney />

@@ -53,6 +53,7 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
       if (desk.role === "treasurer" && !isChosen) await keeper.act(() => (keeper.expectWallet(), (isChosen = true)), { changes: { chosenAt: Date.now() } });
       return desk;
     },
+    readSheet: async (sheet) => keeper.askSettled("readSheet", { ...sheet, ...unlocked(true) }),
     sealText: (request) => keeper.step(() => keeper.ask("sealText", { ...request, nonce: randomHex(24), ...unlocked(true) })),
     deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(true) }),
     // It signs nothing while the desk is locked, and never repeats a payment that the treasurer has abandoned meanwhile.

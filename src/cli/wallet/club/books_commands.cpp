@@ -33,6 +33,8 @@ Result<std::pair<OpenClub, Period>> open_period(const BooksFlags& flags) {
     if (!zone && flags.zone.empty()) zone.error().advice += "; or count other days with --zone";
     const auto period = zone ? flags.period.read(*zone) : unexpected{zone.error()};
     if (!period) return unexpected{period.error()};
+    if (treasury.book().needs_later_version)
+        print_warning("a later version has written into the register, so these books lack rows");
     if (treasury.book().entries.empty()) {
         print_warning(
             "this club has no register yet, so the books know no member, bar or dues; 'bezant "
@@ -70,6 +72,7 @@ Result<void> print_report(const BooksFlags& flags) {
             text += fmt::format("  {}\n", line_of(*row, amount, treasury, period.zone));
             if (row->is_unexplained()) text += fmt::format("    payment {}\n", id);
             list.push_back({{"time", row->time},
+                            {"day", statement_time(row->date(period.zone)).substr(0, 10)},
                             {"amount", cents_in_json(amount)},
                             {"note", treasury.text_of(*row)},
                             {"kind", row->name()},

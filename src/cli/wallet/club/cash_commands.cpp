@@ -10,6 +10,7 @@
 #include "cli/common/terminal.hpp"
 #include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/payment_state.hpp"
+#include "cli/wallet/period_flags.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
@@ -23,12 +24,15 @@ namespace {
 
 struct CashFlags {
     WalletLocation location;
-    std::string subject;  ///< a member, the id of a payment, or `add` or `take`
+    std::string subject;  ///< a member, the id of a payment, `add` or `take`, or a kind of booking
     std::string amount;
     std::string member;
     std::string note;
     std::string key;
+    std::string day;
     std::optional<std::uint32_t> output;
+    bool is_bank = false;
+    bool is_reversal = false;
     bool only_prints = false;
 };
 
@@ -185,23 +189,77 @@ Result<void> cash_out(const CashFlags& flags) {
     return {};
 }
 
-Result<void> note_cash(const CashFlags& flags) {
+/// Returns the days since 1970 of a date; nothing for another text, and for one after 2106.
+std::optional<std::uint16_t> day_in(const std::string& text) {
+    const auto moment = text.size() == 10 ? moment_from_text(text, false) : std::nullopt;
+    if (!moment || *moment == 0) return std::nullopt;
+    return static_cast<std::uint16_t>(*moment / seconds_per_day);
+}
+
+/// The words for the kinds of booking have dashes in place of spaces.
+std::map<std::string, RowKind> booking_words() {
+    std::map<std::string, RowKind> words;
+    for (const RowRule& rule : row_rules) {
+        std::string word{rule.name};
+        std::ranges::replace(word, ' ', '-');
+        if (const auto kind = booking_called(rule.name); kind && kind != RowKind::opening_debt)
+            words[word] = *kind;
+    }
+    return words;
+}
+
+Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
     if (auto plain = light::check_note(flags.note); !plain) return plain;
+    if (rule_of(kind).has(Account::dues_owed) == flags.member.empty())
+        return unexpected{
+            flags.member.empty()
+                ? usage_error("this kind of booking needs a member", "add --member NAME")
+                : usage_error("this kind of booking has no member", "leave --member out")};
     const auto begun = open_with_amount(flags, WalletUse::pay);
     if (!begun) return unexpected{begun.error()};
     const auto& [opened, amount] = *begun;
-    const auto outcome = opened.club->carry_out(
-        {.kind = ClubOrder::Kind::cash,
-         .name = flags.member,
-         .text = flags.note,
-         .amount = flags.subject == "take" ? -cents_of(amount) : cents_of(amount),
-         .key = node::key_or_random(flags.key)});
+    const auto outcome =
+        opened.club->carry_out({.kind = ClubOrder::Kind::book,
+                                .name = flags.member,
+                                .text = flags.note,
+                                .amount = is_reversal ? -cents_of(amount) : cents_of(amount),
+                                .booking = kind,
+                                .day = day_in(flags.day).value_or(0),
+                                .key = node::key_or_random(flags.key)});
     if (!outcome) return unexpected{outcome.error()};
-    const Cents box = sums_of(opened.club->treasury().books())[Account::cash_box];
+    const JournalSums sums = sums_of(opened.club->treasury().books());
+    std::string text;
+    for (const auto& [account, name] :
+         {std::pair{Account::cash_box, "cash box"}, {Account::bank, "bank account"}})
+        if (rule_of(kind).has(account))
+            text += fmt::format("the {} should hold {}\n", name, cents_text(sums[account]));
     print_result(flags.location.is_json,
-                 {{"cash_box", cents_in_json(box)}, {"repeated", !outcome->has_entered}},
-                 fmt::format("the cash box should hold {}\n", cents_text(box)));
+                 {{"cash_box", cents_in_json(sums[Account::cash_box])},
+                  {"bank", cents_in_json(sums[Account::bank])},
+                  {"repeated", !outcome->has_entered}},
+                 text.empty() ? "the books have it\n" : text);
     return {};
+}
+
+Result<void> book_cash_box(const CashFlags& flags) {
+    using enum RowKind;
+    const bool is_out = flags.subject == "take";
+    if (!flags.member.empty())
+        return book(flags, flags.is_bank ? dues_by_bank : dues_in_cash, is_out);
+    if (flags.is_bank) return book(flags, is_out ? bank_spent : bank_in, false);
+    return book(flags, is_out ? cash_spent : cash_in, false);
+}
+
+void add_booking_flags(CLI::App& app, CashFlags& flags) {
+    app.add_option("--note", flags.note, "What the money is for; only treasurers can read it")
+        ->option_text("TEXT");
+    app.add_option("--date", flags.day, "The day for which it counts (default: today)")
+        ->option_text("DAY")
+        ->check(allow("a day, such as 2026-12-31",
+                      [](const std::string& text) { return day_in(text).has_value(); }));
+    add_idempotency_flag(app, flags.key);
+    flags.location.doubts.add_flag(app, {Doubt::repeat, Doubt::paid_ahead, Doubt::cash_box});
+    add_wallet_location(app, flags.location);
 }
 
 void add_output_flag(CLI::App& app, CashFlags& flags) {
@@ -270,7 +328,7 @@ Command add_wallet_cash_out(CLI::App& wallet) {
 
 Command add_wallet_cash_box(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("cash-box", "Note cash that no payment shows, such as dues in cash");
+        wallet.add_subcommand("cash-box", "Book cash or a bank transfer that no payment shows");
     const auto flags = std::make_shared<CashFlags>();
     app->add_option("direction", flags->subject, "'add' for cash that goes into the box, or 'take'")
         ->required()
@@ -280,13 +338,34 @@ Command add_wallet_cash_box(CLI::App& wallet) {
     app->add_option("--dues-of", flags->member,
                     "The member whose dues the cash pays, or who gets hers back")
         ->option_text("NAME");
-    app->add_option("--note", flags->note, "What the cash is for; only treasurers can read it")
-        ->option_text("TEXT");
-    add_idempotency_flag(*app, flags->key);
-    flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::cash_box});
-    add_wallet_location(*app, flags->location);
+    app->add_flag("--bank", flags->is_bank,
+                  "The money is in the bank account, not in the cash box");
+    add_booking_flags(*app, *flags);
     app->footer("Example: bezant wallet cash-box add 5 --dues-of Mia");
-    return {app, [flags] { return exit_code_of(note_cash(*flags)); }};
+    return {app, [flags] { return exit_code_of(book_cash_box(*flags)); }};
+}
+
+Command add_wallet_book(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand("book", "Book a charge, a write-off or a correction");
+    const auto flags = std::make_shared<CashFlags>();
+    std::string words;
+    for (const auto& [word, kind] : booking_words()) words += (words.empty() ? "" : ", ") + word;
+    app->add_option("kind", flags->subject, "One of " + words)
+        ->required()
+        ->check(allow("one of " + words,
+                      [](const std::string& word) { return booking_words().contains(word); }));
+    add_amount(*app, *flags);
+    app->add_option("--member", flags->member, "The member whose account it concerns")
+        ->option_text("NAME");
+    app->add_flag("--reverse", flags->is_reversal, "Take such a booking back");
+    add_booking_flags(*app, *flags);
+    app->footer(
+        "It moves no member's money.\nExample: bezant wallet book charge 12 --member Mia --note "
+        "Key");
+    return {app, [flags] {
+                return exit_code_of(
+                    book(*flags, booking_words().at(flags->subject), flags->is_reversal));
+            }};
 }
 
 }  // namespace bezant::cli

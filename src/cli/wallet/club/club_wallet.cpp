@@ -390,8 +390,10 @@ void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wall
 std::string line_of(const JournalRow& row, Cents amount, const Treasury& treasury,
                     const TimeZone& zone) {
     const std::string text = treasury.text_of(row);
-    return fmt::format("{}{:>12}  {}{}{}", statement_time(zone.local(row.time)), cents_text(amount),
-                       row.name(), text.empty() ? "" : ": ", text);
+    const std::string entered = statement_time(zone.local(row.time)).substr(0, 10);
+    return fmt::format("{}{:>12}  {}{}{}{}", statement_time(row.date(zone)), cents_text(amount),
+                       row.name(), text.empty() ? "" : ": ", text,
+                       row.day > 0 ? " (entered on " + entered + ")" : "");
 }
 
 Result<OpenClub> open_club(const WalletLocation& location, WalletUse wallet_use,

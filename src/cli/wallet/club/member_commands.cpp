@@ -27,15 +27,13 @@ struct MemberFlags {
 };
 
 /// Adds a member to both forms of the list. Her balance is that of the wallet at which she is paid.
-void add_member(const KnownMember& member, const MemberAccount& account, ClubWallet& club,
-                json::array& list, std::string& text) {
+void add_member(const KnownMember& member, ClubWallet& club, json::array& list, std::string& text) {
     const ClubBooks& books = club.treasury().books();
     const std::string address =
         member.address ? address_of(*member.address, books.club.prefix) : "";
     const Amount balance = member.address ? books.balance_of(*member.address) : Amount{};
-    if (member.has_left && balance == Amount{} && account.debts.empty() &&
-        account.credit == Amount{})
-        return;
+    if (club.treasury().is_settled(member)) return;
+    const MemberAccount& account = club.treasury().account_of(member);
     text += fmt::format("{}  {}{}\n", member.shown(), address, member.obstacle);
     if (member.has_left) text += "    has left the club\n";
     if (member.is_ambiguous)
@@ -46,6 +44,8 @@ void add_member(const KnownMember& member, const MemberAccount& account, ClubWal
                                 ? ""
                                 : "; the address is not confirmed yet");
     }
+    if (const Amount stranded = club.treasury().stranded_of(member); stranded > Amount{})
+        text += fmt::format("    has {} in former wallets\n", club.money(stranded));
     json::array owes;
     for (const auto& [request, amount] : account.debts) {
         owes.push_back({{"run", request.run},
@@ -76,11 +76,9 @@ Result<void> list_members(const WalletLocation& location) {
     std::multimap<std::string, const KnownMember*> sorted;
     for (const KnownMember& member : treasury.members().all())
         sorted.emplace(member.shown(), &member);
-    auto accounts = treasury.accounts();
     json::array list;
     std::string text;
-    for (const auto& [name, member] : sorted)
-        add_member(*member, accounts[member], *opened->club, list, text);
+    for (const auto& [name, member] : sorted) add_member(*member, *opened->club, list, text);
     print_result(location.is_json, list,
                  text.empty() ? "this wallet knows no members; 'bezant wallet vouchers' invites "
                                 "new ones, and 'bezant wallet name' adds others\n"
@@ -235,18 +233,21 @@ Result<void> enter_drafts(const MemberFlags& flags) {
     if (auto ready = club.prepare_entry(); !ready) return ready;
     auto change = club.treasury().drafts(club.statement());
     if (!change) return unexpected{change.error()};
-    // A register needs an entry to begin, even if that says nothing.
     const Cents missing =
         *cash > Amount{} ? cents_of(*cash) - sums_of(club.treasury().books())[Account::cash_box]
                          : 0;
+    const BookingRecord opening{.id = id_of_booking(opening_cash_key),
+                                .kind = RowKind::opening_cash,
+                                .is_reversal = missing < 0,
+                                .amount = amount_of(std::abs(missing))};
+    if (missing != 0 && club.treasury().book().bookings.contains(opening.id))
+        return unexpected{
+            input_error("the register has an opening sum",
+                        "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
+    // A register needs an entry to begin, even if that says nothing.
     if (missing != 0 || !club.treasury().may_enter()) {
-        const auto opening = club.treasury().note_cash(
-            missing, nullptr, "opening sum", missing != 0 ? opening_cash_key : "no opening sum");
-        if (!opening)
-            return unexpected{
-                input_error("the register has an opening sum",
-                            "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
-        change->add(*opening);
+        change->add(missing != 0 ? club.treasury().booking(opening, opening_cash_key)
+                                 : RegisterChange{{ZoneRecord{}}});
         change->description += fmt::format("the cash box opens with {}\n", cents_text(missing));
     }
     const std::size_t count = change->records.size();

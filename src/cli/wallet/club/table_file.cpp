@@ -29,18 +29,6 @@ std::string in_lower_case(std::string text) {
 
 using Cells = std::vector<std::string>;
 
-/// Whether a text is one of the usual labels of a row of totals.
-bool is_total_label(std::string text) {
-    constexpr std::string_view labels =
-        "|total|totals|grand "
-        "total|sum|summe|gesamt|gesamtsumme|gesamtergebnis|gesamtbetrag|insgesamt|total "
-        "general|suma|suma total|"
-        "total général|somme|合计|总计|总和|";
-    text.erase(text.find_last_not_of(": ") + 1);
-    if (text.ends_with("：")) text.resize(text.size() - std::string_view{"："}.size());
-    return !text.contains('|') && labels.contains('|' + folded(text) + '|');
-}
-
 /// Whether the last row names no address, and has the sum of two or more others.
 bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
     if (rows.size() < 3 || rows.back().cells[0].empty() || !looks_like_name(rows.back().cells[0]))
