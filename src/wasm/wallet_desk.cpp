@@ -61,7 +61,7 @@ Result<MemberSheet> sheet_in(const Call& call, const json::value& pasted) {
     const auto& chosen = items_of(member_of(pasted, "columns"));
     if (!sheet || chosen.size() != sheet->columns.size()) return sheet;
     sheet->heading_rows =
-        std::min<std::size_t>(number_in(pasted, "headingRows").value_or(0), sheet->rows.size());
+        static_cast<std::size_t>(number_in(pasted, "headingRows", sheet->rows.size()).value_or(0));
     for (std::size_t i = 0; i < chosen.size(); ++i) {
         sheet->columns[i] = static_cast<SheetColumn>(
             std::ranges::find(sheet_column_names, std::string_view{chosen[i].as_string()}) -
