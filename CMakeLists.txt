@@ -98,8 +98,8 @@ bezant_layer(
   SOURCES node/node_status node/peers/peer_name node/rpc/client/http_client
           node/rpc/client/http_transfer node/rpc/json/ledger_json node/wallet/legacy/light_import
           node/rpc/json/spent_json node/rpc/json/wallet_json node/wallet/light_store node/wallet/shared_wallet_file
-          node/wallet/wallet_backup node/wallet/wallet_database node/wallet/wallet_database_file node/signed_status
-          node/signed_advice node/server_advice node/conditions node/machine_names)
+          node/wallet/wallet_backup node/wallet/wallet_database node/wallet/wallet_database_file
+          node/signed_advice node/server_advice node/machine_names)
 if(BEZANT_NODES)
   bezant_layer(study/fidelity DEPENDS sim statistics)
   bezant_layer(node/store DEPENDS chain LIBRARIES RocksDB::rocksdb-shared)

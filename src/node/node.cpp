@@ -8,6 +8,7 @@
 #include "core/participant/keeping.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "node/key_file.hpp"
+#include "node/signed_advice.hpp"
 #include "system/entropy.hpp"
 #include "system/file_lock.hpp"
 #include "system/http/endpoint.hpp"
@@ -340,7 +341,7 @@ void Node::watch_later() {
         log_.note_status(status);
         log_.note_conditions(conditions_of(unflushed, status, now(), disk_faults()));
         if (const SignedChain* const chain = unflushed.signed_chain();
-            chain != nullptr && status.stall_reason != StallReason::listening)
+            chain != nullptr && status.stall != ConditionKind::listening)
             log_.note_signers(summary_of_signers(*chain));
         if (wallet_) wallet_->watch();
         const std::size_t known = book_progress(unflushed.addresses());

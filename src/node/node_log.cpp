@@ -23,7 +23,7 @@ std::string sender_text(const std::optional<PeerId>& from) {
 
 /// Returns a condition's name in capitals.
 std::string label_of(ConditionKind kind) {
-    std::string label{StandingCondition{kind}.name()};
+    std::string label{row_of(kind).name};
     for (char& each : label) each = static_cast<char>(std::toupper(each));
     return label;
 }
@@ -245,29 +245,29 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
 
 // A condition is logged once it has lasted for three looks, and again only after it was gone for
 // ten. `note_status` tells of a stall.
-void NodeLog::note_conditions(const std::vector<StandingCondition>& conditions) {
+void NodeLog::note_conditions(const std::vector<ConditionReport>& conditions) {
     constexpr int looks_to_begin = 3;
     constexpr int looks_to_end = 10;
     spdlog::logger& log = log_.of(LogCategory::node);
     auto earlier = std::exchange(conditions_, {});
-    for (const StandingCondition& each : conditions) {
-        if (each.kind == ConditionKind::stalled) continue;
+    for (const ConditionReport& each : conditions) {
+        if (is_stall(each.kind)) continue;
         auto before = earlier.extract({each.kind, each.machines});
-        Sightings seen = before ? before.mapped() : Sightings{};
+        Streak seen = before ? before.mapped() : Streak{};
         if (!seen.is_logged && ++seen.count >= looks_to_begin) {
             log.log(is_problem(each.kind) ? spdlog::level::warn : spdlog::level::info, "{}: {}",
                     label_of(each.kind), each.advice);
             seen.is_logged = true;
             has_logged_problem_ = has_logged_problem_ || is_problem(each.kind);
         }
-        conditions_[{each.kind, each.machines}] = seen.is_logged ? Sightings{0, true} : seen;
+        conditions_[{each.kind, each.machines}] = seen.is_logged ? Streak{0, true} : seen;
     }
     for (auto& [key, seen] : earlier)
         if (seen.is_logged && ++seen.count < looks_to_end) conditions_[key] = seen;
-    const bool has_problem =
-        std::ranges::any_of(conditions, is_problem, &StandingCondition::kind) ||
-        std::ranges::any_of(conditions_,
-                            [](const auto& each) { return is_problem(each.first.first); });
+    const bool has_problem = std::ranges::any_of(conditions, is_problem, &ConditionReport::kind) ||
+                             std::ranges::any_of(conditions_, [](const auto& each) {
+                                 return is_problem(each.first.first);
+                             });
     if (!has_problem && std::exchange(has_logged_problem_, false)) log.info("all is well again");
 }
 
@@ -292,14 +292,10 @@ void NodeLog::note_status(const NodeStatus& status) {
     same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
     seen_state_ = status.state;
     const bool is_news = !logged_ || logged_->state != status.state ||
-                         logged_->stop != status.stop ||
-                         logged_->stall_reason != status.stall_reason ||
-                         logged_->has_early_blocks != status.has_early_blocks;
-    if (!is_news || same_states_ < patience || status.stall_reason == StallReason::listening)
-        return;
+                         logged_->stop != status.stop || logged_->stall != status.stall;
+    if (!is_news || same_states_ < patience || status.stall == ConditionKind::listening) return;
     spdlog::logger& log = log_.of(LogCategory::node);
-    const bool had_other_clock =
-        logged_ && logged_->state == NodeState::clock_differs && !logged_->has_early_blocks;
+    const bool had_other_clock = logged_ && logged_->stall == ConditionKind::wrong_clock;
     if (had_other_clock && status.state != NodeState::alone &&
         status.state != NodeState::clock_differs)
         log.info("this machine's clock agrees with those of the peers again");

@@ -28,7 +28,7 @@ public:
     void started(const NodeAbout& about, Height height) const;
     // These three log what has changed, and lasts. Call them once a second.
     void note_status(const NodeStatus& status);
-    void note_conditions(const std::vector<StandingCondition>& conditions);
+    void note_conditions(const std::vector<ConditionReport>& conditions);
     void note_signers(const std::string& summary);
     void set_aside(const std::filesystem::path& damaged) const;
     void stopped() const;
@@ -84,11 +84,11 @@ private:
     std::string logged_signers_;
     NodeState seen_state_{};
     /// How often in a row a condition was seen or, once it is logged, was not.
-    struct Sightings {
+    struct Streak {
         int count = 0;
         bool is_logged = false;
     };
-    std::map<std::pair<ConditionKind, std::vector<MachineId>>, Sightings> conditions_;
+    std::map<std::pair<ConditionKind, std::vector<MachineId>>, Streak> conditions_;
     bool has_logged_problem_ = false;
     int same_states_ = 0;             ///< how often in a row it was seen
     std::set<std::string> refusing_;  ///< peers whose last connection ended at once

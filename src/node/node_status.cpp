@@ -4,6 +4,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 
 #include "core/base/hex.hpp"
@@ -114,12 +115,42 @@ std::string advice_without_peers(NodeRole role, bool is_mined, const Parameters&
             : "; a founder whose node is the only one starts it anew with --only-node");
 }
 
+/// Returns the advice on a second chain, unless that on the stall has it.
+std::string advice_on_dispute(const SignedChain& chain, Time now) {
+    const auto lost = chain.recovery().lost_epoch();
+    if (lost && chain.peers().follow(*lost) && !chain.recovery().is_returning()) return {};
+    for (const Condition& each : chain.conditions(now))
+        if (each.kind == ConditionKind::other_signers || each.kind == ConditionKind::old_signers)
+            return advice_on(each, chain);
+    return {};
+}
+
+/// The first stall gives the advice. A later one may give the state and the stop, if its stop is
+/// graver than `waiting`. A node without peers does not say that payments wait.
+NodeStatus status_of_signed(const SignedChain& chain, Time now) {
+    const std::vector<ConditionKind> stalls = chain.stalls(now);
+    NodeStatus status{stalls.empty() ? ConditionKind::none : stalls.front()};
+    const ConditionRow gravest = gravest_of(stalls);
+    if (gravest.stop < SigningStop::waiting) status.state = gravest.state;
+    if (status.state != NodeState::alone) status.stop = gravest.stop;
+    status.needs_operator = status.state == NodeState::alone || status.stop != SigningStop::none;
+    status.is_disputed = chain.disputes().has_second_chain();
+    status.advice = advice_on_stall(status.stall, chain);
+    // To accept what the club has agreed on is milder than anything else, so it comes first.
+    if (const std::string dispute = status.is_disputed ? advice_on_dispute(chain, now) : "";
+        !dispute.empty())
+        status.advice = status.advice.empty()
+                            ? dispute
+                            : fmt::format("{}. Besides, {}", dispute, status.advice);
+    return status;
+}
+
 }  // namespace
 
 NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,
                      NodeRole role) {
-    if (archive.parameters().is_signed()) return signed_status_of(participant, now);
-    using enum NodeState;
+    if (archive.parameters().is_signed()) return status_of_signed(*participant.signed_chain(), now);
+    using enum ConditionKind;
     const Parameters& rules = archive.parameters();
     const BlockTree& blocks = archive.blocks();
     const LocalChain& chain = participant.chain();
@@ -128,20 +159,20 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
     const bool is_mined = rules.schedule != TargetSchedule::fixed;
 
     if (participant.has_peers() && participant.clock_difference() != Duration{})
-        return {clock_differs, advice_on_clocks(participant.clock_difference(), now), true};
+        return {wrong_clock, advice_on_clocks(participant.clock_difference(), now), true};
     if (first_early_block(blocks, chain.tip(), latest_time(now, rules)))
-        return {clock_differs, advice_on_early_blocks(archive, chain.tip(), now), true, true};
+        return {early_blocks, advice_on_early_blocks(archive, chain.tip(), now), true};
     if (!participant.has_peers() && role != NodeRole::only_node)
-        return {alone, advice_without_peers(role, is_mined, rules), is_mined};
+        return {no_peer, advice_without_peers(role, is_mined, rules), is_mined};
     if (participant.lacks_blocks()) {
         if (chain.best_header() == chain.tip())
-            return {catching_up, "peers have not shown their chains yet: wait"};
-        return {catching_up,
+            return {behind, "peers have not shown their chains yet: wait"};
+        return {behind,
                 fmt::format("peers have blocks up to height {}: wait until this node has them",
                             blocks[chain.best_header()].height.value)};
     }
     if (const auto disputed = participant.disputed_block()) {
-        return {old_tip,
+        return {stale_tip,
                 fmt::format("peers follow a block that was invalidated here: rejoin them with "
                             "'bezant rpc reconsiderblock {}' and the node's --network or --data",
                             to_hex_reversed(blocks[*disputed].hash.view())),
@@ -149,7 +180,30 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
     }
     const std::int64_t age = unix_seconds(now) - blocks[chain.tip()].header.time;
     if (!is_mined || !is_old_tip(age, rules)) return {};
-    return {old_tip, advice_on_old_tip(age, participant, archive), true};
+    return {stale_tip, advice_on_old_tip(age, participant, archive), true};
+}
+
+std::vector<ConditionReport> conditions_of(const Participant& participant, const NodeStatus& status,
+                                           Time now, const DiskFaults& disks) {
+    std::vector<ConditionReport> all;
+    if (const SignedChain* const chain = participant.signed_chain()) {
+        for (const Condition& each : chain->conditions(now)) {
+            const CopyState copy =
+                each.kind == ConditionKind::only_copy ? disks.copy_state : CopyState::none;
+            if (copy == CopyState::current) continue;
+            all.push_back({each.kind, each.machines, advice_on(each, *chain)});
+            if (copy == CopyState::on_same_disk)
+                all.back().advice +=
+                    ". The folder of --copy is on this disk, so it helps only if it is synced to "
+                    "another place";
+        }
+        if (!disks.copy.empty()) all.push_back({ConditionKind::copy, {}, disks.copy});
+        std::ranges::stable_sort(all, {}, &ConditionReport::kind);
+        return all;
+    }
+    if (is_stall(status.stall)) all.push_back({status.stall, {}, status.advice});
+    if (disks.is_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
+    return all;
 }
 
 }  // namespace bezant::node

@@ -1,32 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <array>
-#include <cstdint>
 #include <string>
-#include <string_view>
+#include <vector>
 
 #include "core/participant/participant.hpp"
 #include "core/participant/signing/signed_chain.hpp"
+#include "node/condition_table.hpp"
 
 namespace bezant::node {
-
-/// Whether a node has the network's newest block, or why it may not (docs/node-reference.md).
-enum class NodeState : std::uint8_t {
-    up_to_date,
-    catching_up,
-    alone,
-    old_tip,
-    clock_differs,
-    stopped
-};
-
-inline constexpr auto node_state_names = std::to_array<std::string_view>(
-    {"up_to_date", "catching_up", "alone", "old_tip", "clock_differs", "stopped"});
-
-[[nodiscard]] inline std::string_view to_text(NodeState state) {
-    return node_state_names.at(static_cast<std::size_t>(state));
-}
 
 /// What it means for a node to have no peer.
 enum class NodeRole : std::uint8_t {
@@ -36,27 +18,49 @@ enum class NodeRole : std::uint8_t {
 };
 
 struct NodeStatus {
-    NodeState state = NodeState::up_to_date;
+    ConditionKind stall = ConditionKind::none;  ///< the one to mend first
     std::string advice{};  ///< what is wrong and what to do; empty if all is well
     bool needs_operator = false;
-    /// Whether the advice is about blocks of its own chain that are ahead of its clock.
-    bool has_early_blocks = false;
+    NodeState state = row_of(stall).state;
     SigningStop stop = SigningStop::none;
-    StallReason stall_reason = StallReason::none;
     bool is_disputed = false;  ///< see Disputes::has_second_chain
 
     /// Whether blocks are not signed, but those that the node has are not in doubt.
-    [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }
+    [[nodiscard]] bool only_waits() const {
+        return stop >= SigningStop::split && stop != SigningStop::none;
+    }
 };
-
-[[nodiscard]] std::string_view to_text(SigningStop stop);
-[[nodiscard]] std::string_view to_text(WayOut way);
-
-/// What status_of returns on a signed network.
-[[nodiscard]] NodeStatus signed_status_of(const Participant& participant, Time now);
 
 /// Derives the status. It reads the newest thousand headers, and all that are ahead of the clock.
 [[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,
                                    NodeRole role);
+
+/// A condition with its advice.
+struct ConditionReport {
+    ConditionKind kind{};
+    std::vector<MachineId> machines{};
+    std::string advice{};
+
+    [[nodiscard]] std::string_view name() const { return row_of(kind).name; }
+};
+
+/// What the folder of `--copy` is worth if the node's disk dies now.
+enum class CopyState : std::uint8_t {
+    none,  ///< there is no such folder, or it lacks blocks
+    on_same_disk,
+    current,
+};
+
+struct DiskFaults {
+    bool is_low = false;  ///< the disk of the node's data or of its key is nearly full
+    std::string copy{};   ///< the advice on its second copy of the blocks, if that fails
+    CopyState copy_state = CopyState::none;
+};
+
+/// Returns the list that `bezant status`, the log, the explorer, /health and the metrics show. The
+/// participant of a signed network has been told of the disk.
+[[nodiscard]] std::vector<ConditionReport> conditions_of(const Participant& participant,
+                                                         const NodeStatus& status, Time now,
+                                                         const DiskFaults& disks);
 
 }  // namespace bezant::node

@@ -14,7 +14,7 @@
 #include "core/participant/effects.hpp"
 #include "core/participant/event.hpp"
 #include "core/participant/participant.hpp"
-#include "node/conditions.hpp"
+#include "node/node_status.hpp"
 #include "node/peers/peer_name.hpp"
 
 namespace bezant::store {
@@ -110,7 +110,7 @@ public:
         return status_of(participant(), archive(), now(), role());
     }
     [[nodiscard]] virtual DiskFaults disk_faults() const { return {}; }
-    [[nodiscard]] std::vector<StandingCondition> conditions() const {
+    [[nodiscard]] std::vector<ConditionReport> conditions() const {
         return conditions_of(participant(), status(), now(), disk_faults());
     }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the

@@ -3,8 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdlib>
 
+#include "node/condition_table.hpp"
 #include "node/machine_names.hpp"
 #include "node/server_advice.hpp"
 
@@ -172,51 +174,50 @@ std::string advice_on_absent_signers(const SignedChain& chain, const std::string
                        chain.voter().key() ? "" : ". This node itself runs without --sign");
 }
 
-std::string advice_on_stall(StallReason reason, const SignedChain& chain) {
-    switch (reason) {
-        case StallReason::none:
-            break;
-        case StallReason::conflict:
-        case StallReason::settled_conflict:
-            return advice_on_conflict(chain, reason == StallReason::settled_conflict);
-        case StallReason::fetching:
+std::string main_advice_on(ConditionKind stall, const SignedChain& chain) {
+    switch (stall) {
+        case ConditionKind::conflict:
+        case ConditionKind::settled_conflict:
+            return advice_on_conflict(chain, stall == ConditionKind::settled_conflict);
+        case ConditionKind::fetching:
             return "this node is fetching signed blocks: wait";
-        case StallReason::lost_consent:
+        case ConditionKind::lost_consent:
             return advice_on_lost_consent(chain);
-        case StallReason::other_signers:
+        case ConditionKind::held_start:
             return advice_on_held_start(chain);
-        case StallReason::lost_blocks:
+        case ConditionKind::lost_blocks:
             return advice_on_lost_blocks(chain);
-        case StallReason::no_peer:
+        case ConditionKind::no_peer:
             return advice_without_peers(chain);
-        case StallReason::no_known_peer:
+        case ConditionKind::no_known_peer:
             return advice_without_known_peer(chain);
-        case StallReason::listening:
+        case ConditionKind::listening:
             return "this signer has just started, and gives other nodes a few seconds to show "
                    "later blocks: wait";
-        case StallReason::no_record:
+        case ConditionKind::no_record:
             return "this key does not sign, because its record of votes was missing, or one of its "
                    "files was damaged. Make sure that it runs nowhere else, connect to the other "
                    "nodes, and run 'bezant signers resume'";
-        case StallReason::unknown_vote:
+        case ConditionKind::unknown_vote:
             return advice_on_old_record(
                 chain,
                 "it has signed something that its record lacked: it was restored or moved, or runs "
                 "on two machines, or two machines have one identity.key");
-        case StallReason::restored:
+        case ConditionKind::restored:
             return advice_on_old_record(chain, "its folder was restored or moved");
-        case StallReason::split:
+        case ConditionKind::split:
             return advice_on_split(chain);
-        case StallReason::absent_signers:
+        case ConditionKind::awaits_absent:
             return advice_on_absent_signers(chain, names_of_signers(chain, awaited_others(chain)),
                                             awaited_others(chain).size());
-        case StallReason::stopped_signers:
+        case ConditionKind::awaits_running:
             return fmt::format(
                 "payments wait for the signature of {}, although enough signers are connected: "
                 "wake any that sleeps, and follow the advice of 'bezant status' on their machines",
                 names_of_signers(chain, awaited_others(chain)));
+        default:
+            return {};
     }
-    return {};
 }
 
 std::string advice_on_few_signers(const SignedChain& chain) {
@@ -258,23 +259,21 @@ std::string advice_on_second_chain(ConditionKind kind, const std::string& names)
 }  // namespace
 
 // Whatever it is run for, `resume` ends a suspension, too.
-std::string advice_on(StallReason reason, const SignedChain& chain) {
-    const bool warns =
-        chain.recovery().is_record_in_doubt() && last_resort_of(reason) == WayOut::resume;
-    if (!warns) return advice_on_stall(reason, chain);
-    return fmt::format("{}. {}, so first make sure that it runs nowhere else",
-                       advice_on_stall(reason, chain),
+std::string advice_on_stall(ConditionKind stall, const SignedChain& chain) {
+    std::string advice = main_advice_on(stall, chain);
+    if (!chain.recovery().is_record_in_doubt() || row_of(stall).last_resort != WayOut::resume)
+        return advice;
+    return fmt::format("{}. {}, so first make sure that it runs nowhere else", advice,
                        chain.voter().suspension() == Suspension::restored
                            ? "This key's folder was restored or moved"
                            : "This key's record was missing or old");
 }
 
-std::string advice_on(const Condition& condition, const SignedChain& chain, Time now) {
+std::string advice_on(const Condition& condition, const SignedChain& chain) {
+    if (is_stall(condition.kind)) return advice_on_stall(condition.kind, chain);
     const std::string names = names_of(chain, condition.machines);
     const std::size_t count = condition.machines.size();
     switch (condition.kind) {
-        case ConditionKind::stalled:
-            return advice_on(chain.stall_reason(now), chain);
         case ConditionKind::no_quorum:
             return advice_on_absent_signers(chain, names, count);
         case ConditionKind::other_signers:
@@ -324,6 +323,22 @@ std::string advice_on(const Condition& condition, const SignedChain& chain, Time
         default:
             return advice_on_servers(condition, chain);
     }
+}
+
+std::string summary_of_signers(const SignedChain& chain) {
+    const Epoch& epoch = chain.epochs().current();
+    const Signers reachable = chain.reachable();
+    Signers absent = epoch.signers;
+    std::erase_if(absent, [&](const PublicKey& key) { return position_in(reachable, key); });
+    std::string text =
+        fmt::format("epoch {} has the signers {}; {}; {} more may fail", epoch_name(epoch.id),
+                    short_keys(epoch.signers),
+                    absent.empty() ? "all answer" : "not reachable: " + short_keys(absent),
+                    std::max(chain.failures_tolerated(), 0));
+    if (chain.voter().key() && !chain.voter().position()) text += "; this node is not among them";
+    if (!chain.handovers().pending().entries().empty())
+        text += "; a change is pending, see 'bezant signers show'";
+    return text;
 }
 
 std::string advice_on_disk(std::string_view machines) {

@@ -4,9 +4,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <future>
 
-#include "node/conditions.hpp"
 #include "node/copy/copy_folder.hpp"
 #include "node/driver/driver.hpp"
+#include "node/node_status.hpp"
 
 namespace bezant::node {
 

@@ -24,7 +24,7 @@ WalletState NodeWallet::state() const {
     if (node.stop == SigningStop::conflict ||
         (signing != nullptr && signing->voter().signs_alone() && signing->voter().is_suspended()) ||
         (signing != nullptr && signing->recovery().start() != StartWait::over &&
-         node.stall_reason != StallReason::no_peer))
+         node.stall != ConditionKind::no_peer))
         return std::max(live_->state(), WalletState::catching_up);
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());

@@ -49,10 +49,10 @@ protected:
 };
 
 TEST_F(NodeLogTest, EachStateThatLastsIsLoggedOnceWithItsAdvice) {
-    has_status({NodeState::alone, "still connecting", true}, 9);
-    has_status({NodeState::clock_differs, "set it", true}, 20);
+    has_status({ConditionKind::no_peer, "still connecting", true}, 9);
+    has_status({ConditionKind::wrong_clock, "set it", true}, 20);
     has_status({}, 20);
-    has_status({NodeState::alone, "a lone test", false}, 20);
+    has_status({ConditionKind::no_peer, "a lone test", false}, 20);
     EXPECT_THAT(
         lines(),
         ElementsAre("warning node    state clock_differs: set it",

@@ -126,8 +126,7 @@ void SignedChain::on_timer(Turn& turn, const Timer& timer) {
     if (report_gossip_.on_timer(turn, timer)) {
         disputes_.watch();
         recovery_.watch(turn);
-        const bool is_out =
-            stall_reason(turn.now) != StallReason::none || spare_among(reachable()) < 0;
+        const bool is_out = !stalls(turn.now).empty() || lacks_quorum();
         outage_ = is_out ? outage_ + watch_interval : Duration{};
     }
     if (timer.kind != TimerKind::listen) return;

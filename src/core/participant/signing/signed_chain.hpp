@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/participant/signing/condition.hpp"
+#include "core/participant/condition.hpp"
 #include "core/participant/signing/gossip/block_gossip.hpp"
 #include "core/participant/signing/gossip/report_gossip.hpp"
 #include "core/participant/signing/gossip/vote_gossip.hpp"
 #include "core/participant/signing/recovery/recovery.hpp"
-#include "core/participant/signing/stall_reason.hpp"
 
 namespace bezant {
 
@@ -44,15 +43,8 @@ public:
     [[nodiscard]] const Consensus& consensus() const { return consensus_; }
     [[nodiscard]] const Recovery& recovery() const { return recovery_; }
 
-    // What the parts together say to the operator (signed_chain_advice.cpp).
+    // Which signers are needed, and which answer (signed_chain_quorum.cpp).
 
-    /// Returns the first reason why the chain does not grow here, or the key does not sign.
-    [[nodiscard]] StallReason stall_reason(Time now) const;
-    /// Returns the coarser reason that programs rely on. It may name a stop that `stall_reason`
-    /// puts behind a milder one.
-    [[nodiscard]] SigningStop stop(Time now) const;
-    /// Whether it knows of blocks above its tip, other than one that is on its way.
-    [[nodiscard]] bool lacks_blocks() const;
     /// Whether payments have waited too long.
     [[nodiscard]] bool is_late(Time now) const {
         return waits_since_ && now - *waits_since_ >= signing_patience;
@@ -68,12 +60,19 @@ public:
     [[nodiscard]] int failures_tolerated() const;
     /// Whether a payment waits for signers, rather than for the flood gate.
     [[nodiscard]] bool awaits_signers(Time now) const;
+
+    // The node's health (signed_chain_conditions.cpp).
+
+    /// Whether it knows of blocks above its tip, other than one that is on its way.
+    [[nodiscard]] bool lacks_blocks() const;
+    /// Returns all stalls that apply, in the order in which the operator must mend them.
+    [[nodiscard]] std::vector<ConditionKind> stalls(Time now) const;
+    /// Returns the first stall and all other conditions, by the order of the kinds. If none is a
+    /// problem, a payment at this node becomes final. It costs more than `stalls`.
+    [[nodiscard]] std::vector<Condition> conditions(Time now) const;
     /// Returns for how long the node has had a stall or no quorum, since its start at most. No
     /// clock decides that.
     [[nodiscard]] Duration outage() const { return outage_; }
-    /// Returns all that stands, by the order of the kinds (signed_chain_conditions.cpp). If none is
-    /// a problem, a payment at this node becomes final.
-    [[nodiscard]] std::vector<Condition> conditions(Time now) const;
 
 private:
     [[nodiscard]] CertifiedChain::Hooks chain_hooks();
@@ -89,6 +88,7 @@ private:
     void obey_about_copy(Turn& turn, const SigningInput& input);
     [[nodiscard]] bool lacks_running_signers() const;
     [[nodiscard]] int spare_among(const Signers& keys) const;
+    [[nodiscard]] bool lacks_quorum() const { return spare_among(reachable()) < 0; }
     [[nodiscard]] std::optional<Condition> condition_of_quorum() const;
     [[nodiscard]] std::vector<Condition> conditions_of_servers() const;
 

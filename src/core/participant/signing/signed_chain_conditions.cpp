@@ -1,10 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one list of standing conditions, from which status, log, explorer and metrics take theirs.
+// The one list of conditions, from which status, log, explorer and metrics take theirs.
 #include <algorithm>
 
+#include "core/participant/participant_state.hpp"
 #include "core/participant/signing/signed_chain.hpp"
 
 namespace bezant {
+
+bool SignedChain::lacks_blocks() const {
+    if (chain_.mode() == CertifiedChain::Mode::halted) return false;
+    if (!peers_.has_heard_any() && !voter_.signs_alone() && !self_.peers.greeted().empty())
+        return true;
+    if (chain_.is_rejoining() || recovery_.is_behind_record() || voter_.has_closed_epoch())
+        return true;
+    const std::optional<Certificate>& ahead = chain_.ahead();
+    return ahead &&
+           (!block_gossip_.is_fetching() ||
+            ahead->decision.block.height.value > chain_.tip().height.value + blocks_behind_max);
+}
+
+std::vector<ConditionKind> SignedChain::stalls(Time now) const {
+    using enum ConditionKind;
+    if (chain_.mode() == CertifiedChain::Mode::halted)
+        return {peers_.have_settled(chain_.proof().value().conflict) ? settled_conflict : conflict};
+    const bool is_asking =
+        block_gossip_.is_fetching() || (!peers_.has_heard_any() && !self_.peers.greeted().empty());
+    // Without a peer of that epoch the operator cannot accept it, so she must be able to resume.
+    const auto lost = recovery_.lost_epoch();
+    const bool can_choose = recovery_.check_resume() || (lost && peers_.follow(*lost)) ||
+                            !disputes_.followers_of_other_signers().empty();
+    const bool has_named_peer_left = std::ranges::any_of(peers_.all(), [this](const auto& each) {
+        return peers_.is_named(each.first) && disputes_.other_epoch_of(each.second);
+    });
+    const Suspension suspension = voter_.position() ? voter_.suspension() : Suspension::none;
+
+    std::vector<ConditionKind> all;
+    const auto add = [&](ConditionKind kind, bool applies) {
+        if (applies) all.push_back(kind);
+    };
+    add(fetching, lacks_blocks() && is_asking);
+    add(listening, recovery_.is_returning() && voter_.wait() == StartWait::listens);
+    add(lost_consent, !chain_.is_rejoining() && voter_.has_closed_epoch() && can_choose);
+    add(held_start, recovery_.awaits_operator() && can_choose);
+    add(lost_blocks, lacks_blocks() && !is_asking);
+    add(no_peer, !voter_.signs_alone() && !peers_.has_heard_any());
+    add(no_known_peer, recovery_.start() == StartWait::awaits_peer);
+    add(listening, recovery_.start() == StartWait::listens);
+    add(no_record, suspension == Suspension::no_record);
+    add(unknown_vote, suspension == Suspension::unknown_vote);
+    add(restored, suspension == Suspension::restored);
+    add(split, is_late(now) && consensus_.is_split());
+    if (is_late(now)) all.push_back(lacks_running_signers() ? awaits_absent : awaits_running);
+    add(superseded, recovery_.awaits_operator() || (has_named_peer_left && lacks_quorum()));
+    return all;
+}
 
 /// Returns the worst that can be said of the quorum and of its links.
 std::optional<Condition> SignedChain::condition_of_quorum() const {
@@ -69,26 +118,25 @@ std::vector<Condition> SignedChain::conditions_of_servers() const {
 }
 
 // A stall hides the conditions of the quorum and of the servers, because the operator must mend the
-// stall first. But a payment that only waits for a missing quorum is reported as `no_quorum`.
+// stall first. But a stall that only follows from a missing quorum is reported as `no_quorum`.
 std::vector<Condition> SignedChain::conditions(Time now) const {
     using enum ConditionKind;
     std::vector<Condition> all;
     const auto add = [&](ConditionKind kind, std::vector<MachineId> ids) {
         if (!ids.empty()) all.push_back({kind, std::move(ids)});
     };
-    const StallReason stall = stall_reason(now);
-    const bool only_lacks_quorum =
-        stall >= StallReason::absent_signers && spare_among(reachable()) < 0;
-    if (stall != StallReason::none && !only_lacks_quorum)
-        all.push_back({stalled});
+    const std::vector<ConditionKind> found = stalls(now);
+    const ConditionKind stall = found.empty() ? none : found.front();
+    const bool only_lacks_quorum = stall >= awaits_absent && lacks_quorum();
+    if (stall != none && !only_lacks_quorum)
+        all.push_back({stall});
     else if (auto of_quorum = condition_of_quorum())
         all.push_back(*std::move(of_quorum));
-    if (stall == StallReason::none && spare_among(reachable()) >= 0)
+    if (stall == none && !lacks_quorum())
         std::ranges::move(conditions_of_servers(), std::back_inserter(all));
-    if (stall == StallReason::none && recovery_.has_only_copy())
+    if (stall == none && recovery_.has_only_copy())
         all.push_back({only_copy, recovery_.awaited_machines()});
-    if (stall != StallReason::other_signers)
-        add(other_signers, disputes_.followers_of_other_signers());
+    if (stall != held_start) add(other_signers, disputes_.followers_of_other_signers());
     const Disputes::Witnesses witnesses = disputes_.witnesses();
     add(old_signers, witnesses.of_old_signers);
     if (witnesses.of_old_signers.empty()) add(undone_blocks, witnesses.of_undone_blocks);

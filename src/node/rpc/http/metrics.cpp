@@ -50,14 +50,16 @@ void add_state(Page& page, node::NodeState state) {
         page.sample(name == to_text(state) ? 1 : 0, fmt::format(R"({{state="{}"}})", name));
 }
 
-void add_conditions(Page& page, const std::vector<node::StandingCondition>& conditions) {
+void add_conditions(Page& page, const std::vector<node::ConditionReport>& conditions) {
     page.begin("condition", "gauge", "1 while the condition stands; /health says what to do.");
-    for (const std::string_view name : node::condition_names)
-        page.sample(
-            std::ranges::count(conditions, name, &node::StandingCondition::name) > 0 ? 1 : 0,
-            fmt::format(R"({{name="{}"}})", name));
+    std::string_view name;
+    for (const node::ConditionRow& row : node::condition_table) {
+        if (std::exchange(name, row.name) == row.name) continue;  // all stalls have one name
+        page.sample(std::ranges::count(conditions, name, &node::ConditionReport::name) > 0 ? 1 : 0,
+                    fmt::format(R"({{name="{}"}})", name));
+    }
     page.gauge("problems", "Conditions that stop or endanger payments now.",
-               std::ranges::count_if(conditions, is_problem, &node::StandingCondition::kind));
+               std::ranges::count_if(conditions, is_problem, &node::ConditionReport::kind));
 }
 
 void add_signers(Page& page, const SignedChain& chain) {

@@ -152,7 +152,7 @@ json::object confirmed_in_json(node::RunningNode& node, BlockIndex block,
 
 json::array conditions_in_json(const node::RunningNode& node) {
     json::array all;
-    for (const node::StandingCondition& each : node.conditions()) {
+    for (const node::ConditionReport& each : node.conditions()) {
         json::array machines;
         for (const MachineId id : each.machines) machines.emplace_back(machine_id_text(id));
         all.push_back({{"name", each.name()},

@@ -86,9 +86,9 @@ Answer get_signing_info(const Call& call) {
         {"servers", servers_in_json(chain)},
         {"changes", changes_in_json(chain)},
         {"state", to_text(status.state)},
-        {"stop", node::to_text(status.stop)},
+        {"stop", to_text(status.stop)},
         {"advice", status.advice},
-        {"way_out", node::to_text(way_out_of(status.stall_reason))},
+        {"way_out", to_text(node::row_of(status.stall).way_out)},
         {"handovers_left", handovers_max - chain.epochs().handovers().size()},
         {"awaited", keys_in_json(chain.is_late(call.node.now()) ? chain.awaited() : Signers{})}};
     if (const auto key = chain.voter().key()) info["key"] = to_hex(key->view());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "node/condition_table.hpp"
 #include "tests/unit/core/participant/signing/twins.hpp"
 
 namespace bezant::test {
@@ -87,8 +88,10 @@ public:
     [[nodiscard]] Time time_at(std::size_t i) const {
         return world.now + world.machines[i].clock_ahead;
     }
-    [[nodiscard]] StallReason stall_reason(std::size_t i) const {
-        return world.machines[i].signing().stall_reason(time_at(i));
+    /// Returns the first stall, or `none`.
+    [[nodiscard]] ConditionKind stall(std::size_t i) const {
+        const auto all = world.machines[i].signing().stalls(time_at(i));
+        return all.empty() ? ConditionKind::none : all.front();
     }
 
     /// Starts a node, or wakes it.
@@ -333,7 +336,8 @@ private:
         const Epochs& epochs = machine.signing().epochs();
         const std::string accepted = consent_of(i);
         if ((!accepted.empty() && epochs.named(accepted) == nullptr) ||
-            machine.signing().stop(world.now) == SigningStop::conflict)
+            node::gravest_of(machine.signing().stalls(world.now)).stop ==
+                node::SigningStop::conflict)
             return std::nullopt;
         const auto& files = machine.disk.files;
         std::vector<SignedBlock> blocks;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Chosen cases of docs/design/machines.md. operators_test.cpp searches for further ones.
 #include "core/ledger/list_codec.hpp"
-#include "node/conditions.hpp"
+#include "node/node_status.hpp"
 #include "tests/unit/core/participant/signing/operators.hpp"
 
 namespace bezant::test {
@@ -25,7 +25,8 @@ Kinds kinds_at(Club& club, std::size_t i) {
 
 std::string advice_at(Club& club, std::size_t i) {
     const Participant& participant = *club[i].participant;
-    const node::NodeStatus status = node::signed_status_of(participant, club.time_at(i));
+    const node::NodeStatus status =
+        node::status_of(participant, club[i].archive, club.time_at(i), node::NodeRole::member);
     std::string text = status.advice;
     for (const auto& each : node::conditions_of(participant, status, club.time_at(i), {}))
         text += '\n' + each.advice;
@@ -67,7 +68,7 @@ TEST(Machines, ALoneSignerAwaitsAnAdmittedMachineUntilItIsDropped) {
     club.pass_time();
     club.stop(1);
     restart(club, {0});
-    EXPECT_EQ(club.stall_reason(0), StallReason::no_known_peer);
+    EXPECT_EQ(club.stall(0), ConditionKind::no_known_peer);
     club.admit(0, 1, false);
     club.pass_time();
     EXPECT_TRUE(pays(club, 0));
@@ -189,8 +190,7 @@ TEST(Machines, AWholeQuorumThatStartsBesideAForcedHandoverWaits) {
     club.pass_time();
     restart(club, {1, 2, 3});
     EXPECT_FALSE(pays(club, 0));
-    for (const std::size_t i : {1U, 2U, 3U})
-        EXPECT_EQ(club.stall_reason(i), StallReason::other_signers);
+    for (const std::size_t i : {1U, 2U, 3U}) EXPECT_EQ(club.stall(i), ConditionKind::held_start);
 }
 
 TEST(Machines, ASignerDoesNotReviveAQuorumThatHasLongStopped) {
@@ -200,7 +200,7 @@ TEST(Machines, ASignerDoesNotReviveAQuorumThatHasLongStopped) {
     club.force(4, {4});
     club.start(2);
     club.pass_time();
-    EXPECT_EQ(club.stall_reason(2), StallReason::other_signers);
+    EXPECT_EQ(club.stall(2), ConditionKind::held_start);
 }
 
 TEST(Machines, ASignersForcedHandoverCountsAlsoIfAStrangerBringsIt) {
@@ -215,7 +215,7 @@ TEST(Machines, ASignersForcedHandoverCountsAlsoIfAStrangerBringsIt) {
     club.pass_time();
     club.stop(3);
     restart(club, {0, 1, 2});
-    EXPECT_EQ(club.stall_reason(0), StallReason::other_signers);
+    EXPECT_EQ(club.stall(0), ConditionKind::held_start);
     club.start(3);
     club.go_back(3);
     for (const std::size_t i : {0U, 1U, 2U}) club.order(i, {Kind::resume}, {});

@@ -11,6 +11,8 @@
 
 namespace bezant::test {
 
+using node::WayOut;
+
 inline std::vector<std::size_t> first_members(std::size_t count) {
     std::vector<std::size_t> numbers{0, 1, 2, 3};
     numbers.resize(count);
@@ -44,7 +46,7 @@ public:
     /// Returns whether that has changed anything.
     bool follow_advice(std::size_t i) {
         if (club_.accept(i, club_.announced)) return true;
-        switch (way_out_of(club_.stall_reason(i))) {
+        switch (node::row_of(club_.stall(i)).way_out) {
             case WayOut::connect:
                 return connect_all();
             case WayOut::resume:
@@ -115,7 +117,7 @@ private:
         return club_[all.front()].height() > before && std::ranges::all_of(all, [&](std::size_t i) {
                    return club_[i].tip() == club_[all.front()].tip() &&
                           club_[i].participant->mempool().size() == 0 &&
-                          club_.stall_reason(i) == StallReason::none;
+                          club_.stall(i) == ConditionKind::none;
                });
     }
 
@@ -154,7 +156,7 @@ private:
 
     bool resume_at_last() {
         return std::ranges::any_of(running(), [&](std::size_t i) {
-            return last_resort_of(club_.stall_reason(i)) == WayOut::resume && resume(i);
+            return node::row_of(club_.stall(i)).last_resort == WayOut::resume && resume(i);
         });
     }
 
@@ -185,12 +187,12 @@ private:
     bool force_at_last() {
         std::vector<std::size_t> all = running();
         const auto advises = [&](std::size_t i) {
-            return way_out_of(club_.stall_reason(i)) == WayOut::force ||
-                   last_resort_of(club_.stall_reason(i)) == WayOut::force;
+            return node::row_of(club_.stall(i)).way_out == WayOut::force ||
+                   node::row_of(club_.stall(i)).last_resort == WayOut::force;
         };
         const auto has_reason = [&](std::size_t i) {
             return lacks_signers(i) || lacks_witness(i) ||
-                   club_.stall_reason(i) == StallReason::conflict;
+                   club_.stall(i) == ConditionKind::conflict;
         };
         if (std::ranges::none_of(all, advises)) return false;
         if (!club_.has_lost_block && std::ranges::none_of(all, has_reason)) {
@@ -262,8 +264,8 @@ private:
         operator_.recover();
         story += "recover:";
         for (const std::size_t i : operator_.running())
-            story += fmt::format(" {}@{}/{}", i, club_[i].height(),
-                                 std::to_underlying(club_.stall_reason(i)));
+            story +=
+                fmt::format(" {}@{}/{}", i, club_[i].height(), std::to_underlying(club_.stall(i)));
         story += '\n';
     }
 

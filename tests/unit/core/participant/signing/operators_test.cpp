@@ -102,7 +102,7 @@ TEST(Operators, AReplacedKeyWaitsAlsoWhenItsWitnessLeavesAndOneResumeEndsThat) {
     club.stop(1);
     club.world.pay(club[0]);
     club.pass_time();
-    EXPECT_EQ(club.stall_reason(0), StallReason::other_signers);
+    EXPECT_EQ(club.stall(0), ConditionKind::held_start);
     club.world.give(club[0], SigningInput{Kind::resume});
     club.force(2, {2});
     club.pass_time();
@@ -121,7 +121,7 @@ TEST(Operators, FetchingAnewDoesNotBringBackTheRivalInTheRecord) {
     AdvisedOperator ada{club};
     ada.connect_all();
     club.pass_time();
-    EXPECT_EQ(club.stall_reason(0), StallReason::settled_conflict);
+    EXPECT_EQ(club.stall(0), ConditionKind::settled_conflict);
     ada.recover();
     EXPECT_EQ(club.breach, "");
     EXPECT_EQ(ada.forces, 0U);
@@ -147,7 +147,7 @@ TEST(Operators, ALoneSignerCannotResumeAnEpochThatTheClubHasLeftByGoingOffline) 
     for (std::size_t i = 1; i < Club::size; ++i) club.stop(i);
     club.pass_time();
     EXPECT_FALSE(club[0].signing().recovery().check_resume());
-    EXPECT_EQ(way_out_of(club.stall_reason(0)), WayOut::connect);
+    EXPECT_EQ(node::row_of(club.stall(0)).way_out, WayOut::connect);
 }
 
 TEST(Operators, ALoneSignerWhoHasWithdrawnAndLostAllPeersForcesAndKeepsHerBlocks) {
@@ -349,11 +349,11 @@ TEST(Operators, ASignerWhoLackedBlocksWasAdvisedToResumeAndThenRefused) {
     club.start(0);
     club.admit(0, 1);
     club.pass_time();
-    ASSERT_EQ(club.stall_reason(0), StallReason::other_signers);
+    ASSERT_EQ(club.stall(0), ConditionKind::held_start);
     AdvisedOperator{club}.withdraw_by_hand(1);
     club.pass_time();
     ASSERT_FALSE(club[0].signing().recovery().check_resume());
-    EXPECT_EQ(last_resort_of(club.stall_reason(0)), WayOut::force);
+    EXPECT_EQ(node::row_of(club.stall(0)).last_resort, WayOut::force);
 }
 
 TEST(Operators, ASignerWhoseOnlyPeerHadLeftWasAdvisedToResumeAndThenRefused) {
@@ -363,11 +363,11 @@ TEST(Operators, ASignerWhoseOnlyPeerHadLeftWasAdvisedToResumeAndThenRefused) {
     club.mistakes.insert(club.force(2, {2}));
     club.start(0);
     club.pass_time();
-    ASSERT_EQ(club.stall_reason(0), StallReason::other_signers);
+    ASSERT_EQ(club.stall(0), ConditionKind::held_start);
     club.stop(2);
     club.pass_time();
     ASSERT_FALSE(club[0].signing().recovery().check_resume());
-    EXPECT_EQ(club.stall_reason(0), StallReason::no_peer);
+    EXPECT_EQ(club.stall(0), ConditionKind::no_peer);
 }
 
 TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
@@ -378,12 +378,12 @@ TEST(Operators, ForceIsNoResortWhileAllSignersRun) {
         file_with(VoteRecord{club_member(1).public_key, Suspension::no_record});
     club.world.pay(club[2]);
     club.pass_time();
-    EXPECT_EQ(club.stall_reason(2), StallReason::absent_signers);
+    EXPECT_EQ(club.stall(2), ConditionKind::awaits_absent);
     club.start(1);
     club.pass_time();
-    EXPECT_EQ(club.stall_reason(2), StallReason::stopped_signers);
-    EXPECT_EQ(last_resort_of(club.stall_reason(2)), WayOut::none);
-    EXPECT_EQ(way_out_of(club.stall_reason(1)), WayOut::resume);
+    EXPECT_EQ(club.stall(2), ConditionKind::awaits_running);
+    EXPECT_EQ(node::row_of(club.stall(2)).last_resort, WayOut::none);
+    EXPECT_EQ(node::row_of(club.stall(1)).way_out, WayOut::resume);
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Restored keys, twins and second copies (docs/design/signed.md, "Restores").
-#include "node/conditions.hpp"
+#include "node/node_status.hpp"
 #include "tests/unit/core/participant/signing/operators.hpp"
 
 namespace bezant::test {
@@ -44,12 +44,12 @@ TEST_F(Restores, AnAdmittedMachineAsOldAsTheBackupLetALoneSignerSignASecondHisto
     ASSERT_TRUE(grows(lone, 0));
     lone.restore(0, false);
     lone.pass_time();
-    EXPECT_TRUE(said(ConditionKind::stalled).contains("restored or moved"));
+    EXPECT_TRUE(said(lone.stall(0)).contains("restored or moved"));
     lone.start(1);
     for (int starts = 0; starts < 2; ++starts) {
         lone.pass_time();
         EXPECT_FALSE(grows(lone, 0));
-        EXPECT_EQ(lone.stall_reason(0), StallReason::restored);
+        EXPECT_EQ(lone.stall(0), ConditionKind::restored);
         lone.stop(0);
         lone.start(0);
     }
@@ -72,7 +72,7 @@ TEST_F(Restores, AMovedKeyGoesOnBesideARunningQuorumButAWholeQuorumDoesNot) {
     for (std::size_t i = 0; i < 3; ++i) club.restore(i, false);
     club.pass_time();
     EXPECT_FALSE(grows(club, 0));
-    for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(club.stall_reason(i), StallReason::restored);
+    for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(club.stall(i), ConditionKind::restored);
 }
 
 TEST_F(Restores, AKeyStopsBesideItsTwinAndNoReplayStopsItAgain) {
@@ -82,7 +82,7 @@ TEST_F(Restores, AKeyStopsBesideItsTwinAndNoReplayStopsItAgain) {
     EXPECT_FALSE(grows(lone, 0));
     resume(lone, 0);
     lone.pass_time();
-    EXPECT_EQ(lone.stall_reason(0), StallReason::unknown_vote) << "while the twin runs";
+    EXPECT_EQ(lone.stall(0), ConditionKind::unknown_vote) << "while the twin runs";
 
     // Ben withholds a report of the twin that names Ada's run, and outbids all of hers.
     lone.world.stop(twin);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The invariants of rounds in docs/design/signed.md. With BEZANT_SEEDS=5000, the first test runs
 // 10,000 seeds.
+#include "node/condition_table.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/core/participant/signing/twins.hpp"
 
@@ -186,7 +187,7 @@ TEST_F(FourInTurn, ANightWithoutAQuorumDoesNotLengthenTheRounds) {
         world.pay(world.machines[4]);
         EXPECT_TRUE(world.run()) << "no timer runs all night";
         world.now = world.now + seconds(std::int64_t{8} * 3'600);
-        EXPECT_EQ(follower().stall_reason(world.now), StallReason::absent_signers);
+        EXPECT_EQ(follower().stalls(world.now).at(0), ConditionKind::awaits_absent);
         EXPECT_EQ(follower().failures_tolerated(), -1);
         world.waited = {};
         world.start(world.machines[first]);
@@ -305,7 +306,8 @@ TEST_F(FourInTurn, ASignerThatSeesAPrepareOfItsKeyWhichItsRecordLacksStops) {
     world.stop(ben);
     ben.disk = backup;
     world.heal();
-    EXPECT_EQ(ben.signing().stop(world.now), SigningStop::unknown_vote);
+    EXPECT_EQ(node::gravest_of(ben.signing().stalls(world.now)).stop,
+              node::SigningStop::unknown_vote);
     EXPECT_EQ(ben.height(), 1U);
 }
 

@@ -35,7 +35,7 @@ public:
         for (std::size_t each = 0; each < Club::size; ++each)
             if (club_.is_up(each))
                 said += fmt::format(" {}@{}/{}", each, club_[each].height(),
-                                    std::to_underlying(club_.stall_reason(each)));
+                                    std::to_underlying(club_.stall(each)));
         return said + '\n';
     }
 
@@ -74,7 +74,7 @@ private:
         const auto is_calm = [&](std::size_t i) {
             return club_[i].side == 0 && !club_[i].has_closed_port &&
                    club_[i].tip() == club_[up.front()].tip() &&
-                   club_.stall_reason(i) == StallReason::none;
+                   club_.stall(i) == ConditionKind::none;
         };
         if (!club_.breach.empty() || !std::ranges::all_of(up, is_calm)) return;
         for (const std::size_t i : up) {

@@ -3,11 +3,14 @@
 // of rounds. With BEZANT_SEEDS=5000, the first two tests run 10,000 seeds each.
 #include "tests/unit/core/participant/signing/twins.hpp"
 
+#include "node/condition_table.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant::test {
 
 namespace {
+
+using node::SigningStop;
 
 /// Partitions, crashes, payments and handovers among the first four members.
 void shake(Twins& world) {
@@ -40,7 +43,8 @@ void expect_progress(Twins& world, Twins::Machine& payer) {
 }
 
 SigningStop stop_of(const Twins& world, std::size_t machine) {
-    return world.machines[machine].signing().stop(world.now + signing_patience);
+    return node::gravest_of(world.machines[machine].signing().stalls(world.now + signing_patience))
+        .stop;
 }
 
 std::string force_with(Twins& world, Twins::Machine& machine,
@@ -66,7 +70,8 @@ TEST(TwinSigners, OneOfFourNeverForksAndAnHonestProposerGoesOn) {
 
 void expect_named_and_settled(Twins& world) {
     for (const Twins::Machine& machine : world.machines) {
-        ASSERT_EQ(machine.signing().stop(world.now), SigningStop::conflict);
+        ASSERT_EQ(node::gravest_of(machine.signing().stalls(world.now)).stop,
+                  SigningStop::conflict);
         EXPECT_EQ(content_in<ConflictProof>(machine.disk.files.at(SigningInput::Kind::conflict))
                       ->culprits(),
                   keys_of_members({0, 1}));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the operator of a node on a signed network is told.
+// Which signers a payment needs, which of them answer, and how many may fail.
 #include <algorithm>
 
 #include "core/participant/participant_state.hpp"
@@ -7,76 +7,12 @@
 
 namespace bezant {
 
-namespace {
-
-/// Returns the StallReason or SigningStop of a suspended key.
-template <class Stop>
-Stop stop_by(Suspension suspension) {
-    if (suspension == Suspension::restored) return Stop::restored;
-    return suspension == Suspension::no_record ? Stop::no_record : Stop::unknown_vote;
-}
-
-}  // namespace
-
 /// Whether the awaited keys that are not known to run are too many to do without.
 bool SignedChain::lacks_running_signers() const {
     const std::size_t signers = chain_.signers().size();
     const bool awaits_proposer = !chain_.has_rounds() && consensus_.open_proposal() == nullptr;
     return presence_.absent_of(awaited()).size() >
            (awaits_proposer ? 0 : signers - quorum_of(signers));
-}
-
-bool SignedChain::lacks_blocks() const {
-    if (chain_.mode() == CertifiedChain::Mode::halted) return false;
-    if (!peers_.has_heard_any() && !voter_.signs_alone() && !self_.peers.greeted().empty())
-        return true;
-    if (chain_.is_rejoining() || recovery_.is_behind_record() || voter_.has_closed_epoch())
-        return true;
-    const std::optional<Certificate>& ahead = chain_.ahead();
-    return ahead &&
-           (!block_gossip_.is_fetching() ||
-            ahead->decision.block.height.value > chain_.tip().height.value + blocks_behind_max);
-}
-
-StallReason SignedChain::stall_reason(Time now) const {
-    using enum StallReason;
-    if (chain_.mode() == CertifiedChain::Mode::halted)
-        return peers_.have_settled(chain_.proof().value().conflict) ? settled_conflict : conflict;
-    const bool is_asking =
-        block_gossip_.is_fetching() || (!peers_.has_heard_any() && !self_.peers.greeted().empty());
-    if (lacks_blocks() && is_asking) return fetching;
-    if (recovery_.is_returning() && voter_.wait() == StartWait::listens) return listening;
-    // Without a peer of that epoch the operator cannot accept it, so she must be able to resume.
-    const auto lost = recovery_.lost_epoch();
-    const bool can_choose = recovery_.check_resume() || (lost && peers_.follow(*lost)) ||
-                            !disputes_.followers_of_other_signers().empty();
-    if (!chain_.is_rejoining() && voter_.has_closed_epoch() && can_choose) return lost_consent;
-    if (recovery_.awaits_operator() && can_choose) return other_signers;
-    if (lacks_blocks()) return lost_blocks;
-    if (!voter_.signs_alone() && !peers_.has_heard_any()) return no_peer;
-    if (const StartWait start = recovery_.start(); start != StartWait::over)
-        return start == StartWait::listens ? listening : no_known_peer;
-    if (voter_.position() && voter_.is_suspended())
-        return stop_by<StallReason>(voter_.suspension());
-    if (!is_late(now)) return none;
-    if (consensus_.is_split()) return split;
-    return lacks_running_signers() ? absent_signers : stopped_signers;
-}
-
-SigningStop SignedChain::stop(Time now) const {
-    using enum SigningStop;
-    if (chain_.mode() == CertifiedChain::Mode::halted) return conflict;
-    // After the start, a forced handover is a stop only if a named peer follows it, and no quorum
-    // is reachable.
-    if (recovery_.awaits_operator()) return other_signers;
-    for (const auto& [id, view] : peers_.all())
-        if (peers_.is_named(id) && disputes_.other_epoch_of(view) && spare_among(reachable()) < 0)
-            return other_signers;
-    if (lacks_blocks()) return missing_blocks;
-    if (consensus_.is_split() && is_late(now)) return split;
-    if (voter_.position() && voter_.is_suspended())
-        return stop_by<SigningStop>(voter_.suspension());
-    return is_late(now) ? waiting : none;
 }
 
 Signers SignedChain::awaited() const {
@@ -145,8 +81,7 @@ int SignedChain::failures_tolerated() const {
 }
 
 bool SignedChain::awaits_signers(Time now) const {
-    return is_late(now) ||
-           (outage_ > watch_interval && self_.pool.size() > 0 && spare_among(reachable()) < 0);
+    return is_late(now) || (outage_ > watch_interval && self_.pool.size() > 0 && lacks_quorum());
 }
 
 }  // namespace bezant

@@ -8,10 +8,35 @@
 
 namespace bezant {
 
-/// What an operator should know for as long as it lasts (docs/node-reference.md, "Conditions"). The
-/// most urgent kinds come first.
+/// Everything that a node reports about its health (docs/node-reference.md, "Conditions"). The most
+/// urgent kinds come first. node/condition_table.hpp says what follows from each.
 enum class ConditionKind : std::uint8_t {
-    stalled,        ///< the node has a StallReason; on a mined network, it is not up to date
+    none,
+
+    // Stalls: the node may lack the newest block, the chain does not grow, or the key does not
+    // sign.
+    wrong_clock,   ///< mined: the clock differs from the peers' clocks
+    early_blocks,  ///< mined: blocks of the own chain are ahead of the clock
+    behind,        ///< mined: peers have more blocks, or have not shown their chains yet
+    stale_tip,     ///< mined: the tip is old, or peers follow a block that was invalidated here
+    conflict,
+    settled_conflict,  ///< peers have signers that tolerate the conflict, and go on
+    fetching,          ///< a peer is being asked for missing blocks
+    lost_consent,      ///< the record has accepted an epoch for which the node has no consent
+    held_start,        ///< after a start, a peer follows a forced handover that the record lacks
+    lost_blocks,       ///< no peer offers the missing blocks
+    no_peer,
+    no_known_peer,  ///< a lone signer has not heard the peer that it awaits after a start
+    listening,      ///< peers still have time to show later blocks
+    no_record,
+    unknown_vote,
+    restored,  ///< the key's files were restored or copied
+    split,
+    awaits_absent,   ///< payments wait for keys that are not known to run
+    awaits_running,  ///< payments wait for keys that run
+    superseded,      ///< a peer follows other signers, and the present ones cannot go on here
+
+    // Other problems: they stop or endanger payments.
     no_quorum,      ///< payments would wait, because these signers do not answer
     no_server,      ///< members cannot pay, because no server works that they can use
     other_signers,  ///< these machines follow a forced handover that was not accepted here
@@ -27,7 +52,8 @@ enum class ConditionKind : std::uint8_t {
     disk,   ///< these have little room left
     clock,  ///< this one's clock differs from the signers'
     flood,  ///< free payments are held
-    // The rest are notes: payments go on, and nothing has to be done.
+
+    // Notes: payments go on, and nothing has to be done.
     absent_signers,  ///< these do not answer, and others may still fail
     undone_blocks,   ///< these have blocks that a forced handover of this chain has undone
     silent_server,   ///< the nodes of these run, but their servers of wallets do not answer
@@ -37,9 +63,13 @@ enum class ConditionKind : std::uint8_t {
     lone_signer,
 };
 
+[[nodiscard]] constexpr bool is_stall(ConditionKind kind) {
+    return kind != ConditionKind::none && kind < ConditionKind::no_quorum;
+}
+
 /// Whether a condition stops or endangers payments now.
 [[nodiscard]] constexpr bool is_problem(ConditionKind kind) {
-    return kind < ConditionKind::absent_signers;
+    return kind != ConditionKind::none && kind < ConditionKind::absent_signers;
 }
 
 struct Condition {
