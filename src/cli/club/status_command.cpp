@@ -70,12 +70,8 @@ json::array advice_on_conditions(const json::value& chain, bool of_problems) {
 /// Returns what is wrong with the node or its wallet, each with what to do.
 json::array problems_in(const NodeAnswers& answers) {
     json::array problems = advice_on_conditions(answers.chain, true);
-    const std::string advice = text_in(answers.chain, "advice");
-    // The wallet repeats the node's advice.
-    for (const json::value& warning : items_of(member_of(answers.wallet, "warnings")))
-        if (warning.is_string() &&
-            (advice.empty() || !std::string_view{warning.get_string()}.contains(advice)))
-            problems.push_back(warning);
+    for (const json::value& warning : items_of(member_of(answers.wallet, "own_warnings")))
+        if (warning.is_string()) problems.push_back(warning);
     if (const std::string reserve = text_in(answers.coins, "warning"); !reserve.empty())
         problems.emplace_back(reserve);
     return problems;

@@ -75,8 +75,10 @@ public:
     [[nodiscard]] bool knows_its_addresses() const;
     /// Whether a payment of the wallet waits for the flood gate, and not for signers.
     [[nodiscard]] bool has_held_payment() const;
-    /// Returns sentences that say why the balance may be wrong, and what to do.
-    [[nodiscard]] std::vector<std::string> warnings() const;
+    enum class Warnings : std::uint8_t { all, own };
+    /// Returns sentences that say why the balance may be wrong, and what to do. `own` leaves out
+    /// those that repeat the node's advice.
+    [[nodiscard]] std::vector<std::string> warnings(Warnings which = Warnings::all) const;
     /// Returns the fee rate that a stuck payment lacked, if a peer still demands it; otherwise 0.
     [[nodiscard]] std::uint64_t missed_fee_rate() const;
     using Stuck = std::map<TransactionId, Obstacle>;
@@ -139,6 +141,7 @@ private:
     [[nodiscard]] bool follow();
     void tend_pool();
     [[nodiscard]] NodeStatus node_status() const;
+    [[nodiscard]] bool has_own_doubt() const;
     [[nodiscard]] std::optional<Obstacle> refusal_by_peers(const PaymentFacts& payment,
                                                            bool by_all = false) const;
     [[nodiscard]] std::optional<Obstacle> obstacle_of_offered(const PaymentFacts& payment) const;

@@ -31,6 +31,12 @@ WalletState NodeWallet::state() const {
     return std::max(live_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
 }
 
+/// Whether the wallet has a reason not to be up to date that the node's advice does not give.
+bool NodeWallet::has_own_doubt() const {
+    return live_->state() == WalletState::scanning ||
+           (live_->state() != WalletState::up_to_date && !driver_.participant().lacks_blocks());
+}
+
 std::optional<std::string> NodeWallet::doubt() const {
     const WalletState present = state();
     if (present == WalletState::up_to_date) return std::nullopt;
@@ -38,9 +44,9 @@ std::optional<std::string> NodeWallet::doubt() const {
     if (present == WalletState::scanning)
         return fmt::format("{}blocks are still being read, now at height {}", start,
                            live_->scanned_height().value);
-    if (present == WalletState::catching_up && driver_.participant().lacks_blocks())
+    if (driver_.participant().lacks_blocks())
         return start + "the node has not downloaded all blocks yet; " + node_status().advice;
-    if (live_->state() == WalletState::up_to_date) return start + node_status().advice;
+    if (!has_own_doubt()) return start + node_status().advice;
     return start +
            "it has seen a chain with more work than the node has; wait until the node has "
            "downloaded it or, if that chain no longer exists, run 'bezant wallet rescan'";
@@ -55,11 +61,12 @@ bool NodeWallet::knows_its_addresses() const {
     return state() <= (was_up_to_date_ ? WalletState::unsure : WalletState::up_to_date);
 }
 
-std::vector<std::string> NodeWallet::warnings() const {
+std::vector<std::string> NodeWallet::warnings(Warnings which) const {
     std::vector<std::string> all;
-    if (auto text = doubt()) all.push_back(*std::move(text));
+    if (auto text = doubt(); text && (which == Warnings::all || has_own_doubt()))
+        all.push_back(*std::move(text));
     if (const NodeStatus node = node_status();
-        node.only_waits() || (node.is_disputed && !node.needs_operator))
+        which == Warnings::all && (node.only_waits() || (node.is_disputed && !node.needs_operator)))
         all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (has_held_payment()) all.emplace_back(held_payment_warning);

@@ -63,6 +63,15 @@ class StatusTest(ClubTest):
         ada.stop()
         self.pay(self.start("ada"), 1, height=2)
 
+    def test_a_problem_that_the_wallet_repeats_is_named_once(self):
+        self.found("ada", "ben")
+        ada = self.start("ada")
+        self.wait_for_status(ada, CHECK_FAILED, "stalled")
+        status = json.loads(bezant("status", "--json", "--data", ada.folder / "data").stdout)
+        advice = status["chain"]["advice"]
+        self.assertIn(advice, self.ask(ada, "getwalletinfo")["warnings"][0])
+        self.assertEqual(status["problems"], [advice])
+
     def test_all_was_well_beside_frozen_signers(self):
         ada, ben, cy, dee = self.start_four()
         for node in (cy, dee):

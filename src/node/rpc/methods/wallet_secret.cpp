@@ -44,6 +44,7 @@ Answer get_wallet_info(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const node::LiveWallet& live = (*wallet)->live();
     const auto locks_at = (*wallet)->locks_at();
+    const auto own = (*wallet)->warnings(node::NodeWallet::Warnings::own);
     json::object object{{"keypoolsize", (*wallet)->keyring().key_count()},
                         {"gap_limit", (*wallet)->keyring().gap_limit()},
                         {"private_keys_enabled", (*wallet)->has_secret()},
@@ -51,9 +52,11 @@ Answer get_wallet_info(const Call& call) {
                         {"scanning", (*wallet)->state() == WalletState::scanning},
                         {"state", to_text((*wallet)->state())},
                         {"stuck", stuck_in_json(**wallet)},
-                        {"warnings", warnings_of(**wallet)}};
+                        {"warnings", warnings_of(**wallet)},
+                        {"own_warnings", json::array(own.begin(), own.end())}};
     if (const auto warning = (*wallet)->database_warning())
-        object["warnings"].get_array().emplace_back(*warning);
+        for (const char* const list : {"warnings", "own_warnings"})
+            object[list].get_array().emplace_back(*warning);
     const SignedChain* const chain = call.node.participant().signed_chain();
     const UserWallet decider = (*wallet)->now();
     object["time"] = unix_seconds(decider.now());
@@ -117,7 +120,8 @@ std::vector<Method> wallet_secret_methods() {
          "`missing_coin`, the "
          "`fee_rate` that peers demand or 0, and `advice`), `warnings` (as in getbalances, and "
          "whether the database was "
-         "missing or old at the start), `time` (of its clock, in seconds since 1970), "
+         "missing or old at the start), `own_warnings` (those that do not repeat the node's "
+         "`advice`), `time` (of its clock, in seconds since 1970), "
          "`requests_left` (that the gap limit allows), `undone_blocks` (whether its chain has a "
          "forced handover), `unlocked_until` (seconds "
          "since 1970; 0: locked). On a [network with a unit](node-reference.md#a-clubs-own-money) "

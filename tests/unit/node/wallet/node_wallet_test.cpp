@@ -235,6 +235,8 @@ TEST(NodeWallet, ReadsTheChainInPortionsAndOnlyOnce) {
     host.is_lazy = true;
     host.restart();
     EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("still being read")));
+    EXPECT_THAT(host.wallet().warnings(NodeWallet::Warnings::own),
+                ElementsAre(testing::HasSubstr("still being read")));
     EXPECT_EQ(host.wallet().now().quote(host.order_of(bezants(1))).error(), SendError::scanning);
     while (host.wallet().state() == WalletState::scanning) continue;
     host.restart();
