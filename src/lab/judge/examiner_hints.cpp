@@ -2,6 +2,7 @@
 // Hints follow from the history alone, and not from the case that it was cut from. In the smallest
 // failing history, whatever is still special about a payment or block is likely to be the cause.
 #include <algorithm>
+#include <set>
 
 #include "core/ledger/codec.hpp"
 #include "lab/judge/examiner.hpp"
@@ -13,9 +14,10 @@ namespace {
 /// Collects sentences, each once.
 struct Hints {
     std::string text;
+    std::set<std::string> added;
 
     void add(bool applies, std::string_view sentence) {
-        if (applies && !text.contains(sentence)) text.append(" ").append(sentence);
+        if (applies && added.emplace(sentence).second) text.append(" ").append(sentence);
     }
 };
 
