@@ -27,8 +27,7 @@ node::NetworkLimits limits_of(const Parameters& parameters) {
 node::Network::Hooks no_hooks() {
     return {.admits = [](const Host&) { return true; },
             .opened = [](const node::PeerReport&) {},
-            .closed = [](const node::PeerReport&, std::string_view) {},
-            .dropped = [](const node::PeerReport&, Misconduct) {},
+            .closed = [](const node::PeerReport&, const node::CloseReason&) {},
             .refused = [](const NetworkAddress&, std::string_view) {}};
 }
 

@@ -19,7 +19,6 @@ namespace bezant::node {
 
 namespace {
 
-constexpr std::string_view closed_by_operator = "closed by the operator";
 constexpr std::size_t default_outbound_slots = 8;
 constexpr std::size_t default_inbound_slots = 117;
 
@@ -213,12 +212,12 @@ Network::Hooks Node::hooks(const std::vector<PeerName>& named) {
                         listener->peer_connected(peer);
                 },
             .closed =
-                [this](const PeerReport& peer, std::string_view why) {
+                [this](const PeerReport& peer, const CloseReason& why) {
                     report_end(peer, why);
                     for (NodeListener* const listener : driver_->listeners())
                         listener->peer_gone(peer);
+                    if (why.misconduct) punish(peer, *why.misconduct);
                 },
-            .dropped = [this](const PeerReport& peer, Misconduct why) { punish(peer, why); },
             .refused = [this](const NetworkAddress& address,
                               std::string_view why) { log_.refused(address, why); },
             .unreachable = [this](const PeerName& name,
@@ -239,10 +238,10 @@ Network::Hooks Node::hooks(const std::vector<PeerName>& named) {
 
 /// A named peer that ends the connection before it has accepted this node has refused it, unless
 /// another connection between the two takes its place.
-void Node::report_end(const PeerReport& peer, std::string_view why) {
+void Node::report_end(const PeerReport& peer, const CloseReason& why) {
     const bool has_refused =
-        !peer.dialled_as.empty() && !peer.has_accepted && why != Network::replaced &&
-        why != closed_by_operator &&
+        !peer.dialled_as.empty() && !peer.has_accepted && why.kind != CloseReason::Kind::replaced &&
+        why.kind != CloseReason::Kind::by_operator &&
         std::ranges::count(network_->peers(), peer.identity, &PeerReport::identity) == 0;
     if (has_refused)
         log_.turned_away(peer, why);
@@ -305,13 +304,16 @@ void Node::dial_once(const PeerName& name) { network_->dial_once(name); }
 bool Node::stop_dialling(const PeerName& name) { return network_->stop_dialling(name); }
 std::vector<PeerName> Node::dialled() const { return network_->dialled(); }
 
-bool Node::disconnect(PeerId peer) { return network_->close_connection(peer, closed_by_operator); }
+bool Node::disconnect(PeerId peer) {
+    return network_->close_connection(peer,
+                                      {"closed by the operator", CloseReason::Kind::by_operator});
+}
 
 std::vector<BanReport> Node::bans() const { return bans_.all(now()); }
 
 void Node::ban(const Host& host, Duration length) {
     bans_.ban(host, now(), length);
-    network_->close_connections_with(host, "its host was banned");
+    network_->close_connections_with(host, {"its host was banned"});
 }
 
 bool Node::lift_ban(const Host& host) { return bans_.lift(host); }

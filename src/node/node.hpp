@@ -124,7 +124,7 @@ private:
     void punish(const PeerReport& peer, Misconduct why);
     void restore_pool();
     void save_pool();
-    void report_end(const PeerReport& peer, std::string_view why);
+    void report_end(const PeerReport& peer, const CloseReason& why);
     void tidy_up_later();
     void watch_later();
     void watch_disks();

@@ -8,7 +8,6 @@
 
 #include "core/base/hex.hpp"
 #include "core/participant/payments/payment_blame.hpp"
-#include "node/peers/refusals.hpp"
 #include "node/wallet/wallet_notice.hpp"
 
 namespace bezant::node {
@@ -86,14 +85,14 @@ void NodeLog::peer_connected(const PeerReport& peer) {
 }
 
 // An old node of a club dials again each second.
-void NodeLog::closed(const PeerReport& peer, std::string_view why) {
+void NodeLog::closed(const PeerReport& peer, const CloseReason& why) {
     constexpr std::size_t old_peers_max = 100;
     const bool was_old = old_peers_.erase(peer.identity) > 0;
-    const bool is_old = why == to_text(Misconduct::old_protocol);
+    const bool is_old = why.misconduct == Misconduct::old_protocol;
     if (is_old && old_peers_.size() < old_peers_max) old_peers_.insert(peer.identity);
     log_.of(LogCategory::network)
         .log(was_old && is_old ? spdlog::level::debug : spdlog::level::info,
-             "peer {} disconnected: {}", peer.id.value, why);
+             "peer {} disconnected: {}", peer.id.value, why.what);
 }
 
 void NodeLog::refused(const NetworkAddress& address, std::string_view why) const {
@@ -115,18 +114,18 @@ void NodeLog::unreachable(const std::string& name, std::string_view why) {
              why);
 }
 
-void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
+void NodeLog::turned_away(const PeerReport& peer, const CloseReason& why) {
     if (refusing_.insert(peer.dialled_as).second) closed(peer, why);
-    if (why == key_not_allowed) return unreachable(peer.dialled_as, why);
-    if (why == to_text(Misconduct::old_protocol)) return;  // `turned_down` has said so
+    if (why.kind == CloseReason::Kind::key_not_allowed)
+        return unreachable(peer.dialled_as, why.what);
+    if (why.misconduct == Misconduct::old_protocol) return;  // `turned_down` has said so
     // Only a full node sends addresses and nothing else after its hello.
     if (peer.messages_received > 1)
         return unreachable(peer.dialled_as, refusals::no_room.for_caller);
     // Such a node often ends the connection before its hello is read.
-    const bool is_of_other_network = why == to_text(Misconduct::wrong_network) ||
-                                     failures_[peer.dialled_as].contains(other_network);
+    if (why.misconduct == Misconduct::wrong_network) of_other_network_.insert(peer.dialled_as);
     unreachable(peer.dialled_as,
-                is_of_other_network
+                of_other_network_.contains(peer.dialled_as)
                     ? other_network
                     : "it ends the connection at once; it may be on another network, have no "
                       "room, lack this node's key in --allow-peer, or have a peer with a copy of "
@@ -135,6 +134,7 @@ void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
 
 void NodeLog::accepted(const PeerReport& peer) {
     failures_.erase(peer.dialled_as);
+    of_other_network_.erase(peer.dialled_as);
     if (refusing_.erase(peer.dialled_as) != 0) peer_connected(peer);
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "node/log.hpp"
+#include "node/peers/refusals.hpp"
 #include "node/record/recorder.hpp"
 #include "node/running_node.hpp"
 
@@ -37,14 +38,14 @@ public:
     void lost_last_write() const;
     void recording_ended(const Recorder& recorder) const;
     void indexed(Height height) const;
-    void closed(const PeerReport& peer, std::string_view why);
+    void closed(const PeerReport& peer, const CloseReason& why);
     void refused(const NetworkAddress& address, std::string_view why) const;
     /// Warns of a refused connection, once an hour for each host and reason, and for 100 at most.
     void turned_down(const NetworkAddress& address, std::string_view why, Time now);
     // Peers that the operator has named. Each reason for a failure is a warning once, until the
     // peer has accepted this node.
     void unreachable(const std::string& name, std::string_view why);
-    void turned_away(const PeerReport& peer, std::string_view why);
+    void turned_away(const PeerReport& peer, const CloseReason& why);
     void accepted(const PeerReport& peer);
     /// Names each key once, and only the first hundred.
     void not_allowed(const PublicKey& key);
@@ -75,6 +76,7 @@ private:
     const Log& log_;
     const Archive& archive_;
     std::map<std::string, std::set<std::string, std::less<>>> failures_;  ///< by PeerName
+    std::set<std::string> of_other_network_;                              ///< by PeerName
     std::set<PublicKey> not_allowed_;
     std::set<PublicKey> old_peers_;  ///< their last connection has ended for their version
     std::set<std::pair<Host, std::string>> turned_down_;

@@ -20,11 +20,10 @@ namespace bezant::node {
 
 namespace {
 
-std::string end_in_words(const boost::system::error_code& failure) {
+CloseReason reason_of(const boost::system::error_code& failure) {
     if (failure == boost::asio::ssl::error::stream_truncated || failure == boost::asio::error::eof)
-        return "closed by the peer";
-    const auto refusal = refusal_in(failure);
-    return refusal ? std::string{*refusal} : failure.message();
+        return {"closed by the peer"};
+    return refusal_in(failure).value_or(CloseReason{failure.message()});
 }
 
 using boost::asio::as_tuple;
@@ -36,7 +35,7 @@ using Signal = boost::asio::steady_timer;
 constexpr std::size_t gathered_bytes = 65'536;
 constexpr Duration watch_interval_max = seconds(5);
 
-std::string_view text_of(FrameError error) {
+std::string text_of(FrameError error) {
     return error == FrameError::empty ? "it sent an empty message"
                                       : "it sent a message that is too long";
 }
@@ -103,7 +102,7 @@ void Connection::queue(const std::function<void()>& add) {
         waiting_.clear();
         // Later, since the owner is still in its call of this method.
         boost::asio::post(executor(),
-                          [self = shared_from_this()] { self->end("it reads too slowly"); });
+                          [self = shared_from_this()] { self->end({"it reads too slowly"}); });
     }
     count_waiting();
     write_signal_.cancel();
@@ -128,7 +127,7 @@ void Connection::close() {
     watch_timer_.cancel();
 }
 
-void Connection::end(std::string_view why) {
+void Connection::end(const CloseReason& why) {
     Owner* const owner = std::exchange(owner_, nullptr);
     close();
     if (owner != nullptr) owner->ended(*this, why);
@@ -139,7 +138,7 @@ Task<> Connection::read_all() {
         const auto room = reader_.room();
         const auto [failure, count] = co_await stream_.async_read_some(
             buffer(room.data(), room.size()), as_tuple(use_awaitable));
-        if (failure) co_return end(end_in_words(failure));
+        if (failure) co_return end(reason_of(failure));
         reader_.filled(count);
         about_.bytes_received += count;
         about_.last_received_at = system::time_of_day();
@@ -163,7 +162,7 @@ Task<> Connection::discard_until_closed() {
 void Connection::deliver_messages() {
     while (is_open()) {
         const auto message = reader_.next();
-        if (!message) return end(text_of(message.error()));
+        if (!message) return end({text_of(message.error())});
         if (!*message) break;
         message_began_.reset();
         ++about_.messages_received;
@@ -196,7 +195,7 @@ Task<> Connection::write_all() {
         const auto [failure, count] = co_await boost::asio::async_write(
             stream_, buffer(writing_), next_piece, as_tuple(use_awaitable));
         write_began_.reset();
-        if (failure) co_return end(end_in_words(failure));
+        if (failure) co_return end(reason_of(failure));
         about_.bytes_sent += count;
         about_.last_sent_at = system::time_of_day();
         writing_.clear();
@@ -212,7 +211,7 @@ Task<> Connection::watch() {
     while (!is_over()) {
         watch_timer_.expires_after(real(interval));
         co_await watch_timer_.async_wait(as_tuple(use_awaitable));
-        if (const auto why = overdue(Clock::now()); !why.empty()) co_return end(why);
+        if (const auto why = overdue(Clock::now()); !why.empty()) co_return end({std::string{why}});
     }
 }
 

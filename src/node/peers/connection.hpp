@@ -50,8 +50,8 @@ public:
     class Owner : public MessageSource {
     public:
         virtual void arrived(Connection& connection, ByteView message) = 0;
-        /// The connection has ended; no further call follows. `why` is for the log.
-        virtual void ended(Connection& connection, std::string_view why) = 0;
+        /// The connection has ended; no further call follows.
+        virtual void ended(Connection& connection, const CloseReason& why) = 0;
     };
 
     /// `about` is what is known of the peer so far.
@@ -93,7 +93,7 @@ private:
     [[nodiscard]] bool is_overfull() const {
         return waiting_.bytes() > limits_.message_bytes_max + limits_.waiting_bytes_max;
     }
-    void end(std::string_view why);
+    void end(const CloseReason& why);
     void queue(const std::function<void()>& add);
     void count_waiting() { about_.bytes_waiting = waiting_.bytes() + writing_.size(); }
 

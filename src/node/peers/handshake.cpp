@@ -28,24 +28,23 @@ void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
 #endif
 }
 
-Error failure_to_connect(const boost::system::error_code& failure) {
+CloseReason failure_to_connect(const boost::system::error_code& failure) {
     namespace error = boost::asio::error;
     if (failure == error::connection_refused)
-        return environment_error("nothing listens there; check the port, and that its node runs");
+        return {"nothing listens there; check the port, and that its node runs"};
     if (failure == error::operation_aborted || failure == error::timed_out)
-        return environment_error("it does not answer; check the address, and firewalls");
+        return {"it does not answer; check the address, and firewalls"};
     if (failure == error::network_unreachable || failure == error::host_unreachable)
-        return environment_error("there is no route to it; check the address");
-    return environment_error(failure.message());
+        return {"there is no route to it; check the address"};
+    return {failure.message()};
 }
 
-Error failure_to_greet(const boost::system::error_code& failure) {
+CloseReason failure_to_greet(const boost::system::error_code& failure) {
     // A node checks our key only after our part of the handshake has ended.
-    if (const auto refusal = refusal_in(failure); refusal && refusal != key_not_allowed)
-        return environment_error(std::string{*refusal});
-    return environment_error(
-        "it is no node of Bezant, it has banned this host, or --allow-peer lacks a key (" +
-        failure.message() + ")");
+    const auto refusal = refusal_in(failure);
+    if (refusal && refusal->kind == CloseReason::Kind::refused) return *refusal;
+    return {"it is no node of Bezant, it has banned this host, or --allow-peer lacks a key (" +
+            failure.message() + ")"};
 }
 
 }  // namespace
@@ -63,10 +62,12 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
         if (failure) co_return unexpected{failure_to_greet(failure)};
     }
     const auto identity = peer_identity(stream);
-    if (!identity) co_return unexpected{environment_error("it does not speak Bezant's protocol")};
+    if (!identity) co_return unexpected{CloseReason{"it does not speak Bezant's protocol"}};
     if (*identity == context.identity())
-        co_return unexpected{environment_error(
-            std::string{context.is_own_connection(stream, outbound) ? is_this_node : is_a_copy})};
+        co_return unexpected{
+            context.is_own_connection(stream, outbound)
+                ? CloseReason{"it is this node", CloseReason::Kind::own_node}
+                : CloseReason{std::string{is_a_copy}, CloseReason::Kind::copied_key}};
     const std::uint64_t serial = peer_serial(stream);
     co_return OpenStream{.stream = std::move(stream), .identity = *identity, .serial = serial};
 }

@@ -20,7 +20,7 @@ struct OpenStream {
 
 /// An open stream, or why the handshake failed, for the log. The reason never contains text that
 /// the peer sent.
-using Handshake = Result<OpenStream>;
+using Handshake = Result<OpenStream, CloseReason>;
 /// Performs the handshake on a connected socket. `outbound` is true on the side that opened the
 /// connection. The context must outlive the stream.
 [[nodiscard]] Task<Handshake> shake_hands(TlsContext& context, boost::asio::ip::tcp::socket socket,

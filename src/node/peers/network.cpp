@@ -135,10 +135,10 @@ const ConnectionRefusal* Network::reason_to_refuse_inbound(const NetworkAddress&
     return reason_to_refuse(from, inbound, limits_.inbound);
 }
 
-void Network::report_failure(const NetworkAddress& address, std::string_view why) const {
-    hooks_.refused(address, why);
-    if (why != is_a_copy) return;
-    hooks_.turned_down(address, why);
+void Network::report_failure(const NetworkAddress& address, const CloseReason& why) const {
+    hooks_.refused(address, why.what);
+    if (why.kind != CloseReason::Kind::copied_key) return;
+    hooks_.turned_down(address, why.what);
     hooks_.copied(tls_.identity());
 }
 
@@ -150,7 +150,7 @@ Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
     if (greeted)
         add(*std::move(greeted), from, false);
     else
-        report_failure(from, greeted.error().what);
+        report_failure(from, greeted.error());
 }
 
 void Network::dial(const NetworkAddress& address) {
@@ -166,8 +166,7 @@ Task<> Network::dial_and_report(NetworkAddress address) {
     const std::string no_name;
     const auto peer = co_await try_to_dial(address, no_name);
     if (!*open || (peer && *peer)) co_return;
-    if (!peer &&
-        std::ranges::count(refusals::all, peer.error().what, &ConnectionRefusal::for_caller) != 0)
+    if (!peer && peer.error().kind == CloseReason::Kind::refused)
         hooks_.turned_down(address, peer.error().what);
     events_.dial_failed(address);
 }
@@ -176,14 +175,14 @@ Task<> Network::dial_and_report(NetworkAddress address) {
 
 Task<Network::Dialled> Network::try_to_dial(NetworkAddress address, std::string name) {
     const auto open = lifetime_.watch();
-    Handshake dialled = unexpected{environment_error("its host is banned")};
+    Handshake dialled = unexpected{CloseReason{"its host is banned"}};
     if (hooks_.admits(address.host)) {
         dialled = co_await node::dial(tls_, endpoint_of(address), limits_.connect_time_max,
                                       limits_.handshake_time_max);
     }
     if (!*open) co_return std::nullopt;
     if (dialled) co_return add(*std::move(dialled), address, true, name);
-    report_failure(address, dialled.error().what);
+    report_failure(address, dialled.error());
     co_return unexpected{dialled.error()};
 }
 
@@ -192,6 +191,8 @@ Task<Network::Dialled> Network::try_to_dial(NetworkAddress address, std::string 
 Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t attempt) {
     const auto open = lifetime_.watch();
     const auto addresses = co_await look_up(name);
+    using enum CloseReason::Kind;
+    std::set<CloseReason::Kind> kinds;
     std::set<std::string> reasons;
     if (!addresses) reasons.insert(addresses.error().what);
     for (std::size_t i = 0; *open && addresses && i < addresses->size(); ++i) {
@@ -199,19 +200,15 @@ Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t att
             co_await try_to_dial((*addresses)[(attempt + i) % addresses->size()], name.text());
         if (peer && *open) hooks_.reached(name, false);
         if (peer) co_return *peer;
+        kinds.insert(peer.error().kind);
         reasons.insert(peer.error().what);
     }
     // All nodes have the same list of first peers, so those find themselves in it.
-    if (*open && reasons.contains(std::string{is_this_node})) hooks_.reached(name, true);
+    if (*open && kinds.contains(own_node)) hooks_.reached(name, true);
     // A copy has been reported.
-    if (reasons.contains(std::string{is_this_node}) || reasons.contains(std::string{is_a_copy}))
-        co_return std::nullopt;
-    if (*open && redials_.contains(name)) {
-        redials_.at(name)->is_unanswered =
-            std::ranges::none_of(refusals::all, [&](const ConnectionRefusal* each) {
-                return reasons.contains(std::string{each->for_caller});
-            });
-    }
+    if (kinds.contains(own_node) || kinds.contains(copied_key)) co_return std::nullopt;
+    if (*open && redials_.contains(name))
+        redials_.at(name)->is_unanswered = !kinds.contains(refused);
     for (const std::string& why : reasons)
         if (*open) hooks_.unreachable(name, why);
     co_return std::nullopt;
@@ -288,7 +285,8 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
                 hooks_.copied(stream.identity);
             return std::nullopt;
         }
-        close_connection(twin->first, replaced);
+        close_connection(twin->first, {"replaced by another connection with the same node",
+                                       CloseReason::Kind::replaced});
     }
     const PeerId peer{next_peer_++};
     Connection::Owner& owner = *this;
@@ -348,8 +346,7 @@ void Network::disconnect(PeerId peer, Misconduct why) {
         evict(connection);
     else
         connection->close();
-    forget(*connection, to_text(why));
-    hooks_.dropped(connection->about(), why);
+    forget(*connection, {.what = std::string{to_text(why)}, .misconduct = why});
 }
 
 void Network::evict(const std::shared_ptr<Connection>& connection) {
@@ -358,7 +355,7 @@ void Network::evict(const std::shared_ptr<Connection>& connection) {
     connection->leave();
 }
 
-bool Network::close_connection(PeerId peer, std::string_view why) {
+bool Network::close_connection(PeerId peer, const CloseReason& why) {
     const auto found = connections_.find(peer);
     if (found == connections_.end()) return false;
     const std::shared_ptr<Connection> connection = found->second;
@@ -367,7 +364,7 @@ bool Network::close_connection(PeerId peer, std::string_view why) {
     return true;
 }
 
-void Network::close_connections_with(const Host& host, std::string_view why) {
+void Network::close_connections_with(const Host& host, const CloseReason& why) {
     for (const PeerReport& peer : peers()) {
         if (peer.address.host == host) close_connection(peer.id, why);
     }
@@ -384,12 +381,13 @@ const PeerReport* Network::find(PeerId peer) const {
     return found == connections_.end() ? nullptr : &found->second->about();
 }
 
-void Network::forget(const Connection& connection, std::string_view why) {
+void Network::forget(const Connection& connection, const CloseReason& why) {
     const PeerId peer = connection.about().id;
     const auto is_its_address = [&](const auto& each) {
         return each.second == connection.about().identity;
     };
-    const bool was_dialled = why != replaced && std::erase_if(answered_, is_its_address) > 0;
+    const bool was_dialled =
+        why.kind != CloseReason::Kind::replaced && std::erase_if(answered_, is_its_address) > 0;
     // A named peer whose own connection stood in for ours is dialled again at once, too.
     const bool stood_in = was_dialled && !connection.about().outbound;
     connections_.erase(peer);
@@ -415,7 +413,7 @@ Bytes Network::payment_message(const FullTransactionId& payment) {
     return events_.payment_message(payment);
 }
 
-void Network::ended(Connection& connection, std::string_view why) {
+void Network::ended(Connection& connection, const CloseReason& why) {
     forget(connection, why);
     events_.disconnected(connection.about().id);
 }

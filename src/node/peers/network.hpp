@@ -40,8 +40,7 @@ public:
     struct Hooks {
         std::function<bool(const Host&)> admits;
         std::function<void(const PeerReport&)> opened;
-        std::function<void(const PeerReport&, std::string_view why)> closed;
-        std::function<void(const PeerReport&, Misconduct why)> dropped;  ///< after `closed`
+        std::function<void(const PeerReport&, const CloseReason& why)> closed;
         std::function<void(const NetworkAddress&, std::string_view why)> refused;
         /// An attempt to reach a peer that the operator has named has failed.
         std::function<void(const PeerName&, std::string_view why)> unreachable = [](auto&&...) {};
@@ -55,10 +54,6 @@ public:
         /// Two running nodes have this key, which may be this node's.
         std::function<void(const PublicKey&)> copied = [](auto&&...) {};
     };
-
-    /// One of the reasons that `closed` gives.
-    static constexpr std::string_view replaced =
-        "replaced by another connection with the same node";
 
     /// All arguments must outlive the network.
     Network(const boost::asio::any_io_executor& executor, TlsContext& tls,
@@ -87,8 +82,8 @@ public:
     bool stop_dialling(const PeerName& name);
     [[nodiscard]] std::vector<PeerName> dialled() const;
     /// Closes a connection and reports it as disconnected. Returns false if there is no such peer.
-    bool close_connection(PeerId peer, std::string_view why);
-    void close_connections_with(const Host& host, std::string_view why);
+    bool close_connection(PeerId peer, const CloseReason& why);
+    void close_connections_with(const Host& host, const CloseReason& why);
 
     [[nodiscard]] std::vector<PeerReport> peers() const;
     [[nodiscard]] const PeerReport* find(PeerId peer) const;
@@ -110,12 +105,12 @@ private:
     void admit(Socket socket, const NetworkAddress& from);
     [[nodiscard]] const ConnectionRefusal* reason_to_refuse_inbound(
         const NetworkAddress& from) const;
-    void report_failure(const NetworkAddress& address, std::string_view why) const;
+    void report_failure(const NetworkAddress& address, const CloseReason& why) const;
     Task<> accept_peer(Socket socket, NetworkAddress from);
     Task<> dial_and_report(NetworkAddress address);
     Task<> dial_again(std::shared_ptr<Redial> redial);
     /// Nothing, and no error, if this node is connected with that one already.
-    using Dialled = Result<std::optional<PeerId>>;
+    using Dialled = Result<std::optional<PeerId>, CloseReason>;
     Task<Dialled> try_to_dial(NetworkAddress address, std::string name);
     Task<std::optional<PeerId>> try_to_reach(PeerName name, std::size_t attempt);
 
@@ -123,12 +118,12 @@ private:
                               const std::string& name = {});
     void evict(const std::shared_ptr<Connection>& connection);
     [[nodiscard]] bool should_replace(const Connection& old, bool new_is_outbound) const;
-    void forget(const Connection& connection, std::string_view why);
+    void forget(const Connection& connection, const CloseReason& why);
 
     void arrived(Connection& connection, ByteView message) override;
     [[nodiscard]] Bytes block_message(BlockIndex block) override;
     [[nodiscard]] Bytes payment_message(const FullTransactionId& payment) override;
-    void ended(Connection& connection, std::string_view why) override;
+    void ended(Connection& connection, const CloseReason& why) override;
 
     boost::asio::any_io_executor executor_;
     TlsContext& tls_;

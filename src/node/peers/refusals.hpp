@@ -3,7 +3,10 @@
 
 #include <array>
 #include <cstdint>
-#include <string_view>
+#include <optional>
+#include <string>
+
+#include "core/participant/effects.hpp"
 
 namespace bezant::node {
 
@@ -34,12 +37,27 @@ inline constexpr std::array all{&banned, &busy, &no_room, &crowded};
 
 }  // namespace refusals
 
+/// Why a connection has failed or ended. Code decides by the kind, and only logs the text.
+struct CloseReason {
+    enum class Kind : std::uint8_t {
+        other,
+        refused,
+        key_not_allowed,
+        own_node,
+        copied_key,
+        replaced,
+        by_operator
+    };
+
+    std::string what;
+    Kind kind = Kind::other;
+    std::optional<Misconduct> misconduct{};  ///< for which the participant has dropped the peer
+};
+
 // Reasons that both sides find in the handshake, or after it.
-inline constexpr std::string_view is_this_node = "it is this node";
 inline constexpr std::string_view is_a_copy =
     "two nodes have the same key, as after a data folder was copied; stop one, delete its "
     "identity.key, and start it again";
-inline constexpr std::string_view key_not_allowed = "it lacks this node's key in --allow-peer";
 inline constexpr std::string_view old_release = "it runs a release before 0.4.0; upgrade it";
 inline constexpr std::string_view other_network =
     "it is a node of another network; give both the same --network";

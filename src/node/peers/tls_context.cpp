@@ -178,12 +178,15 @@ std::uint64_t peer_serial(TlsStream& stream) {
     return 0;
 }
 
-std::optional<std::string_view> refusal_in(const boost::system::error_code& failure) {
+std::optional<CloseReason> refusal_in(const boost::system::error_code& failure) {
     if (failure.category() != boost::asio::error::get_ssl_category()) return std::nullopt;
     const int alert = ERR_GET_REASON(static_cast<unsigned>(failure.value())) - SSL_AD_REASON_OFFSET;
-    if (alert == SSL_AD_HANDSHAKE_FAILURE) return key_not_allowed;
+    if (alert == SSL_AD_HANDSHAKE_FAILURE)
+        return CloseReason{"it lacks this node's key in --allow-peer",
+                           CloseReason::Kind::key_not_allowed};
     for (const ConnectionRefusal* const refusal : refusals::all)
-        if (refusal->alert == alert) return refusal->for_caller;
+        if (refusal->alert == alert)
+            return CloseReason{std::string{refusal->for_caller}, CloseReason::Kind::refused};
     return std::nullopt;
 }
 

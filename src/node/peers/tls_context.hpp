@@ -9,9 +9,9 @@
 #include <vector>
 
 #include <deque>
-#include <string_view>
 #include "core/crypto/ed25519.hpp"
 #include "core/crypto/hash.hpp"
+#include "node/peers/refusals.hpp"
 
 namespace bezant::node {
 
@@ -65,7 +65,7 @@ private:
 [[nodiscard]] std::uint64_t peer_serial(TlsStream& stream);
 
 /// Returns why a peer has refused this node, if the failure is an alert that says so.
-[[nodiscard]] std::optional<std::string_view> refusal_in(const boost::system::error_code& failure);
+[[nodiscard]] std::optional<CloseReason> refusal_in(const boost::system::error_code& failure);
 
 /// Sends a fatal alert in place of a handshake. It does not wait.
 void send_alert(boost::asio::ip::tcp::socket& socket, std::uint8_t alert);

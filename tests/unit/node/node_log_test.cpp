@@ -163,15 +163,17 @@ TEST_F(NodeLogTest, NamesEachRefusalWithItsSenderAndLeavesOutTheRoutineOnes) {
 TEST_F(NodeLogTest, WarnsOnceOfANamedPeerUntilItHasAcceptedThisNode) {
     PeerReport peer = node_.neighbour(1, {});
     peer.dialled_as = "ada";
+    const CloseReason closed{"closed"};
+    const CloseReason foreign{.what = "foreign", .misconduct = Misconduct::wrong_network};
     for (int round = 0; round < 2; ++round) {
         for (int attempt = 0; attempt < 2; ++attempt) {
             written_.peer_connected(peer);
-            written_.turned_away(peer, round == 0 ? "closed" : to_text(Misconduct::wrong_network));
+            written_.turned_away(peer, round == 0 ? closed : foreign);
         }
         written_.accepted(peer);
         written_.accepted(peer);
     }
-    written_.turned_away(peer, "closed");
+    written_.turned_away(peer, closed);
     const auto connected = HasSubstr("peer 1 connected");
     const auto gone = HasSubstr("peer 1 disconnected");
     const auto at_once = HasSubstr("cannot connect to ada: it ends the connection at once");

@@ -68,7 +68,7 @@ protected:
         }));
     }
     void be_left() {
-        other_.network->close_connection(other_.only_peer(), "enough");
+        other_.network->close_connection(other_.only_peer(), {"enough"});
         ASSERT_TRUE(until([&] { return node_->peers().empty(); }));
     }
     [[nodiscard]] Transaction payment() const {

@@ -43,7 +43,7 @@ protected:
     }
 
     void arrived(Connection& /*connection*/, ByteView /*message*/) override {}
-    void ended(Connection& /*connection*/, std::string_view /*why*/) override { ++ends_; }
+    void ended(Connection& /*connection*/, const CloseReason& /*why*/) override { ++ends_; }
     Bytes block_message(BlockIndex /*block*/) override { return {}; }
     Bytes payment_message(const FullTransactionId& /*payment*/) override { return {}; }
 

@@ -62,9 +62,11 @@ private:
     Network::Hooks hooks() {
         return {.admits = [this](const Host& host) { return host != banned; },
                 .opened = [this](const PeerReport& peer) { opened.push_back(peer.id); },
-                .closed = [this](const PeerReport&,
-                                 std::string_view why) { reasons.emplace_back(why); },
-                .dropped = [this](const PeerReport&, Misconduct why) { dropped.push_back(why); },
+                .closed =
+                    [this](const PeerReport&, const CloseReason& why) {
+                        reasons.push_back(why.what);
+                        if (why.misconduct) dropped.push_back(*why.misconduct);
+                    },
                 .refused = [this](const NetworkAddress&,
                                   std::string_view why) { refusals.emplace_back(why); },
                 .unreachable = [this](const PeerName&,

@@ -182,7 +182,7 @@ TEST_F(NetworkTest, ReconnectsUntilItIsStopped) {
         ASSERT_TRUE(until([&] {
             return bob.connections.size() == i && !bob.network->peers().empty();
         })) << i;
-        bob.network->close_connection(bob.only_peer(), "a test");
+        bob.network->close_connection(bob.only_peer(), {"a test"});
     }
     EXPECT_THAT(alice.network->dialled(), ElementsAre(at_bob));
     EXPECT_TRUE(alice.network->stop_dialling(at_bob));
@@ -194,7 +194,7 @@ TEST_F(NetworkTest, ReconnectsUntilItIsStopped) {
     alice.network->keep_dialling(carol.listen());
     for (std::size_t i = 1; i <= 8; ++i) {
         ASSERT_TRUE(until([&] { return carol.connections.size() == i; }));
-        carol.network->close_connection(carol.connections.back().peer, "a test");
+        carol.network->close_connection(carol.connections.back().peer, {"a test"});
     }
     EXPECT_EQ(bob.connections.size(), 4U);
 }
@@ -210,7 +210,7 @@ TEST_F(NetworkTest, ReconnectsAtOnceAfterALastingConnection) {
         ASSERT_TRUE(until([&] {
             return bob.connections.size() == i && !bob.network->peers().empty();
         })) << i;
-        bob.network->close_connection(bob.only_peer(), "a test");
+        bob.network->close_connection(bob.only_peer(), {"a test"});
     }
 }
 
@@ -221,7 +221,7 @@ TEST_F(NetworkTest, ConnectsOnlyOnceIfAsked) {
     alice.network->dial_once(at_bob);
     ASSERT_TRUE(until([&] { return bob.connections.size() == 1; }));
     EXPECT_THAT(alice.network->dialled(), IsEmpty());
-    bob.network->close_connection(bob.only_peer(), "a test");
+    bob.network->close_connection(bob.only_peer(), {"a test"});
     ASSERT_TRUE(until([&] { return alice.lost.size() == 1; }));
     // If alice dialled bob again, it would have done so by the time that carol is connected.
     Side carol{loop_, "carol"};
@@ -274,7 +274,7 @@ TEST_F(NetworkTest, ClosesAllConnectionsWithAHost) {
     const NetworkAddress at_bob = bob.listen();
     for (Side* dialler : {&alice, &carol}) dialler->network->dial(at_bob);
     ASSERT_TRUE(until([&] { return bob.connections.size() == 2; }));
-    bob.network->close_connections_with(any_port.host, "a test");
+    bob.network->close_connections_with(any_port.host, {"a test"});
     EXPECT_THAT(bob.network->peers(), IsEmpty());
     EXPECT_THAT(bob.lost, SizeIs(2));
 }
