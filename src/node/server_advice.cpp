@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/server_advice.hpp"
-
+// The advice on the servers of wallets.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "node/machine_names.hpp"
+#include "node/signed_advice.hpp"
 
 namespace bezant::node {
 
@@ -106,12 +106,6 @@ std::string advice_on_servers(const Condition& condition, const SignedChain& cha
                             : advice_on_own_address(condition.kind, server));
     }
     return fmt::to_string(fmt::join(texts, ". "));
-}
-
-std::string_view state_of(const MemberServer& server) {
-    if (!server.is_usable) return "unusable";
-    constexpr std::array names{"works", "silent", "off"};
-    return names.at(static_cast<std::size_t>(server.state));
 }
 
 }  // namespace bezant::node

@@ -8,7 +8,6 @@
 
 #include "node/condition_table.hpp"
 #include "node/machine_names.hpp"
-#include "node/server_advice.hpp"
 
 namespace bezant::node {
 

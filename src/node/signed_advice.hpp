@@ -13,6 +13,8 @@ namespace bezant::node {
 /// Returns nothing for `none`, and for `superseded`, whose advice is that on `other_signers`.
 [[nodiscard]] std::string advice_on_stall(ConditionKind stall, const SignedChain& chain);
 [[nodiscard]] std::string advice_on(const Condition& condition, const SignedChain& chain);
+/// Returns the advice on a condition of the servers of wallets (server_advice.cpp).
+[[nodiscard]] std::string advice_on_servers(const Condition& condition, const SignedChain& chain);
 /// Returns a line for the log: the epoch, who is reachable, and what is pending.
 [[nodiscard]] std::string summary_of_signers(const SignedChain& chain);
 

@@ -8,7 +8,6 @@
 #include "node/machine_names.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
-#include "node/server_advice.hpp"
 
 namespace bezant::rpc {
 
@@ -53,12 +52,14 @@ json::array machines_in_json(const SignedChain& chain) {
 }
 
 json::array servers_in_json(const SignedChain& chain) {
+    constexpr std::array states{"works", "silent", "off"};
     json::array all;
     for (const MemberServer& server : chain.servers().judged()) {
-        all.push_back({{"url", server.notice.url},
-                       {"machine", machine_id_text(server.machine)},
-                       {"state", node::state_of(server)},
-                       {"page", server.has_page}});
+        all.push_back(
+            {{"url", server.notice.url},
+             {"machine", machine_id_text(server.machine)},
+             {"state", server.is_usable ? states.at(std::to_underlying(server.state)) : "unusable"},
+             {"page", server.has_page}});
     }
     return all;
 }
