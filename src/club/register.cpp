@@ -19,6 +19,16 @@ struct RecordApplier {
         if (!std::exchange(sign.is_withdrawn, true)) sign.withdrawn_in = entry.height;
     }
 
+    /// A write-off of withdrawn dues would become a credit, so it is reversed with them.
+    void withdraw(Register::Charge& charge) const {
+        const auto& [member, amount, topic] = charge.line;
+        if (charge.written_off > 0)
+            (*this)(BookingRecord{id_of_booking("write-off\n" + to_hex(topic.view())),
+                                  RowKind::write_off, true, 0, amount_of(charge.written_off),
+                                  member, topic});
+        charge.withdrawn_at = charge.withdrawn_at.value_or(entry.place());
+    }
+
     bool operator()(const NameRecord& record) const {
         Register::Member& member = book.members[record.member];
         member.sealed_names.push_back(record.sealed_name);
@@ -66,8 +76,7 @@ struct RecordApplier {
         const auto sign = book.signs.find(record.request);
         const auto charge = book.charges.find(record.request.topic);
         if (sign != book.signs.end()) withdraw(sign->second);
-        if (charge != book.charges.end() && !charge->second.withdrawn_at)
-            charge->second.withdrawn_at = entry.place();
+        if (charge != book.charges.end()) withdraw(charge->second);
         return sign != book.signs.end() || charge != book.charges.end();
     }
 
@@ -109,6 +118,10 @@ struct RecordApplier {
             (rule.credit != Account::dues_owed || settled == book.charges.end() ||
              settled->second.line.member != record.member))
             return false;
+        if (record.kind == RowKind::write_off) {
+            if (settled == book.charges.end() || settled->second.withdrawn_at) return false;
+            settled->second.written_off += (record.is_reversal ? -1 : 1) * cents_of(record.amount);
+        }
         if (rule.debit == Account::dues_owed) {
             const PaymentTopic topic = topic_of_booking(record.id);
             if (record.is_reversal || book.charges.contains(topic)) return false;

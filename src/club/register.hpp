@@ -31,6 +31,7 @@ struct Register {
         ChainPlace place{};      ///< of its entry
         std::optional<ChainPlace> withdrawn_at{};
         std::optional<MemberId> booking{};  ///< that has made it, if it is of no run
+        Cents written_off = 0;
     };
     struct Sign {
         SignRecord record;

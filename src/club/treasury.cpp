@@ -376,9 +376,9 @@ std::string Treasury::text_of(const JournalRow& row) const {
     std::vector<std::string> parts;
     if (const auto charge = book().charges.find(topic);
         row.kind >= RowKind::dues && charge != book().charges.end()) {
-        const auto& [line, note, run, time, place, withdrawn_at, booking] = charge->second;
-        parts = {note == dues_note ? "" : note,
-                 booking ? text_of(book().bookings.at(*booking).record) : run};
+        const Register::Charge& dues = charge->second;
+        parts = {dues.note == dues_note ? "" : dues.note,
+                 dues.booking ? text_of(book().bookings.at(*dues.booking).record) : dues.run};
     }
     if (const auto booking = book().bookings.find(row.booking());
         is_booking(row.kind) && booking != book().bookings.end())

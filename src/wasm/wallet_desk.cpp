@@ -118,13 +118,17 @@ Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasu
                         {"isLeftOut", arrival.is_left_out},
                         {"isOpened", arrival.opened.has_value()}});
     }
+    std::string total;
+    for (const std::string& cell : sheet.rows.back())
+        if (sheet.heading_rows + people->size() < sheet.rows.size() && !cell.empty())
+            total += (total.empty() ? "" : " · ") + cell;
     json::array warnings;
     for (const Warning& each : doubts_about(*people, *arrivals, treasury))
         warnings.push_back(phrase_json(each.text));
     return json::object{{"people", std::move(rows)},
                         {"credits", cents_text(sums[0])},
                         {"debts", cents_text(sums[1])},
-                        {"lacksLastRow", sheet.heading_rows + people->size() < sheet.rows.size()},
+                        {"total", total},
                         {"warnings", std::move(warnings)}};
 }
 
@@ -174,6 +178,7 @@ Result<ClubOrder> desk_order_of(const Call& call) {
     ClubOrder order{
         .kind = static_cast<ClubOrder::Kind>(index),
         .text = *text,
+        .keeps_rates = is_true_in(call.request, "keepsRates"),
         .booking = booking_called(call.text("booking")).value_or(RowKind{}),
         .day = static_cast<std::uint16_t>(number_in(call.request, "day", UINT16_MAX).value_or(0)),
         .cancelled = fixed_from_hex<MemberId>(call.text("cancelled")).value_or(MemberId{}),

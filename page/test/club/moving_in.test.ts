@@ -105,7 +105,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
 
   await context.test("a sheet that is pasted again counts once", async () => {
     await paste(sheetOf(members.map((each) => ({ ...each, balance: 2 * each.balance }))));
-    await at.sees(/Björn Adler\s+keeps the card · balance booked before\s+12\.50/, "sheet-again");
+    await at.sees(/Björn Adler\s+keeps the card · balance booked before\s+12\.50.*The sheet has 25\.00 for Björn Adler, which is not booked/s, "sheet-again");
     await at.press("Continue");
     await at.sees(/This was done already/);
     await at.press("Close");
@@ -113,9 +113,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
 
   await context.test("a month with 57 transfers takes at most 70 taps", async () => {
     taps = 0;
-    await tap("Dues");
-    await at.sees(/Charge other dues/, "dues-first");
-    await tap("Charge ");
+    await tap("Dues", "Charge dues", "Continue");
     await at.sees(/19 members owe 10\.00 Pawn each.*19 members owe 20\.00.*19 members owe 35\.00/s, "rates");
     await tap("Yes, do it", "Go on");
     await at.sees(/0 of 57 have paid/);
@@ -125,7 +123,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     await tap("Book the ticked dues");
     await at.sees(new RegExp(`57 members have paid ${dues / 100}\\.00 in all`), "tick-off");
     await tap("Yes, do it", "Go on");
-    await at.sees(/57 of 57 have paid/);
+    await at.sees(/Charge \w+ \d{4}\s+Charge other dues.*57 of 57 have paid/s, "dues-next");
     context.diagnostic(`${taps} taps`);
     assert.ok(taps <= 70);
     await at.press("Charge other dues");
@@ -148,7 +146,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     await treasurer.agree(/has paid 100\.00.*It counts for/);
     await at.press("Go on");
     await at.sees(/Paid too much\s+91\.70.*A year.*entered:.*Dues by bank.*Dues charged.*Opening debt/s, "member");
-    await treasurer.order(["This was a mistake"], {}, /91\.70 no longer counts/);
+    await treasurer.order(["This was a mistake"], {}, /91\.70 is reversed/);
     await assertBooks(books(debts - 830, dues + 830));
     await at.type("Find a member", "bjorn h");
     await at.sees(/Members\s+Find[^\n]*\s+Björn Holm\s+\S+\s+(owes \S+\s+)?Payments/, "found");

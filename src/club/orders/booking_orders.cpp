@@ -24,7 +24,7 @@ Phrase sentence_on(RowKind kind, bool is_reversal) {
     if (kind == deposit)
         return is_reversal ? phrase("{amount} goes from the bank account into the cash box.")
                            : phrase("{amount} goes from the cash box into the bank account.");
-    if (kind == other_charge || (kind == write_off && is_reversal))
+    if (kind == other_charge || kind == opening_debt || (kind == write_off && is_reversal))
         return phrase("{name} owes {amount} more. The money on the card stays as it is.");
     if (kind == write_off) return phrase("{name} owes {amount} less, and the club bears that.");
     const RowRule& rule = rule_of(kind);
@@ -41,8 +41,8 @@ public:
 
     Step step() {
         if (order_.kind == ClubOrder::Kind::cancel) return cancel();
-        if (!is_booking(order_.booking) || order_.booking == RowKind::opening_debt ||
-            (order_.booking == RowKind::other_charge && order_.amount < 0))
+        if (!is_booking(order_.booking) ||
+            (rule_of(order_.booking).debit == Account::dues_owed && order_.amount < 0))
             return refusal(phrase("this cannot be booked"), phrase("cancel the charge instead"));
         const bool has_member = rule_of(order_.booking).has(Account::dues_owed);
         if (has_member != (member_ != nullptr))
@@ -139,12 +139,12 @@ private:
         return parts;
     }
 
-    /// Whether the register has got such a booking within `retyped_time`.
+    /// Whether the register has got such a booking for its day, or else within `retyped_time`.
     [[nodiscard]] bool has_twin() const {
         const BookingRecord wanted = blank();
         std::map<ChainPlace, Amount> sums;
         for (const auto& [id, booking] : book_.bookings)
-            if (booking.time >= unix_seconds(facts_.run.now - retyped_time) &&
+            if ((wanted.day > 0 || booking.time >= unix_seconds(facts_.run.now - retyped_time)) &&
                 is_alike(booking.record, wanted) &&
                 !book_.bookings.contains(id_of_cancellation(id)))
                 add(sums[booking.place], booking.record.amount);
@@ -180,9 +180,8 @@ private:
         if (!parts) return unexpected{parts.error()};
         say(sentence_on(order_.booking, order_.amount < 0));
         if (may_be_retyped() && has_twin()) {
-            warn(phrase(
-                     "You have booked the same amount within the last hour. Go on only if this is "
-                     "other money."),
+            warn(phrase("You have booked the same amount for that day. Go on only if this is other "
+                        "money."),
                  Doubt::repeat);
         }
         if ((order_.amount < 0 ? rule.debit : rule.credit) == Account::cash_box) warn_of_cash_box();
@@ -191,20 +190,28 @@ private:
         return enter(change_);
     }
 
-    /// Each member pays what she still owes for the run, so a second device books nothing twice.
+    /// Each member pays what the list has shown as her debt, so a second device books nothing
+    /// twice.
     Step tick_off() {
-        if (order_.booking != RowKind::dues_in_cash && order_.booking != RowKind::dues_by_bank)
+        if ((order_.booking != RowKind::dues_in_cash && order_.booking != RowKind::dues_by_bank) ||
+            order_.rates.size() != people_.size())
             return refusal(phrase("this cannot be booked"));
         std::uint64_t count = 0;
-        for (const KnownMember* person : std::set(people_.begin(), people_.end())) {
-            member_ = person;
+        for (std::size_t i = 0; i < people_.size(); ++i) {
+            member_ = people_[i];
             const std::string key = order_.key + '\n' + to_hex(blank().member.view());
+            if (book_.bookings.contains(id_of_booking(key))) continue;
             std::vector<Part> parts;
-            for (const auto& [request, amount] : treasury_.account_of(*person).debts)
-                if (run_spelling(request.run) == run_spelling(order_.text))
-                    parts.push_back({request.topic, cents_of(amount)});
-            if (parts.empty() || book_.bookings.contains(id_of_booking(key))) continue;
-            for (const Part& each : parts) add(amount_, amount_of(each.amount));
+            Amount owed;
+            for (const auto& [request, amount] : treasury_.account_of(*member_).debts) {
+                if (run_spelling(request.run) != run_spelling(order_.text)) continue;
+                parts.push_back({request.topic, cents_of(amount)});
+                add(owed, amount);
+            }
+            if (owed != order_.rates[i])
+                return refusal(phrase("{name} now owes {owed} for {text}", {{"owed", owed}}),
+                               phrase("look at that member's page"));
+            add(amount_, owed);
             ++count;
             enter_drafts();
             add_parts(parts, key, {});
@@ -213,7 +220,6 @@ private:
                           "{count} members have paid {amount} in all for {text}.", count));
         say(sentence_on(
             order_.booking == RowKind::dues_by_bank ? RowKind::bank_in : RowKind::cash_in, false));
-        if (count < people_.size()) warn(phrase("The others owe nothing for it any more."));
         return enter(change_);
     }
 
@@ -235,7 +241,7 @@ private:
         if (is_void || (!reversal.member.is_zero() && reversal.is_reversal &&
                         std::ranges::none_of(booked_for(reversal.member, reversal.kind), is_there)))
             return refusal(phrase("this booking was taken back in another way"));
-        say(phrase("This booking of {amount} no longer counts. The journal keeps both rows."));
+        say(phrase("This booking of {amount} is reversed. The journal keeps both rows."));
         return enter(treasury_.booking(std::move(reversal), text));
     }
 

@@ -28,11 +28,25 @@ constexpr auto sheet_headings = std::to_array<std::pair<SheetColumn, std::string
     {SheetColumn::unused, "|no|no.|nr|nr.|id|number|nummer|zip|plz|phone|telefon|age|alter|编号|"},
 });
 
-/// "Balance (EUR)", "Saldo in €" and "Balance 31.12." are all the balance.
-SheetColumn column_called(const std::string& heading) {
+constexpr auto currency_marks =
+    std::to_array<std::string_view>({"€", "$", "£", "¥", "Euro", "EUR", "USD", "CHF", "Fr."});
+
+/// "Balance (EUR)", "Saldo in €" and "Balance 31.12." are all the balance. Any other word may turn
+/// the meaning round, as in "Dues in arrears".
+SheetColumn column_called(const std::string& heading, std::string_view unit) {
     std::string key = folded(heading);
-    key.resize(std::min({key.find_first_of("([:0123456789"), key.find(" in "), key.size()}));
-    key = '|' + single_spaced(key) + '|';
+    std::ranges::replace_if(
+        key, [](char each) { return std::string_view{"()[]:"}.contains(each); }, ' ');
+    key = single_spaced(key);
+    for (std::size_t space = key.rfind(' '); space != std::string::npos; space = key.rfind(' ')) {
+        const std::string word = key.substr(space + 1);
+        const auto is_word = [&](std::string_view mark) { return folded(mark) == word; };
+        if (word != "in" && word.find_first_not_of("0123456789./-") != std::string::npos &&
+            !is_word(unit) && std::ranges::none_of(currency_marks, is_word))
+            break;
+        key.resize(space);
+    }
+    key = '|' + key + '|';
     const auto found = std::ranges::find_if(
         sheet_headings, [&](const auto& each) { return each.second.contains(key); });
     return found == sheet_headings.end() ? SheetColumn::unclear : found->first;
@@ -43,7 +57,9 @@ std::optional<std::vector<Cells>> cells_of(std::string_view text, const std::str
     for (Cells row; !text.empty() && row.size() <= sheet_columns_max;) {
         const CsvField field = take_csv_field(text, ends);
         std::string cell = field.text();
-        if (!field.is_closed) return std::nullopt;
+        // Two ditto marks would swallow the rows between them.
+        if (!field.is_closed || cell.find(ends.front(), cell.find('\n')) != std::string::npos)
+            return std::nullopt;
         std::ranges::replace_if(cell, [](char each) { return each == '\r' || each == '\n'; }, ' ');
         row.push_back(single_spaced(cell));
         const bool ends_row = text.size() <= 1 || text.front() == '\n';
@@ -55,10 +71,9 @@ std::optional<std::vector<Cells>> cells_of(std::string_view text, const std::str
     return text.empty() ? std::optional{rows} : std::nullopt;
 }
 
-bool is_heading(const Cells& row) {
-    return std::ranges::any_of(row, [](const std::string& cell) {
-        return column_called(cell) == SheetColumn::name ||
-               column_called(cell) == SheetColumn::first_name;
+std::ptrdiff_t headings_in(const Cells& row, std::string_view unit) {
+    return std::ranges::count_if(row, [&](const std::string& cell) {
+        return column_called(cell, unit) != SheetColumn::unclear;
     });
 }
 
@@ -68,43 +83,40 @@ std::string ends_of_cells(std::string_view text) {
     if (text.contains('\t')) return "\t\n";
     if (text.contains(';')) return ";\n";
     const auto first = cells_of(text.substr(0, text.find('\n')), ",\n");
-    return first && !first->empty() && first->front().size() > 1 && is_heading(first->front())
+    return first && !first->empty() && first->front().size() > 1 &&
+                   headings_in(first->front(), {}) > 0
                ? ",\n"
                : "\n";
 }
 
 bool has_digit(const std::string& cell) { return cell.find_first_of("0123456789") != cell.npos; }
 
-/// Gives each column that has cells its meaning. One of amounts is unclear while the sheet lacks
-/// a balance or a rate, and without a heading all but the first of names are.
+/// Gives each column that has cells its meaning. One that may have amounts is unclear unless its
+/// heading is known. Without a heading, so are all others but the first.
 void name_columns(MemberSheet& sheet, bool has_known_heading) {
     using enum SheetColumn;
     const auto body = std::span{sheet.rows}.subspan(sheet.heading_rows);
-    const auto has = [&](SheetColumn role) { return std::ranges::count(sheet.columns, role) > 0; };
     for (const std::string& cell : sheet.rows[has_known_heading ? sheet.heading_rows - 1 : 0])
-        sheet.columns.push_back(has_known_heading ? column_called(cell) : unclear);
-    const bool has_all_amounts = (has(balance) || has(debt)) && has(rate);
+        sheet.columns.push_back(has_known_heading ? column_called(cell, sheet.unit) : unclear);
     const std::vector<SheetColumn> headed = sheet.columns;
     for (std::size_t at = 0; at < headed.size(); ++at) {
-        const auto count = [&](const auto& holds) {
-            return std::ranges::count_if(body, [&](const Cells& row) { return holds(row[at]); });
-        };
-        const auto filled = count([](const std::string& cell) { return !cell.empty(); });
-        const bool has_amounts =
-            2 * count([&](const std::string& cell) {
-                return has_digit(cell) &&
-                       !std::ranges::any_of(cell,
-                                            [](char each) { return each == '@' || each == '/'; }) &&
-                       std::ranges::count(cell, '.') < 2;
-            }) >
-            filled;
+        const bool is_empty =
+            std::ranges::all_of(body, [&](const Cells& row) { return row[at].empty(); });
+        // Dates and addresses for e-mail have digits, too.
+        const bool has_amounts = std::ranges::any_of(body, [&](const Cells& row) {
+            const std::string& cell = row[at];
+            return cents_in_cell(cell, sheet.unit).value_or(0) != 0 ||
+                   (has_digit(cell) && cell.find_first_of("@/ ") == std::string::npos &&
+                    std::ranges::count(cell, '.') < 2 && std::ranges::count(cell, '-') < 2);
+        });
         SheetColumn& role = sheet.columns[at];
-        if (filled == 0 ||
-            (role == unclear && has_known_heading && (!has_amounts || has_all_amounts)))
+        if (is_empty || (role == unclear && has_known_heading && !has_amounts))
             role = unused;
         else if (role != unused && std::ranges::count(headed, role) > 1)
             role = unclear;
-        if (role == unclear && !has_known_heading && !has_amounts && !has(name)) role = name;
+        if (role == unclear && !has_known_heading && !has_amounts &&
+            std::ranges::count(sheet.columns, name) == 0)
+            role = name;
     }
 }
 
@@ -129,6 +141,9 @@ Result<Newcomer> newcomer_in(const Cells& row, const MemberSheet& sheet) {
             return unexpected{
                 input_error(phrase("only a balance can be below 0"), phrase("check the amount"))};
         if (role == rate) person.rate = amount_of(*amount);
+        if (person.balance < 0 && (role == debt ? *amount > 0 : *amount < 0))
+            return unexpected{input_error(phrase("this row has its debt in two columns"),
+                                          phrase("choose only one of them above"))};
         if (role != rate) person.balance += role == debt ? -*amount : *amount;
     }
     person.name = single_spaced(person.name);
@@ -148,11 +163,12 @@ Result<Cents> cents_in_cell(const std::string& cell, std::string_view unit) {
     bool is_negative = text.starts_with('(') && text.ends_with(')') && drop("(") && drop(")");
     // A sign may stand before or after the currency, and a dash in place of the cents is none.
     for (int pass = 0; pass < 2; ++pass) {
-        for (const std::string_view mark :
-             std::to_array<std::string_view>({unit, "€", "$", "£", "¥", "EUR", "USD", "CHF", ",--",
-                                              ",-", ".-", ",–", ".–", "+"}))
+        for (const std::string_view mark : currency_marks) drop(mark);
+        for (const std::string_view mark : std::to_array<std::string_view>(
+                 {unit, ",--", ".--", ",––", ".––", ",-", ".-", ",–", ".–", "+"}))
             drop(mark);
-        is_negative = is_negative || drop("-") || drop("−") || drop("–");
+        const bool may_be_sign = !text.ends_with("--") && !text.ends_with("––");
+        is_negative = is_negative || (may_be_sign && (drop("-") || drop("−") || drop("–")));
     }
     if (text.find_first_not_of("0.,") == std::string::npos) return 0;
     const std::vector<Amount> readings = readings_of(text, unit);
@@ -172,12 +188,15 @@ Result<MemberSheet> MemberSheet::of(std::string_view text, std::string unit) {
     const std::string ends = ends_of_cells(text);
     auto cells = text.size() <= sheet_bytes_max ? cells_of(text, ends) : std::nullopt;
     if (!cells || cells->empty())
-        return unexpected{input_error(
-            phrase("this is empty, far too large, or has a quotation mark that is not closed"),
-            phrase("copy only the cells with names, balances and rates"))};
+        return unexpected{
+            input_error(phrase("this is empty, far too large, or has a stray quotation mark"),
+                        phrase("copy only the cells with names, balances and rates"))};
     MemberSheet sheet{std::move(unit), *std::move(cells)};
     const auto top = std::span{sheet.rows}.first(std::min(sheet.rows.size(), sheet_titles_max));
-    const auto heading = std::ranges::find_if(top, is_heading);
+    // A title or a member's row may have such a word, too, so the row with most of them counts.
+    const auto known_in = [&](const Cells& row) { return headings_in(row, sheet.unit); };
+    auto heading = std::ranges::max_element(top, {}, known_in);
+    if (known_in(*heading) == 0) heading = top.end();
     if (heading != top.end())
         sheet.heading_rows = static_cast<std::size_t>(heading - top.begin()) + 1;
     if (heading == top.end() && top.size() > 1 && std::ranges::none_of(top[0], has_digit) &&
@@ -198,7 +217,8 @@ Result<MemberSheet> MemberSheet::of(std::string_view text, std::string unit) {
 Result<std::vector<Newcomer>> MemberSheet::people() const {
     using enum SheetColumn;
     const auto count = [&](SheetColumn role) { return std::ranges::count(columns, role); };
-    if (count(unclear) > 0 || count(name) + count(first_name) == 0 || count(rate) > 1)
+    if (count(unclear) > 0 || count(name) + count(first_name) == 0 || count(rate) > 1 ||
+        count(balance) > 1)
         return unexpected{input_error(phrase("it is not clear what each column has"),
                                       phrase("choose that above"))};
     if (rows.size() <= heading_rows || rows.size() - heading_rows > sheet_rows_max)
@@ -206,11 +226,19 @@ Result<std::vector<Newcomer>> MemberSheet::people() const {
                                              {{"most", std::uint64_t{sheet_rows_max}}}),
                                       phrase("paste one part after the other"))};
     std::vector<Newcomer> all;
+    Cents sum = 0;
     for (const Cells& row : std::span{rows}.subspan(heading_rows)) {
         auto person = newcomer_in(row, *this);
         if (!person) return unexpected{error_in_row(row, person.error())};
-        const bool is_total = person->name.empty() || is_total_label(person->name);
-        if (is_total && &row == &rows.back() && !all.empty()) break;
+        const bool is_total = person->name.empty() || is_total_label(person->name) ||
+                              is_total_label(person->name.substr(0, person->name.find(' ')));
+        const bool is_last = &row == &rows.back();
+        if (is_total && is_last && !all.empty()) break;
+        if (is_last && all.size() > 1 && sum != 0 && person->balance == sum)
+            return unexpected{error_in_row(
+                row, input_error(phrase("this row has the sum of all others"),
+                                 phrase("leave a total out, or move a member's row up")))};
+        sum += person->balance;
         const auto valid = MemberName::of(is_total ? "" : person->name);
         if (!valid)
             return unexpected{error_in_row(

@@ -48,7 +48,7 @@ struct Arrival {
 [[nodiscard]] Result<std::vector<Arrival>> arrivals_of(std::span<const Newcomer> people,
                                                        const Treasury& treasury);
 
-/// Returns why the sheet may have a member under another spelling.
+/// Returns why the sheet may count twice for a member, and which of its balances do not count.
 [[nodiscard]] std::vector<Warning> doubts_about(std::span<const Newcomer> people,
                                                 std::span<const Arrival> arrivals,
                                                 const Treasury& treasury);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "club/orders/planner.hpp"
-#include "core/base/hex.hpp"
 
 namespace bezant {
 
@@ -149,7 +148,7 @@ private:
             if (rate > Amount{}) {
                 dues.push_back({{}, people_[i]->shown(), rate});
             } else if (const MemberId id = people_[i]->id.value();
-                       !rates.contains(id) || rates.at(id) != rate) {
+                       !order_.keeps_rates && (!rates.contains(id) || rates.at(id) != rate)) {
                 change.records.emplace_back(RateRecord{id, rate});
                 say(phrase("{other} pays no dues from now on.", {{"other", people_[i]->shown()}}));
             }
@@ -210,28 +209,14 @@ private:
         if (!plan->similar_note.empty())
             warn(phrase("There are dues with a similar name. Go on only if these are other dues."),
                  Doubt::repeat);
+        if (order_.keeps_rates && !requests.empty())
+            for (const auto& [id, rate] : treasury_.rates())
+                change.records.emplace_back(RateRecord{id, rate});
         say_charges(requests);
         if (requests.size() < dues.size())
             say(phrase("The others were charged these dues before."));
         change.add(treasury_.charge(requests));
         return enter(change);
-    }
-
-    /// A write-off of dues that are withdrawn would become a credit, so it is cancelled with them.
-    RegisterChange without_write_offs(RequestReport& dues) const {
-        Cents left = 0;
-        for (const JournalRow* row : treasury_.books().paid_for(dues.topic))
-            if (row->kind == RowKind::write_off) left += row->signed_amount();
-        if (left <= 0) return {};
-        dues.received = amount_of(cents_of(dues.received) - left);
-        dues.state = RequestState::paid_in_part;
-        return treasury_.booking({.id = id_of_booking("write-off\n" + to_hex(dues.topic.view())),
-                                  .kind = RowKind::write_off,
-                                  .is_reversal = true,
-                                  .amount = amount_of(left),
-                                  .member = book_.charges.at(dues.topic).line.member,
-                                  .dues = dues.topic},
-                                 {});
     }
 
     // Paid dues are cancelled, too. Otherwise their refund would bring the debt back.
@@ -245,9 +230,12 @@ private:
         });
         std::uint64_t payers = 0;
         Amount paid;
-        RegisterChange change;
         for (RequestReport& each : dues) {
-            change.add(without_write_offs(each));
+            if (const auto charge = book_.charges.find(each.topic);
+                charge != book_.charges.end() && charge->second.written_off > 0) {
+                each.received = amount_of(cents_of(each.received) - charge->second.written_off);
+                each.state = RequestState::paid_in_part;
+            }
             add(paid, each.received);
             if (std::exchange(each.state, RequestState::withdrawn) >= RequestState::paid &&
                 !each.member.empty())
@@ -266,8 +254,7 @@ private:
                               payers, {{"paid", paid}}),
                 Doubt::paid_dues);
         }
-        change.add(is_one ? treasury_.withdraw(order_.request) : treasury_.charge(dues));
-        return enter(change);
+        return enter(is_one ? treasury_.withdraw(order_.request) : treasury_.charge(dues));
     }
 };
 

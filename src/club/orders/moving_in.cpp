@@ -134,26 +134,42 @@ Result<std::vector<Arrival>> arrivals_of(std::span<const Newcomer> people,
                                   phrase("check the column of the balances"))};
 }
 
-// A corrected spelling would make a second member, with a second opening balance.
+// Another spelling would make a second member, with a second opening balance.
 std::vector<Warning> doubts_about(std::span<const Newcomer> people,
                                   std::span<const Arrival> arrivals, const Treasury& treasury) {
     std::vector<Warning> doubts;
-    std::map<MemberId, Cents> missing = opening_balances(treasury.books());
-    bool has_new = false;
+    std::set<MemberId> have_rows;
+    for (const JournalRow& row : treasury.books().journal) have_rows.insert(row.member);
+    std::set<const KnownMember*> listed;
     for (std::size_t i = 0; i < people.size(); ++i) {
-        const KnownMember* const member = arrivals[i].member;
-        if (member != nullptr) missing.erase(member->id.value_or(MemberId{}));
-        if (member != nullptr) continue;
-        has_new = true;
-        std::ranges::copy(treasury.doubts_about(MemberName::of(people[i].name).value(), nullptr),
-                          std::back_inserter(doubts));
+        const auto& [name, balance, rate, card] = people[i];
+        const Arrival& arrival = arrivals[i];
+        const std::vector<Phrase::Named> values{{"name", name}, {"balance", cents_text(balance)}};
+        listed.insert(arrival.member);
+        if (arrival.member == nullptr) {
+            std::ranges::copy(treasury.doubts_about(MemberName::of(name).value(), nullptr),
+                              std::back_inserter(doubts));
+        } else if (arrival.opened ? arrival.opened != balance
+                                  : arrival.is_left_out && balance != 0) {
+            doubts.push_back(
+                {phrase("The sheet has {balance} for {name}, which is not booked.", values)});
+        } else if (!arrival.opened && balance != 0 && arrival.member->id &&
+                   have_rows.contains(*arrival.member->id)) {
+            doubts.push_back(
+                {phrase("{name} is in the books already. Check that they do not have the "
+                        "sheet's {balance} yet.",
+                        values),
+                 Doubt::repeat});
+        }
     }
-    if (has_new && !missing.empty()) {
+    for (const KnownMember& each : treasury.members().all()) {
+        if (!listed.contains(nullptr) || each.has_left || listed.contains(&each)) continue;
         doubts.push_back(
-            {phrase("{other} has moved in before, and is not in this sheet. Check that no "
-                    "new name is that of a member in another spelling.",
-                    {{"other", treasury.name_of(missing.begin()->first)}}),
+            {phrase("{other} is a member, and is not in this sheet. Check that no new name "
+                    "is that of a member in another spelling.",
+                    {{"other", each.shown()}}),
              Doubt::similar_name});
+        break;
     }
     return doubts;
 }

@@ -27,7 +27,8 @@ struct ClubOrder {
         refund,     ///< `amount` of `sale` has gone back in all; with 0, all of it. Any wallet may
         cash_out,   ///< the payer of `sale`, who must be the member if there is one, gets cash
         book,       ///< `amount` as `booking` on `day`, for `text`; less than 0 reverses one
-        tick_off,   ///< the members have paid the rest of the run `text` as `booking`, on `day`
+        tick_off,   ///< the members have paid their `rates`, the rest of the run `text`, as
+                    ///< `booking`, on `day`
         cancel,     ///< the booking `cancelled` was wrong
         move_in,    ///< the `people` get their cards, rates and opening balances
         charge,     ///< the members owe `amount`, or each her own of `rates`, for the run `text`
@@ -46,6 +47,7 @@ struct ClubOrder {
     std::string text{};
     Cents amount = 0;
     std::vector<Amount> rates{};  ///< in the order of `members`; 0 exempts her
+    bool keeps_rates = false;     ///< the charge is not to become the members' rate
     RowKind booking{};
     std::uint16_t day = 0;  ///< see BookingRecord
     MemberId cancelled{};

@@ -61,8 +61,8 @@ protected:
             order.day =
                 static_cast<std::uint16_t>(chain_.time_at(chain_.height() / 2) / seconds_per_day);
         if (kind == dues_by_bank && random_.chance(1, 3))
-            std::tie(order.kind, order.text, order.amount) =
-                std::tuple{ClubOrder::Kind::tick_off, some_run(), 0};
+            std::tie(order.kind, order.text, order.rates) =
+                std::tuple{ClubOrder::Kind::tick_off, some_run(), std::vector{bezants(5)}};
         if (const auto& all = at.treasury->book().bookings; !all.empty() && random_.chance(1, 5)) {
             order = {.kind = ClubOrder::Kind::cancel,
                      .cancelled = std::next(all.begin(),

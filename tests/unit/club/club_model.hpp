@@ -74,8 +74,10 @@ struct ClubModel {
         if (intent.kind == handover) treasurers.push_back(intent.wallet);
         if (intent.kind == charge)
             charges[intent.topic] = {intent.person, intent.wallet, intent.amount, intent.text};
-        if (intent.kind == withdrawal && charges.contains(intent.topic))
+        if (intent.kind == withdrawal && charges.contains(intent.topic)) {
             charges[intent.topic].amount = 0;
+            paid[intent.topic] -= std::exchange(written_off_[intent.topic], 0);
+        }
         if (intent.kind == asks_for_cash) asking[id] = intent;
         if (intent.kind == price) prices[intent.text].push_back(intent.amount);
         if (intent.kind == booking) add_booking(intent);
@@ -140,12 +142,14 @@ private:
         if (kind == other_charge || kind == opening_debt)
             charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
         if (kind != dues_in_cash && kind != dues_by_bank && kind != write_off) return;
+        if (kind == write_off) written_off_[intent.topic] += intent.amount;
         Cents& settled = intent.topic.is_zero() ? ahead[intent.person] : paid[intent.topic];
         if ((settled += intent.amount) < 0) breach = "more is taken back than was booked";
     }
 
     std::set<std::tuple<Intent::Kind, std::size_t, std::string>> done_;
     std::vector<Intent> late_;
+    std::map<PaymentTopic, Cents> written_off_;
 };
 
 }  // namespace bezant::test

@@ -33,22 +33,32 @@ TEST(MemberSheet, GivesTheSameMembersHoweverASpreadsheetCopiesThem) {
           "Pawn\n2\tFunk\tCy\t\t\t8,30\t0\n\tSumme\t\t\t12,5\t8,3\t20",
           "Name\tBalance 31.12.\tRate\nMia Berg\t€ 12.50\t+20\nCy Funk\t−€8.30\t0\n\t4.20\t20\t"})
         EXPECT_EQ(understood(text), "Mia Berg 1250 20.00|Cy Funk -830 0.00|") << text;
+    EXPECT_EQ(understood("Name\tSaldo in CHF\nMia\tCHF 20.--\nCy\tFr. -5.––\nSumme Guthaben\t20"),
+              "Mia 2000 -|Cy -500 -|");
     EXPECT_EQ(understood("Berg, Mia\nFunk, Cy"), "Berg, Mia 0 -|Funk, Cy 0 -|");
 }
 
 TEST(MemberSheet, GuessesNoAmount) {
-    for (const auto& [text, cause] : {std::pair{"Mia\t5\nBen\t7", "not clear"},
-                                      {"Name\tBetrag\nMia\t5", "not clear"},
-                                      {"Name\tSaldo\tBalance\nMia\t5\t6", "not clear"},
-                                      {"Name\tSaldo\nMia\t1.000", "two ways"},
-                                      {"Name\tSaldo\nMia\t12.4999", "two decimals"},
-                                      {"Name\tSaldo\nMia\t--5", "two decimals"},
-                                      {"Name\tDebt\nMia\t-5", "below 0"},
-                                      {"Name,Balance\nMia,12,50", "comma"},
-                                      {"Name\tSaldo\n\t5\nMia\t5", "no member's name"},
-                                      {"Name\tSaldo\n\"Mia\t5\nBen\t7", "quotation mark"},
-                                      {"Name\tSaldo\n", "not clear"},
-                                      {" \n", "empty"}})
+    for (const auto& [text, cause] :
+         {std::pair{"Mia\t5\nBen\t7", "not clear"},
+          {"Name\tBetrag\nMia\t5", "not clear"},
+          {"Name\tSaldo\tBalance\nMia\t5\t6", "not clear"},
+          {"Name\tDeckel\nMia\t- €\nBen\t- €\nCy\t5 €", "not clear"},
+          {"Name\tCredit\tDebit\tDues\nMia\t1\t2\t3", "not clear"},
+          {"Name\tDues in arrears\nMia\t5", "not clear"},
+          {"Wer\tStatus\tSaldo\nMia\tMitglied\t5\nBen\tGast\t5", "not clear"},
+          {"Name\tSaldo\tSchulden\nMia\t-5\t5", "two columns"},
+          {"Name\tSaldo\nMia\t5\nBen\t7\nKassenstand\t12", "sum of all"},
+          {"Name\tNote\nMia\t\"\nBen\t\"\nCy\tx", "quotation mark"},
+          {"Name\tSaldo\nMia\t1.000", "two ways"},
+          {"Name\tSaldo\nMia\t12.4999", "two decimals"},
+          {"Name\tSaldo\nMia\t--5", "two decimals"},
+          {"Name\tDebt\nMia\t-5", "below 0"},
+          {"Name,Balance\nMia,12,50", "comma"},
+          {"Name\tSaldo\n\t5\nMia\t5", "no member's name"},
+          {"Name\tSaldo\n\"Mia\t5\nBen\t7", "quotation mark"},
+          {"Name\tSaldo\n", "not clear"},
+          {" \n", "empty"}})
         EXPECT_TRUE(understood(text).contains(cause)) << text << ": " << understood(text);
 }
 

@@ -21,12 +21,11 @@ function monthName(fromNow: number): string {
   return new Date(today.getFullYear(), today.getMonth() + fromNow).toLocaleDateString(locale(), { month: "long", year: "numeric" });
 }
 
-/** Gives the month or the year after the last run, or this month before the first. It is empty after a run with another name. */
+/** Gives the month or the year after the last run that is named so; empty if none is. */
 function nextPeriod({ runs }: Desk): string {
-  const last = runs.at(0)?.name ?? monthName(-1);
-  if (/^\d{4}$/.test(last)) return `${Number(last) + 1}`;
-  for (let month = -24; month < 24; month += 1) if (monthName(month) === last) return monthName(month + 1);
-  return "";
+  const months = Array.from({ length: 48 }, (_, index) => monthName(index - 24));
+  const last = runs.find(({ name }) => /^\d{4}$/.test(name) || months.includes(name))?.name ?? "";
+  return months.includes(last) ? monthName(months.indexOf(last) - 23) : last && `${Number(last) + 1}`;
 }
 
 /** The fields of a new run. Members with the same rate share one, and each can have her own. */
@@ -47,6 +46,11 @@ export function Rates({ desk }: { desk: Desk }): ReactNode {
       <Field label={t("For which period")} name="text" defaultValue={nextPeriod(desk) || monthName(0)} required />
       {rates.map((rate) => <Field key={rate} label={labelOf(rate)} name={`rate ${rate}`} inputMode="decimal" defaultValue={localAmount(rate || usual)} />)}
       <p className="soft small">{t("Anybody can read the period, so put no name there.")}</p>
+      {rates.some(Boolean) && (
+        <label className="choice">
+          <input type="checkbox" name="keepsRates" /> {t("This is a single charge, such as for a trip: keep the rates")}
+        </label>
+      )}
       <details>
         <summary>{t("Leave somebody out, or change one rate")}</summary>
         <div className="stack">
@@ -64,17 +68,19 @@ export function Rates({ desk }: { desk: Desk }): ReactNode {
   );
 }
 
-export function ratesIn(typed: Typed, desk: Desk): Pick<DeskOrder, "members" | "rates"> {
+export function ratesIn(typed: Typed, desk: Desk): Pick<DeskOrder, "members" | "rates" | "keepsRates"> {
   const chosen = desk.members.filter(({ id }) => typed(id));
   const rates = chosen.map(({ id, rate }) => typed(`own ${id}`).trim() || typed(`rate ${rate}`).trim());
   if (rates.includes("")) throw refusal(t("the amount is missing"), t("write it as 2.50 or 2,50"));
-  return { members: chosen.map(({ id }) => id), rates };
+  return { members: chosen.map(({ id }) => id), rates, keepsRates: typed("keepsRates") !== "" };
 }
 
 function Payers({ run: { name, debtors }, desk }: { run: Desk["runs"][number]; desk: Desk }): ReactNode {
   const owed = new Map(debtors.map(({ member, amount }) => [member, amount]));
   const tickOff = async (typed: Typed): Promise<void> => {
-    const order: DeskOrder = { kind: "tickOff", key: newKey(), text: name, members: [...owed.keys()].filter(typed), booking: typed("booking"), day: dayIn(typed) };
+    const ticked = debtors.filter(({ member }) => typed(member));
+    const [members, rates] = [ticked.map(({ member }) => member), ticked.map(({ amount }) => amount)];
+    const order: DeskOrder = { kind: "tickOff", key: newKey(), text: name, members, rates, booking: typed("booking"), day: dayIn(typed) };
     await ask("deskStep", order);
     go({ name: "order", order });
   };

@@ -43,6 +43,7 @@ function BookingKinds({ isOfMember }: { isOfMember: boolean }): ReactNode {
         "-dues in cash": t("The member gets cash back"),
         "-dues by bank": t("The member gets a transfer back"),
         charge: t("Charge the member, such as for a lost key"),
+        "opening debt": t("The member owed this before these books"),
         "write-off": t("Write a debt off"),
       }
     : {

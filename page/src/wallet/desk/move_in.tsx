@@ -4,7 +4,7 @@ import { useState, type ReactNode } from "react";
 import { locale, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { newKey, replace } from "../navigation";
-import { Alert, failureText, Form, Link, Money, Note, Page } from "../parts";
+import { Alert, failureText, Field, Form, Link, Money, Note, Page } from "../parts";
 import type { BlankCard } from "../protocol";
 import { PocketMoney } from "../screens/card";
 import { Card, useCardMaker } from "../screens/print_cards";
@@ -35,17 +35,13 @@ function Columns({ reading: { columns, samples, headingRows, preview }, change }
             </select>
           </label>
         ))}
-        {headingRows < 2 && (
-          <label className="choice">
-            <input type="checkbox" checked={headingRows > 0} onChange={({ target }) => change({ columns, headingRows: Number(target.checked) })} /> {t("The first row is a heading")}
-          </label>
-        )}
+        <Field label={t("Rows above the first member")} type="number" min={0} max={20} defaultValue={headingRows} onChange={({ target }) => change({ columns, headingRows: Number(target.value) })} />
       </div>
     </details>
   );
 }
 
-function People({ preview: { people, credits, debts, lacksLastRow, warnings } }: { preview: SheetPreview }): ReactNode {
+function People({ preview: { people, credits, debts, total, warnings } }: { preview: SheetPreview }): ReactNode {
   const cell = (amount: string): ReactNode => <td>{amount && <Money amount={amount} />}</td>;
   const remarkOn = ({ needsCard, isLeftOut, isOpened }: SheetPreview["people"][number]): string =>
     isLeftOut ? t("is left out: has left, has another name or has no card") : [!needsCard && t("keeps the card"), isOpened && t("balance booked before")].filter(Boolean).join(" · ");
@@ -65,16 +61,24 @@ function People({ preview: { people, credits, debts, lacksLastRow, warnings } }:
           <tr className="total"><th scope="row">{plural("{count} member", "{count} members", people.length)}</th>{cell(credits)}{cell(debts)}<td /></tr>
         </tbody>
       </table>
-      {lacksLastRow && <p className="soft small">{t("The last row is taken for a total, and is left out.")}</p>}
+      {total && <p>{t("The last row is taken for a total, and is left out.")} <Note text={total} /></p>}
       {warnings.map((each, index) => <Alert key={index}>{say(each)}</Alert>)}
     </>
   );
 }
 
-async function offer(sheet: Sheet, cards: string[]): Promise<void> {
-  const order = { kind: "moveIn", key: newKey(), sealedText: await ask("sealText", { text: JSON.stringify({ ...sheet, cards }) }) } as const;
+/** The sheet whose cards were printed last, with their addresses. The desk may lock itself while the treasurer cuts them apart. */
+let printed: (Sheet & { cards: string[] }) | null = null;
+
+async function offer(sheet: Sheet): Promise<void> {
+  const order = { kind: "moveIn", key: newKey(), sealedText: await ask("sealText", { text: JSON.stringify(sheet) }) } as const;
   await ask("deskStep", order);
+  printed = null;
   replace({ name: "order", order });
+}
+
+function HoldsAll({ sheet }: { sheet: Sheet & { cards: string[] } }): ReactNode {
+  return <Form action={plural("I hold the card", "I hold all {count} cards", sheet.cards.filter(Boolean).length)} submit={() => offer(sheet)} />;
 }
 
 interface Printing {
@@ -87,6 +91,8 @@ interface Printing {
 
 function PrintNamedCards({ printing: { sheet, cards, time }, club }: { printing: Printing; club: string }): ReactNode {
   const [hasPrinted, setPrinted] = useState(false);
+  const withCards = { ...sheet, cards: cards.map((each) => each?.card.address ?? "") };
+  const printAll = (): void => ((printed = withCards), print(), setPrinted(true));
   const named = cards.filter((each) => each !== null);
   return (
     <Page title={t("Print the cards")} hasSheet>
@@ -94,11 +100,11 @@ function PrintNamedCards({ printing: { sheet, cards, time }, club }: { printing:
       <p>{t("The cards are numbered. Nothing is entered or paid until you hold them all, because nobody can print them again.")}</p>
       {hasPrinted ? (
         <>
-          <Form action={plural("I hold the card", "I hold all {count} cards", named.length)} submit={() => offer(sheet, cards.map((each) => each?.card.address ?? ""))} />
+          <HoldsAll sheet={withCards} />
           <Link press={() => print()}>{t("Some are missing: print again")}</Link>
         </>
       ) : (
-        <button type="button" className="primary" onClick={() => (print(), setPrinted(true))}>{t("Print")}</button>
+        <button type="button" className="primary" onClick={printAll}>{t("Print")}</button>
       )}
       <div className="sheet cards">
         {named.map(({ name, card }, index) => <Card key={card.address} card={card} club={club} name={name} mark={`${index + 1}/${named.length} · ${time}`} />)}
@@ -114,7 +120,7 @@ function Check({ text, isFirst, back, done }: { text: string; isFirst: boolean; 
   const reading = typeof answer === "string" ? null : answer;
   const count = reading?.preview?.people.filter(({ needsCard }) => needsCard).length ?? 0;
   const goOn = async (shown: Sheet, { people }: SheetPreview): Promise<void> => {
-    if (count === 0) return offer(shown, []);
+    if (count === 0) return offer(shown);
     const made = await makeCards(count);
     const cards = people.map(({ name, needsCard }) => (needsCard && made.length > 0 ? { name, card: made.splice(0, 1)[0] } : null));
     done({ sheet: shown, cards, time: new Date().toLocaleString(locale(), { dateStyle: "short", timeStyle: "short" }) });
@@ -146,6 +152,7 @@ export function MoveIn({ desk, view }: DeskProps): ReactNode {
   if (isRead) return <Check text={text} isFirst={desk.members.length === 0} back={() => setPasted({ text, isRead: false })} done={setPrinting} />;
   return (
     <Page title={t("Move in from a spreadsheet")}>
+      {printed && <section className="card stack"><p>{t("You have printed cards. If you hold them all, go on with those.")}</p><HoldsAll sheet={printed} /></section>}
       <Form action={t("Continue")} submit={(typed) => Promise.resolve(setPasted({ text: typed("sheet"), isRead: true }))}>
         <p>{t("Copy your list of members with its headings: names, and perhaps balances and rates of dues. Each member gets a card with her name and her credit. You see all of it before anything is done.")}</p>
         <label>

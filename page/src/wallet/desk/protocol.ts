@@ -79,6 +79,7 @@ export interface DeskOrder {
   amount?: string;
   /** In the order of `members`, as they were typed. */
   rates?: string[];
+  keepsRates?: boolean;
   /** The name of a kind of row (src/club/journal.hpp). */
   booking?: string;
   isReversal?: boolean;
@@ -117,7 +118,8 @@ export interface SheetPreview {
   people: { name: string; credit: string; debt: string; rate: string; needsCard: boolean; isLeftOut: boolean; isOpened: boolean }[];
   credits: string;
   debts: string;
-  lacksLastRow: boolean;
+  /** The cells of a last row that is taken for a total. */
+  total: string;
   warnings: Phrase[];
 }
 

@@ -202,8 +202,7 @@ std::map<std::string, RowKind> booking_words() {
     for (const RowRule& rule : row_rules) {
         std::string word{rule.name};
         std::ranges::replace(word, ' ', '-');
-        if (const auto kind = booking_called(rule.name); kind && kind != RowKind::opening_debt)
-            words[word] = *kind;
+        if (const auto kind = booking_called(rule.name)) words[word] = *kind;
     }
     return words;
 }
