@@ -70,6 +70,13 @@ ClubPayment payment_of_dues(const Treasury& treasury, const Address& payee,
 
 }  // namespace
 
+std::optional<PublicKeyHash> present_card_of(const Register& book, const PublicKeyHash& owner) {
+    if (book.is_bar(owner)) return book.bars.back().owner;
+    const auto member = book.member_at.find(owner);
+    if (member == book.member_at.end()) return std::nullopt;
+    return book.members.at(member->second).address.value_or(PublicKeyHash{});
+}
+
 Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee, Amount amount,
                                  std::uint32_t quantity,
                                  const std::function<WalletStatement()>& statement) {
@@ -80,6 +87,9 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
         return unexpected{input_error(phrase("this wallet is the bar's, and cannot buy there"),
                                       phrase("scan your own card first"))};
     }
+    if (present_card_of(book, payee.owner).value_or(payee.owner) != payee.owner)
+        return unexpected{input_error(phrase("the payee's card is lost or replaced"),
+                                      phrase("ask for a code from the new card"))};
     if (payee.owner == book.treasurer() && is_kind(payee.topic, TopicKind::cash_out))
         return ClubPayment{.kind = ClubPayment::Kind::cash_out, .amount = amount};
     const auto charge = book.charges.find(payee.topic);

@@ -23,9 +23,16 @@ struct ClubPayment {
     bool is_for_other = false;  ///< the dues are charged to another member than this wallet's
 };
 
-/// Judges the payment of an address. It refuses a sign or a charge that is withdrawn, and the
-/// wallet's own sign. For dues, the books must have BooksScope::office; the wallet's pending
-/// payments count as paid.
+/// Returns the present card of the member or the bar that an owner serves or has served; zeros if
+/// that member has none now, and nothing if the owner has served neither. An owner that differs
+/// from the result is a *former card*: a stranger may hold it, and its member may never see its
+/// money.
+[[nodiscard]] std::optional<PublicKeyHash> present_card_of(const Register& book,
+                                                           const PublicKeyHash& owner);
+
+/// Judges the payment of an address. It refuses a former card, a sign or a charge that is
+/// withdrawn, and the wallet's own sign. For dues, the books must have BooksScope::office; the
+/// wallet's pending payments count as paid.
 [[nodiscard]] Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
                                                Amount amount, std::uint32_t quantity,
                                                const std::function<WalletStatement()>& statement);

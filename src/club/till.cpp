@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <set>
 
+#include "core/ledger/reference.hpp"
 #include "wallet/books/refunds.hpp"
 
 namespace bezant {
@@ -37,14 +38,8 @@ public:
                 add(sales.back().amount, amount);
                 continue;
             }
-            const Amount refunded = refund_for(payment, i, books_).value_or(Refund{}).earlier;
-            sales.push_back({&payment,
-                             i,
-                             amount,
-                             *price,
-                             {},
-                             unix_seconds(payment.seen_at),
-                             std::min(refunded, amount)});
+            sales.push_back({&payment, i, amount, *price, {}, unix_seconds(payment.seen_at)});
+            note_refunds(sales.back());
         }
         return sales;
     }
@@ -69,6 +64,21 @@ public:
     }
 
 private:
+    void note_refunds(Sale& sale) const {
+        const auto next = refund_for(*sale.payment, sale.output, books_, true);
+        if (!next) return;
+        sale.refunded = std::min(next->earlier, sale.amount);
+        if (sale.refunded == sale.amount) {
+            sale.refund = PaymentState::final;
+        } else if (const PaymentFacts* const pending = books_.payment_with(next->id)) {
+            sale.refund = payment_state(books_, *pending);
+        } else {
+            if (!books_.graph().spenders(id_coin_of(lasting_key_of(keyring_), next->id)).empty())
+                sale.refund = PaymentState::failed;
+            sale.can_refund = payment_state(books_, *sale.payment) == PaymentState::final;
+        }
+    }
+
     /// Returns nothing unless the payment is a sale for this address. Crumbs are a prank, unless
     /// the code asks for so little.
     [[nodiscard]] std::optional<Amount> price_of_code(const Address& code,
@@ -109,7 +119,6 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
         return (zone.local(time) - till_day_start_hour * 3'600) / 86'400;
     };
     const std::int64_t today = day_of(unix_seconds(now));
-    const std::uint32_t confirmations_min = books.confirmations_to_weigh(1);
     Till till;
     bool has_confirmed = false;
     std::size_t old_payments = 0;
@@ -120,15 +129,16 @@ Till till_of(const WalletBooks& books, const keys::Keyring& keyring, const Walle
             if (block != nullptr && !std::exchange(has_confirmed, true) &&
                 day_of(sale.time) >= today - 1)
                 till.clock_error = clock_error_of(*payment, *block);
-            if (block != nullptr && !sale.is_refunded() && day_of(sale.time) >= today - 1 &&
-                books.next_height().value - block->height.value >= confirmations_min) {
+            const PaymentState state = payment_state(books, *payment);
+            if (state == PaymentState::final && sale.refund != PaymentState::final &&
+                day_of(sale.time) >= today - 1) {
+                const Amount kept{sale.amount.value - sale.refunded.value};
                 DayTotal& day = day_of(sale.time) >= today ? till.today : till.yesterday;
                 ++day.count;
-                add(day.sum, Amount{sale.amount.value - sale.refunded.value});
+                add(day.sum, kept);
+                if (sale.time > unix_seconds(now) - 3'600) add(till.last_hour, kept);
             }
-            if (till.newest.size() == listed_max ||
-                (block == nullptr && !books.ledger().holds(payment->id)))
-                continue;
+            if (till.newest.size() == listed_max || state == PaymentState::not_sent) continue;
             reader.describe(sale);
             till.newest.push_back(std::move(sale));
         }

@@ -7,7 +7,7 @@
 #include "club/register.hpp"
 #include "core/base/time_zone.hpp"
 #include "wallet/books/order_ids.hpp"
-#include "wallet/books/wallet_books.hpp"
+#include "wallet/books/payment_state.hpp"
 #include "wallet/books/wallet_records.hpp"
 
 namespace bezant {
@@ -25,16 +25,18 @@ struct Sale {
     /// When it was made, in seconds since 1970. That is its block's time, unless the wallet knows
     /// better (PaymentFacts::seen_at).
     std::int64_t time = 0;
-    Amount refunded{};  ///< by payments that have not failed
+    Amount refunded{};  ///< by final payments
+    /// The state of its refund; nothing if none was tried, or only a part was given back. It is
+    /// `final` only if all is refunded, and stays `failed` until another try is made.
+    std::optional<PaymentState> refund{};
+    bool can_refund = false;  ///< it is final, and a rest is neither refunded nor about to be
     /// This device or the register has standing codes of the wallet, and this is none of them. A
     /// payer can make up such a code, with any price.
     bool is_foreign = false;
     bool is_outdated = false;  ///< the register had withdrawn its sign in an earlier block
-
-    [[nodiscard]] bool is_refunded() const { return refunded == amount; }
 };
 
-/// The confirmed sales of one day, less their refunds.
+/// The final sales of one day, less their final refunds.
 struct DayTotal {
     std::size_t count = 0;
     Amount sum;
@@ -47,6 +49,7 @@ struct Till {
     std::vector<Sale> newest;  ///< in the order of the history, so no clock can hide one
     DayTotal today;
     DayTotal yesterday;
+    Amount last_hour;  ///< its final sales, less their final refunds
     /// By how much the block of the newest confirmed sale differs from the wallet's clock, if that
     /// is more than `sale_clock_error_max`.
     std::optional<Duration> clock_error;

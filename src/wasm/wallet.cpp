@@ -22,8 +22,11 @@ namespace {
 /// Returns what the driver must do next. A wallet that has heard all locks itself.
 Answer take_turn(const Call& call) {
     light::LightWallet& light = call.light();
-    if (const auto link = light::link_from_text(call.text("link")))
+    if (const auto link = light::link_from_text(call.text("link"))) {
+        // Released pages let the owner remove the last server.
+        if (light.stored().servers.empty()) std::ignore = light.source().add_server(*link);
         light.source().note_leads(*link);
+    }
     json::array requests;
     const auto add = [&](const light::Outgoing& request, std::string_view mark) {
         requests.push_back({{"number", request.number},
@@ -70,6 +73,9 @@ Answer add_server(const Call& call) {
 }
 
 Answer remove_server(const Call& call) {
+    if (call.light().stored().servers.size() == 1)
+        return unexpected{input_error(phrase("the wallet cannot work without a server"),
+                                      phrase("add another one first"))};
     call.light().source().remove_server(call.text("url"));
     return {};
 }
@@ -114,6 +120,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/unlockCard", unlock_card},
     {"/card", open_card},
     {"/blankCard", blank_card},
+    {"/club", read_club},
     {"/otherCard", read_other_card},
     {"/unlock", unlock},
     {"/words", show_words},

@@ -141,14 +141,16 @@ void open_club(const Call& call, ByteView books_file);
 /// Fails with `too_early` until the register is read or, if they must be `whole`, the books are at
 /// the wallet's tip. It fails otherwise if no server will tell that now.
 [[nodiscard]] Result<void> await_club(const Call& call, bool whole);
-/// Returns what the register says of a payment. It waits only for what the address needs, and
-/// judges by what it has if no server tells more.
+/// Returns what the register says of a payment. It waits for the register, and for dues also for
+/// the books. It judges by what it has if no server tells more.
 [[nodiscard]] Result<ClubPayment> ask_register(const Call& call, const Address& payee,
                                                Amount amount);
 /// Returns the request's `zone` with its `zoneChanges`, which the browser knows.
 [[nodiscard]] TimeZone zone_of(const Call& call);
 /// Returns a `Club`; null on a network without a currency.
 [[nodiscard]] json::value club_json(const Call& call);
+/// Does the same once the register is read, or no server will tell it now.
+[[nodiscard]] Answer read_club(const Call& call);
 /// Returns an `OtherCard` for the request's `link`, and for its secret `card` if that is known.
 [[nodiscard]] Answer read_other_card(const Call& call);
 /// Returns the request's `invitation` as a printed code needs it. It names the `page`, unless

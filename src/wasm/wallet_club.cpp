@@ -5,6 +5,21 @@
 
 namespace bezant::web::wallet {
 
+namespace {
+
+/// Returns a `FormerCard`.
+json::value former_card_json(const Call& call, const PublicKeyHash& successor) {
+    Amount held;
+    for (const UnspentCoin& coin : call.light().books().unspent())
+        if (coin.confirmations > 0) add(held, coin.output.amount);
+    const SendOrder all{.outputs = {Output{}}, .fee = {}};
+    return {{"successor", successor.is_zero() ? "" : call.text_of({successor})},
+            {"holds", text_unless_zero(held)},
+            {"movable", text_unless_zero(call.decider().planner().payable(all))}};
+}
+
+}  // namespace
+
 void open_club(const Call& call, ByteView books_file) {
     const Parameters& rules = call.parameters();
     if (!rules.currency) return call.club.reset();
@@ -27,10 +42,7 @@ Result<void> await_club(const Call& call, bool whole) {
 }
 
 Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount) {
-    const bool may_be_known = is_kind(payee.topic, TopicKind::standing) ||
-                              is_kind(payee.topic, TopicKind::request) ||
-                              is_kind(payee.topic, TopicKind::cash_out);
-    if (!call.club || !may_be_known) return ClubPayment{.amount = amount};
+    if (!call.club) return ClubPayment{.amount = amount};
     const bool is_dues = call.club->treasury().book().charges.contains(payee.topic);
     if (is_dues) call.club->follow_dues();
     const auto read = await_club(call, is_dues);
@@ -55,11 +67,13 @@ json::value club_json(const Call& call) {
     const Treasury& treasury = call.club->treasury();
     const Register& book = treasury.book();
     const PublicKeyHash& own = call.club->club().own;
+    const auto present = present_card_of(book, own);
+    std::string_view role = book.is_bar(own) ? "bar" : "member";
+    if (present != own) role = present ? "replaced" : "";
     const auto member = book.member_at.find(own);
-    std::string_view role;
-    if (member != book.member_at.end())
-        role = book.members.at(member->second).address == own ? "member" : "replaced";
-    if (book.is_bar(own)) role = book.bars.back().owner == own ? "bar" : "replaced";
+    const std::size_t cards = member != book.member_at.end()
+                                  ? book.members.at(member->second).addresses.size()
+                                  : book.bars.size();
     json::value dues;
     if (call.club->is_at(call.tip())) {
         json::array& all = dues.emplace_array();
@@ -71,11 +85,19 @@ json::value club_json(const Call& call) {
         }
     }
     return {{"role", role},
+            {"former", role == "replaced" ? former_card_json(call, *present) : json::value()},
+            {"hasFormer", present == own && cards > 1},
             {"address", call.text_of({own})},
             {"bar", book.bars.empty() ? "" : book.bars.back().name},
             {"treasurer", call.text_of({book.treasurer()})},
             {"isRead", call.club->has_register()},
             {"dues", std::move(dues)}};
+}
+
+Answer read_club(const Call& call) {
+    const auto read = call.club ? await_club(call, false) : Result<void>{};
+    if (!read && read.error().kind == ErrorKind::interrupted) return too_early();
+    return club_json(call);
 }
 
 Answer read_other_card(const Call& call) {
@@ -84,19 +106,17 @@ Answer read_other_card(const Call& call) {
     if (!link->card || !call.club)
         return unexpected{input_error(phrase("this network has no cards"))};
     const auto secret = fixed_from_hex<keys::CardSecret>(call.text("card"));
-    if (!secret) return json::value{{"kind", "locked"}, {"address", ""}};
+    if (!secret) return json::value("locked");
     const PublicKeyHash card = owner_of(*secret, call.parameters());
     const PublicKeyHash& own = call.club->club().own;
     if (const auto read = await_club(call, false);
         card != own && !read && read.error().kind == ErrorKind::interrupted)
         return unexpected{read.error()};
     const Register& book = call.club->treasury().book();
-    const auto member = book.member_at.find(own);
     std::string_view kind = "other";
-    if (!book.bars.empty() && book.bars.back().owner == card && !book.is_bar(own)) kind = "bar";
-    if (member != book.member_at.end() && book.members.at(member->second).address == card)
-        kind = "replacement";
-    return json::value{{"kind", card == own ? "same" : kind}, {"address", call.text_of({card})}};
+    if (book.is_bar(card) && present_card_of(book, card) == card) kind = "bar";
+    if (present_card_of(book, own) == card) kind = "replacement";
+    return json::value(card == own ? "same" : kind);
 }
 
 Result<light::Link> printed_invitation(const Call& call) {

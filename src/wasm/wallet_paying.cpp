@@ -195,7 +195,7 @@ Result<Amount> typed_amount(const std::string& typed) {
         amount_from_text(typed).value_or(readings.size() == 1 ? readings[0] : Amount{});
     if (amount > Amount{}) return amount;
     return unexpected{
-        input_error(phrase("the amount is not a number above 0 with at most eight decimals"),
+        input_error(phrase("the amount is not a number above 0, or has too many decimals"),
                     phrase("write it as 2.50 or 2,50"))};
 }
 
@@ -387,7 +387,7 @@ Answer quote(const Call& call) {
                                         : json::value()}};
 }
 
-// `total` is what the owner has seen. The register may have made the order dearer since.
+// `total` is what the owner has seen. The register may have changed the order's sum since.
 Answer pay(const Call& call) {
     if (auto paid = paid_by_key(call)) return *std::move(paid);
     auto checked = order_of(call);
@@ -398,7 +398,7 @@ Answer pay(const Call& call) {
                  .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
     Amount total = order.outputs.front().amount;
     add(total, order.fee.fee_max);
-    if (call.club && total > amount_from_text(call.text("total")).value_or(total))
+    if (call.club && total != amount_from_text(call.text("total")).value_or(total))
         return unexpected{input_error(phrase("the amount has changed, so nothing was paid"),
                                       phrase("check the amount"))};
     if (call.text("password").empty() && needs_password(call, total))

@@ -15,6 +15,14 @@ namespace bezant::web::wallet {
 
 namespace {
 
+/// For so long the till shows its newest sale in large, so that no old tick serves a second drink.
+constexpr std::int64_t fresh_sale_seconds = 180;
+
+std::string_view name_of(PaymentState state) {
+    constexpr std::array names{"not_sent", "on_its_way", "final", "failed"};
+    return names.at(std::to_underlying(state));
+}
+
 /// Returns the first payee of an outgoing payment, or else the wallet's first address that it pays.
 std::string paid_address(const light::LightWallet& light, const PaymentFacts& payment,
                          bool is_outgoing) {
@@ -29,10 +37,14 @@ std::string paid_address(const light::LightWallet& light, const PaymentFacts& pa
 }
 
 /// The change of own payments counts: it comes from confirmed coins, and can be spent.
-json::value balance_json(const WalletBalance& balance) {
+Amount own_money(const WalletBalance& balance) {
     Amount own = balance.spendable;
     add(own, balance.waiting_change);
-    return {{"own", to_text(own)},
+    return own;
+}
+
+json::value balance_json(const WalletBalance& balance) {
+    return {{"own", to_text(own_money(balance))},
             {"incoming", text_unless_zero(balance.waiting_incoming)},
             {"immature", text_unless_zero(balance.immature)}};
 }
@@ -112,6 +124,12 @@ void name_by_register(const Call& call, const PaymentFacts& named, json::object&
         entry["isRefund"] = book.is_bar(payer) || book.is_office(payer);
     } else if (is_own && book.is_office(payer) && !book.is_office(paid.owner)) {
         entry["purpose"] = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
+    } else if (book.is_bar(payer) && book.is_office(paid.owner)) {
+        entry["purpose"] = "takings";
+    } else if (const auto card = present_card_of(book, payer);
+               card && !card->is_zero() && payer != paid.owner &&
+               card == present_card_of(book, paid.owner)) {
+        entry["purpose"] = "move";
     }
 }
 
@@ -138,13 +156,14 @@ json::value till_json(const Call& call, std::size_t count) {
         entry["isForeign"] = sale.is_foreign;
         entry["isOutdated"] = sale.is_outdated;
         entry["quantity"] = quantity_of(sale.amount, sale.price);
-        entry["isRefunded"] = sale.is_refunded();
-        entry["canRefund"] = !sale.is_refunded() &&
-                             light.books().on_chain(sale.payment) != nullptr &&
-                             refund_for(*sale.payment, sale.output, light.books()).has_value();
+        entry["refund"] = sale.refund ? json::value(name_of(*sale.refund)) : json::value();
+        entry["canRefund"] = sale.can_refund;
+        entry["isFresh"] = sale.time > unix_seconds(call.now) - fresh_sale_seconds;
         sales.push_back(std::move(entry));
     }
+    const auto spare = checked_subtract(own_money(light.books().balance()), till.last_hour);
     return {{"sales", std::move(sales)},
+            {"spare", text_unless_zero(spare.value_or(Amount{}))},
             {"zone", call.text("zone")},
             {"hour", till_day_start_hour},
             {"today", total_json(till.today)},
@@ -180,6 +199,20 @@ json::value handover_json(const Call& call) {
     for (const TransactionId& id : terms->undone)
         undone.push_back(entry_of(call, *call.light().books().graph().find(id)));
     return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
+}
+
+/// Returns the wallet's own lost payments, except for the request's `seenFailures`. The owner knows
+/// of those that she has abandoned.
+json::array failures_json(const Call& call) {
+    const WalletBooks& books = call.light().books();
+    const auto seen = items_of(member_of(call.request, "seenFailures"));
+    json::array failures;
+    for (const PaymentFacts* payment : books.failed()) {
+        if (books.status_of(payment) == PaymentStatus::lost &&
+            std::ranges::count(seen, json::value(to_hex_reversed(payment->id.view()))) == 0)
+            failures.push_back(entry_of(call, *payment));
+    }
+    return failures;
 }
 
 /// The newest payments, as the page lists them.
@@ -271,7 +304,7 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
         {"isOutgoing", is_outgoing},
         {"isReward", meaning.kind == PaymentKind::coinbase},
         {"status", to_text(item->status)},
-        {"isDelivered", light.source().is_delivered(payment.id)},
+        {"state", name_of(payment_state(light.books(), payment))},
         {"canAbandon",
          item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
         {"isUndone", item->is_undone},
@@ -317,6 +350,7 @@ Answer view(const Call& call) {
                        {"newServers", urls_json(light.source().new_servers())},
                        {"offeredServers", offers_json(call)},
                        {"history", std::move(history)},
+                       {"failures", failures_json(call)},
                        {"entries", entries},
                        {"hasOlder", listed.has_older},
                        {"unlistedCrumbs", listed.unlisted_crumbs},

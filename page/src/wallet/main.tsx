@@ -24,7 +24,7 @@ import { Invite, Limit, Remove, Settings } from "./screens/settings";
 import { Create, Restore, Welcome } from "./screens/start";
 import { TillPage } from "./screens/till";
 import { ShowWords, WriteWords } from "./screens/words";
-import { ask, useStanding, wakeWithPage } from "./wallet";
+import { ask, touchDeskWithPage, useStanding, wakeWithPage } from "./wallet";
 
 const folder = new URL(".", location.href).href;
 const link = folder + location.hash;
@@ -73,9 +73,9 @@ function OpenScreen({ screen, standing, opened }: { screen: Screen; standing: St
     case "voucher":
       return <Voucher key={screen.link} link={screen.link} view={view} />;
     case "card":
-      return <AnotherCard key={screen.link} link={screen.link} view={view} isCard={isCard} />;
+      return <AnotherCard key={screen.link} link={screen.link} view={view} isCard={isCard} isChosen={opened.isChosen} />;
     default:
-      return <Home view={view} isCard={isCard} storageFailure={standing.storageFailure} />;
+      return <Home view={view} opened={opened} isCard={isCard} storageFailure={standing.storageFailure} />;
   }
 }
 
@@ -131,7 +131,7 @@ function Start(): ReactNode {
   useEffect(() => {
     if (history.state === null) replace(home);
     const opening = ask("open", { link, choice }).then(
-      (answer) => (setOpened(answer), wakeWithPage()),
+      (answer) => (setOpened(answer), wakeWithPage(), isDeskSlot(answer.slot) && touchDeskWithPage()),
       (error: unknown) => setOpened(errorText(error)),
     );
     // A page that has lost its worker's file never opens, and needs the renewal most.

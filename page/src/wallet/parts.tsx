@@ -10,9 +10,11 @@ import { useUnit } from "../unit";
 import { go, home } from "./navigation";
 import { useIsStalled } from "./wallet";
 
+export const capitalised = (text: string): string => text.replace(/^[¿¡]?./u, (first) => first.toLocaleUpperCase(locale()));
+
 /** Makes a sentence of the module's words, which have no capital and no full stop. */
 export function sentence(text: string): string {
-  const begun = /^https?:/.test(text) ? text : text.replace(/^[¿¡]?./u, (first) => first.toLocaleUpperCase(locale()));
+  const begun = /^https?:/.test(text) ? text : capitalised(text);
   return /\p{Sentence_Terminal}$/u.test(text) ? begun : t("{sentence}.", { sentence: begun });
 }
 
@@ -98,6 +100,9 @@ export const Note = ({ text }: { text: string }): ReactNode => <bdi translate="n
 export const Quoted = ({ text }: { text: string }): ReactNode => <Note text={t("“{text}”", { text })} />;
 
 export const Code = ({ text }: { text: string }): ReactNode => <code translate="no">{text}</code>;
+
+/** Writes a code in groups of four, for a person to type or compare. */
+export const grouped = (code: string): string => code.replace(/.{4}(?=.)/g, "$& ");
 
 /** Keeps a phone's keyboard from changing or learning what is typed. */
 export const verbatim = { autoCapitalize: "none", autoComplete: "off", autoCorrect: "off", spellCheck: false } as const;

@@ -4,6 +4,10 @@ import type { Phrase } from "../language/phrase";
 import type { Failure } from "../protocol";
 import type { DeskRequests } from "./desk/protocol";
 
+/** As PaymentState in src/wallet/books/payment_state.hpp. */
+export type PaymentState = "not_sent" | "on_its_way" | "final" | "failed";
+export const isPending = ({ state }: Entry): boolean => state === "not_sent" || state === "on_its_way";
+
 /** A payment in the history. */
 export interface Entry {
   id: string;
@@ -13,10 +17,10 @@ export interface Entry {
   isVoucher: boolean;
   /** It gives a sale back. Name and note are those of the purchase. */
   isRefund: boolean;
+  state: PaymentState;
+  /** Says why it has that state. */
   status: "confirmed" | "waiting" | "lost" | "abandoned";
-  /** A server has it in its mempool, or has proved it. */
-  isDelivered: boolean;
-  /** Also if it is delivered, and another server refuses it. */
+  /** Only while a server answers. Also if it is on its way, and another server refuses it. */
   canAbandon: boolean;
   /** Its block has left the chain, and no server has it now. */
   isUndone: boolean;
@@ -32,7 +36,7 @@ export interface Entry {
   /** Under which the payee was paid. */
   name: string;
   /** What the club's register says it is. For dues, name and note are those of the charge and its run. */
-  purpose: "" | "dues" | "topUp" | "cashOut" | "fromClub";
+  purpose: "" | "dues" | "topUp" | "cashOut" | "fromClub" | "takings" | "move";
   /** How often it has paid a sign's price. */
   quantity: number;
   /** Seconds since 1970. */
@@ -52,11 +56,14 @@ export interface Sale extends Entry {
   isForeign: boolean;
   /** The register had withdrawn its sign. */
   isOutdated: boolean;
-  isRefunded: boolean;
+  /** Null if none was tried. */
+  refund: PaymentState | null;
   canRefund: boolean;
+  /** It was made in the last minutes. */
+  isFresh: boolean;
 }
 
-/** The confirmed sales of a day, without those that were refunded. */
+/** The final sales of a day, less their final refunds. */
 export interface DayTotal {
   count: number;
   sum: string;
@@ -71,14 +78,30 @@ export interface Till {
   zone: string;
   today: DayTotal;
   yesterday: DayTotal;
+  /** The wallet's money, less the sales of the last hour, which may need a refund; empty if nothing is left. */
+  spare: string;
   /** By how much the newest sale's block differs from this phone's clock; 0 if that is little. */
   clockErrorMinutes: number;
+}
+
+/** A wallet that the register has replaced, or calls lost. Its amounts are empty if they are 0. */
+export interface FormerCard {
+  /** The address of the present card; empty while there is none. */
+  successor: string;
+  /** What the chain has on it, also while a move is pending. */
+  holds: string;
+  /** What one payment can move now. */
+  movable: string;
 }
 
 /** What a club's register says of this wallet. */
 export interface Club {
   /** `replaced` is a former wallet of a member or of the bar. */
   role: "" | "member" | "bar" | "replaced";
+  /** Null unless it is replaced. */
+  former: FormerCard | null;
+  /** It may have replaced another wallet. */
+  hasFormer: boolean;
   /** Until then, the rest may be old. */
   isRead: boolean;
   address: string;
@@ -110,6 +133,8 @@ export interface View {
   entries: number;
   /** The newest payments. Those of others below 0.001 BZT do not count as such, and a tenth as many of them are listed. */
   history: Entry[];
+  /** Its own lost payments, however old, until the owner has seen them. */
+  failures: Entry[];
   hasOlder: boolean;
   /** How many of those small payments are left out between the listed ones. */
   unlistedCrumbs: number;
@@ -179,11 +204,8 @@ export interface BlankCard {
   words: string;
 }
 
-/** What a card is to the open wallet. A `replacement` is the present wallet of the same member. A `locked` card first needs its PIN. */
-export interface OtherCard {
-  kind: "locked" | "same" | "bar" | "replacement" | "other";
-  address: string;
-}
+/** What a card is to the open wallet. A `replacement` is the present wallet of the same member, or of the same bar. A `locked` card first needs its PIN. */
+export type OtherCard = "locked" | "same" | "bar" | "replacement" | "other";
 
 /** A wallet of this browser. Its `slot` is "own", the id of a card, or "desk-" and a number. */
 export interface StoredWallet {
@@ -268,6 +290,8 @@ export interface Requests extends DeskRequests {
   /** Gives the choice that opens a card in the next page. It stores the wallet of a card that was unlocked here. */
   chooseCard: [{ link: string; isChosen: boolean }, Choice];
   otherCard: [{ link: string }, OtherCard];
+  /** Gives what the register says of the browser's other wallets of this club, by their slots. It leaves out desks, and asks the servers. */
+  otherWallets: [Nothing, Record<string, Club | null>];
   create: [{ password: string }, Words];
   restore: [{ words: string; passphrase: string; gapLimit: number; password: string }, null];
   words: [{ password: string }, Words];
@@ -277,6 +301,7 @@ export interface Requests extends DeskRequests {
   addServer: [{ link: string }, null];
   removeServer: [{ url: string }, null];
   acknowledgeServers: [Nothing, null];
+  acknowledgeFailures: [{ ids: string[] }, null];
   consider: [{ link: string }, null];
   /** With the number of undone payments that the owner has seen. */
   accept: [{ undone: number }, null];
@@ -312,6 +337,8 @@ export interface Requests extends DeskRequests {
   showEntries: [{ entries: number }, null];
   /** The page has become visible or hidden, or is online again. */
   wake: [{ isVisible: boolean }, null];
+  /** The treasurer has touched the page, so an unlocked desk stays so. */
+  touchDesk: [Nothing, null];
 }
 export type Name = keyof Requests;
 export type RequestOf<Each extends Name> = Requests[Each][0];
@@ -353,7 +380,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "unlockCard" | "lockCards" | "chooseCard" | "openDesk" | "lockDesk" | "deskOrder" | "status";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "isVoucherUsed" | "setLimit" | "blankCards" | "unlockCard" | "lockCards" | "chooseCard" | "otherWallets" | "acknowledgeFailures" | "touchDesk" | "openDesk" | "lockDesk" | "deskOrder" | "status";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
@@ -372,6 +399,7 @@ export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> 
   /** The next request for the server; empty once `isUsed` is the answer. */
   voucher: { body: string; isUsed: boolean };
   view: View;
+  club: Club | null;
 };
 export type ModuleName = keyof ModuleAnswers;
 

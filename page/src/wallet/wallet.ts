@@ -71,6 +71,11 @@ export function wakeWithPage(): void {
   if (document.hidden) wake();
 }
 
+/** Keeps an unlocked desk so while the treasurer uses the page, whatever she does there. */
+export function touchDeskWithPage(): void {
+  for (const name of ["pointerdown", "click", "keydown", "wheel"]) addEventListener(name, () => void ask("touchDesk", {}), { passive: true });
+}
+
 /** Asks the browser not to delete the wallet when space is short. Only a page with TLS can ask, and the browser may refuse. */
 export function askToKeepStorage(): void {
   if ("storage" in navigator && "persist" in navigator.storage) navigator.storage.persist().catch(() => undefined);

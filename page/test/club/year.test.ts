@@ -123,7 +123,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await drink(cy, cola, 1.5);
     const second = await club.phone("second-bar");
     await Promise.all([scanNewCard(second, cards[1]), bar.open(founder.invitation)]);
-    for (const till of [bar, second]) await till.sees(/up to date.*Cola\s+✓ 1\.50.*The bar has 23\.50/s);
+    for (const till of [bar, second]) await till.sees(/up to date.*The bar has 23\.50.*Cola\s+✓ 1\.50/s);
     assert.equal(await second.text(), await bar.text());
     await second.page.close();
   });
@@ -135,7 +135,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await scanNewCard(mia, cards[4]);
     await mia.sees(/Your new card/, "new-card");
     await mia.press("Move 8.00 Pawn");
-    await mia.sees(/up to date\s+8\.00 Pawn.*Received/s);
+    await mia.sees(/up to date\s+8\.00 Pawn.*From the former card/s);
     await treasurer.order(["Cy", "The card is lost"], {}, /nothing until there is a new card/, "lost");
     await bar.open(founder.invitation);
     await bar.press("Give it back");

@@ -257,7 +257,7 @@ export async function firstDrinks({ treasurer }: CardClub, mia: Phone, bar: Phon
   await mia.seesBalance("20.00", "card");
   await buy(mia, signs[0], "2.50", "sign");
   await buy(mia, signs[1], "1.50");
-  await bar.sees(/^The bar.*Cola\s+✓ 1\.50.*4\.00 Pawn in 2 payments.*Beer/s, "till");
+  await bar.sees(/^The bar.*4\.00 Pawn in 2 payments.*Cola\s+✓ 1\.50.*Beer\s+✓ 2\.50/s, "till");
   assert.deepEqual([...mia.tab.errors, ...bar.tab.errors], []);
   return { cards, signs };
 }

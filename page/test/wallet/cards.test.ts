@@ -140,7 +140,7 @@ void test("a club has cards", async (context) => {
     await desk.page.context().route("**/light", (route) => (route.request().postDataBuffer()?.[33] === submit ? route.fulfill(refusal) : route.continue()));
     await treasurer.ask(["Close", "Mia", "Top up"], { "Cash that you get": "7" });
     await desk.press("Yes, do it");
-    await desk.sees(/This is sent, and waits/);
+    await desk.sees(/This is not final yet\. Do not enter it again/);
     assert.ok(await desk.page.evaluate(() => (history.state as { isSent?: boolean }).isSent), "a reload would call it an earlier payment");
     await treasurer.ask(["Close", "Abandon it"]);
     await eventually(async () => assert.doesNotMatch((await desk.page.textContent("body")) ?? "", /−7\.00/));
@@ -159,8 +159,8 @@ void test("a club has cards", async (context) => {
     await desk.sees(/The books have changed meanwhile.*within the last hour/s);
   });
 
-  await context.test("four cards fit on a page in the languages with the longest words", async () => {
-    for (const locale of ["de-DE", "es-ES"]) {
+  await context.test("four cards fit on a page of A4 and of US Letter, also in the languages with the longest words", async () => {
+    for (const locale of ["en-US", "de-DE", "es-ES"]) {
       const { page } = await club.phone(locale, { locale });
       await page.goto(founder.invitation);
       await page.waitForSelector("h2");
@@ -168,7 +168,7 @@ void test("a club has cards", async (context) => {
       await page.fill("[name=pages]", "2");
       await page.keyboard.press("Enter");
       await page.waitForSelector(".printed-card");
-      assert.equal((await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type\s*\/Page\b/g)?.length, 2, locale);
+      for (const format of ["A4", "Letter"]) assert.equal((await page.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g)?.length, 2, `${locale}, ${format}`);
     }
   });
 

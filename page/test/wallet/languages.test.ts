@@ -30,10 +30,10 @@ function watchWorker(): void {
 
 /** The states that other tests reach with lying servers and long chains. */
 function rareView(view: View): View {
-  const waiting = { status: "waiting", isDelivered: false } as const;
+  const waiting = { status: "waiting", state: "not_sent", canAbandon: true } as const;
   const changes: Partial<Entry>[] = [
-    { isReward: true, time: 1e9, confirmations: 3, weighedConfirmations: 1 }, { address: "" }, { status: "lost" }, { status: "abandoned" },
-    waiting, { ...waiting, isUndone: true }, { ...waiting, isDelivered: true },
+    { isReward: true, time: 1e9, confirmations: 3, weighedConfirmations: 1 }, { address: "" }, { status: "lost", state: "failed" }, { status: "abandoned", state: "failed" },
+    waiting, { ...waiting, isUndone: true }, { ...waiting, canAbandon: false }, { ...waiting, state: "on_its_way", canAbandon: false },
   ];
   const plain = { ...view.history[0], name: "", note: "", isFinal: false };
   const states = ["open", "paid_in_part", "paid", "paid_more_than_once"] as const;
@@ -45,6 +45,7 @@ function rareView(view: View): View {
     servers: [true, true, false].map((isSynced, index) => ({ url: `${index}`, isSynced })),
     history: changes.flatMap((change, index) => [true, false].map((isOutgoing) => ({ ...plain, ...change, isOutgoing, id: `${index}${isOutgoing}` }))),
     requests: states.map((state) => ({ ...view.requests[0], kind: "once", state, address: state, waiting: "1.00" })),
+    failures: [{ ...plain, status: "lost", state: "failed" }],
     hasOlder: true,
     proof: "00",
   };

@@ -19,7 +19,7 @@ const answers: Record<ModuleName, unknown[]> = {
   view: [], addServer: [], removeServer: [], acknowledgeServers: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
   checkLink: [], consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
   refund: [], withdraw: [], voucher: [], card: [], blankCard: [], otherCard: [], clubPayee: [], desk: [], deskStep: [], cashOut: [], report: [], journal: [],
-  challenge: [], unlockCard: [], sealText: [], readSheet: [],
+  challenge: [], unlockCard: [], sealText: [], readSheet: [], club: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -169,10 +169,12 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   const [card, cardOfBar] = [mia, bar].map(({ secretLink, pin }) => module.ask("unlockCard", { link: secretLink, pin }));
   module.ask("card", { ...(await joiningBy(module, mia.secretLink)), card });
   await settle();
-  assert.deepEqual(["", cardOfBar].map((secret) => module.ask("otherCard", { link: bar.secretLink, card: secret }).kind), ["locked", "bar"]);
+  assert.deepEqual(["", cardOfBar].map((secret) => module.ask("otherCard", { link: bar.secretLink, card: secret })), ["locked", "bar"]);
+  assert.equal(module.ask("club")?.role, "member");
   for (const text of links) {
     const bill = { ...module.ask("payee", { text }), key: text, mayRepeat: true, card };
     assert.ok(module.ask("clubPayee", bill));
+    for (const total of ["0.50", "9.00"]) assert.throws(() => module.ask("pay", { ...bill, total }), /the amount has changed/);
     module.ask("pay", { ...bill, ...module.ask("quote", bill) });
     await settle();
   }
@@ -238,6 +240,7 @@ void test("the wallet's module answers each request with the members and kinds o
   assert.throws(() => module.ask("unlock", { password: "wrong" }), ProgramError);
   module.ask("addServer", { link: module.ask("invite", { server: `${server}/nowhere` }) });
   module.ask("removeServer", { url: server });
+  assert.throws(() => module.ask("removeServer", { url: `${server}/nowhere` }), /cannot work without a server/);
   module.ask("acknowledgeServers");
   module.ask("wake");
   await syncUntil(module, ({ problems }) => problems.length > 0);

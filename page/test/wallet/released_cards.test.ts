@@ -65,7 +65,7 @@ void test("cards, signs, a phone and the desk of 61000c81", async (context) => {
 
   await context.test("printed cards open on new phones, and pay dues", async () => {
     await bar.open(cards.bar.secretLink);
-    await bar.sees(/^The bar.*Cola\s+✓ 1\.50.*The bar has 4\.50/s);
+    await bar.sees(/^The bar.*The bar has 4\.50.*Cola\s+✓ 1\.50/s);
     await joerg.open(cards.joerg.secretLink);
     await joerg.seesBalance("40.00");
     await joerg.press("Pay these dues");

@@ -66,7 +66,7 @@ void test("a payment that only the server names is not counted", async (context)
   await founder.pay(link);
   await mia.sees(/25\.00 BZT\s+and 3\.00 on its way to you, says the server/);
   await mia.press("Pizza");
-  await mia.sees(/not in a block yet\s+Only the server says that it is on its way/, "waiting");
+  await mia.sees(/on its way\s+Only the server says that it is on its way/, "waiting");
 });
 
 void test("a wallet with a silent server is not up to date, and does not pay", async (context) => {
@@ -96,9 +96,9 @@ void test("a refused payment can be given up", async (context) => {
   await mia.open(await bill("amount=5&note=Dinner"));
   await mia.readFee();
   await mia.press("Pay 5.00");
-  await mia.sees(/^Signed.*refuses a payment \(fee_too_low\).*no server reports it now/s, "signed");
+  await mia.sees(/^Not sent yet.*refuses a payment \(fee_too_low\).*not sent yet.*Do not pay again/s, "signed");
   await mia.press("Abandon it");
-  await mia.sees(/^Not paid.*abandoned/s, "given-up");
+  await mia.sees(/^Failed.*abandoned/s, "given-up");
   await mia.press("Done");
   await mia.seesBalance("25.00", "home");
 });

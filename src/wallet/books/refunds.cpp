@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "wallet/books/payment_state.hpp"
+
 namespace bezant {
 
 namespace {
@@ -14,14 +16,16 @@ PublicKeyHash payer_of(const PaymentFacts& payment) {
 }  // namespace
 
 std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
-                                 const WalletBooks& books) {
+                                 const WalletBooks& books, bool only_final) {
     const Transaction& sale = payment.transaction;
     if (output + 1 >= sale.outputs.size() || is_reference(sale, output) ||
         !is_reference(sale, output + 1))
         return std::nullopt;
     const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
         const PaymentFacts* const refund = books.payment_with(id);
-        if (refund == nullptr) return std::nullopt;
+        if (refund == nullptr ||
+            (only_final && payment_state(books, *refund) != PaymentState::final))
+            return std::nullopt;
         const Transaction& paying = refund->transaction;
         for (std::size_t i = 0; i < paying.outputs.size(); ++i)
             if (std::ranges::count(ids_after(paying, i), id) > 0) return paying.outputs[i].amount;

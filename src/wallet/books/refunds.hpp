@@ -8,9 +8,11 @@
 
 namespace bezant {
 
-/// Returns the next refund of an output that another wallet has paid; see `refund_of`.
+/// Returns the next refund of an output that another wallet has paid; see `refund_of`. Refunds that
+/// are not final yet count as made, so that none is made twice. With `only_final` they do not: the
+/// result is then the first refund that is not final, and must not be paid.
 [[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
-                                               const WalletBooks& books);
+                                               const WalletBooks& books, bool only_final = false);
 
 /// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
 /// come from the payee of that purchase.

@@ -6,7 +6,8 @@ import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { go, home, type Screen, openNewDesk } from "../navigation";
 import { Alert, Code, Form, Link, Page, Password, verbatim, type Typed } from "../parts";
-import type { Opened, View } from "../protocol";
+import { isDeskSlot, type Opened, type View } from "../protocol";
+import { OtherWallets } from "../screens/card";
 import { newPassword, NewPassword } from "../screens/start";
 import { Problems } from "../screens/state";
 import { Forgotten } from "../screens/words";
@@ -115,6 +116,7 @@ export function OpenDesk({ isUnlocked, ...props }: { screen: Screen; view: View;
         <Password />
       </Form>
       <Forgotten />
+      <OtherWallets opened={{ ...props.opened, others: props.opened.others.filter(({ slot }) => isDeskSlot(slot)) }} />
       <Link press={() => openNewDesk(props.opened.network)}>{t("Another treasurer's desk")}</Link>
     </Page>
   );

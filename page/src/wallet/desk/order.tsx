@@ -5,10 +5,9 @@ import { t } from "../../language/language";
 import type { Phrase } from "../../language/phrase";
 import { say } from "../../language/say";
 import { home, replace, replaceIfShown } from "../navigation";
-import { Alert, Code, errorText, Form, Link, Page, Password } from "../parts";
-import type { View } from "../protocol";
+import { Alert, Code, errorText, Form, grouped, Link, Page, Password } from "../parts";
+import { isPending, type View } from "../protocol";
 import { Picture } from "../screens/payee";
-import { grouped } from "../screens/print_cards";
 import { Problems } from "../screens/state";
 import { ask } from "../wallet";
 import { useAnswer } from "./parts";
@@ -68,7 +67,7 @@ function Question({ screen: { order, isSent }, view }: { screen: OrderScreen; vi
       (error: unknown) => (setFailures([...failures, errorText(error)]), setBusy(false)),
     );
   };
-  const isPending = view.history.some(({ status, isOutgoing }) => status === "waiting" && isOutgoing);
+  const mustWait = view.history.some((entry) => entry.isOutgoing && isPending(entry));
   return (
     <Page title={t("Is this right?")}>
       {failures.length > 0 && failures.at(-1) !== step && <Alert>{failures.at(-1)}</Alert>}
@@ -86,8 +85,8 @@ function Question({ screen: { order, isSent }, view }: { screen: OrderScreen; vi
         </Form>
       )}
       <Problems view={view} isPaying />
-      {isPending && <p role="status">{isSent ? t("This is sent, and waits to be final. Do not enter it again.") : t("An earlier payment is not final yet, so the desk waits.")}</p>}
-      {!isBusy && !(isSent && isPending) && <Link press={() => history.back()}>{t("No, go back")}</Link>}
+      {mustWait && <p role="status">{isSent ? t("This is not final yet. Do not enter it again.") : t("An earlier payment is not final yet, so the desk waits.")}</p>}
+      {!isBusy && !(isSent && mustWait) && <Link press={() => history.back()}>{t("No, go back")}</Link>}
     </Page>
   );
 }

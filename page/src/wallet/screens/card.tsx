@@ -6,8 +6,8 @@ import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { home, openLink, orderOf, replace } from "../navigation";
-import { Alert, errorText, Field, Form, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
-import { isDeskSlot, type Opened, type OtherCard, type View } from "../protocol";
+import { Alert, Code, errorText, Field, Form, grouped, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
+import { isDeskSlot, isPending, type AnswerOf, type FormerCard, type Opened, type OtherCard, type View } from "../protocol";
 import { ask } from "../wallet";
 import { When } from "./entry";
 import { Problems } from "./state";
@@ -32,36 +32,73 @@ export function CardPin({ link, title, corner, unlocked }: { link: string; title
   );
 }
 
-/** The old wallet stays open until its payment is final, because only it can offer that again. */
-function Move({ link, address, view, isCard }: { link: string; address: string; view: View; isCard: boolean }): ReactNode {
+/** The former card's wallet must stay open until its payment is final, because only it can offer that again. */
+function Move({ former: { successor, movable }, view, isCard, moved }: { former: FormerCard; view: View; isCard: boolean; moved?: () => void }): ReactNode {
   const { unit } = useUnit();
-  const [isMoving, setMoving] = useState(false);
-  const isPending = view.history.some(({ status, isOutgoing }) => status === "waiting" && isOutgoing);
-  const isEmpty = view.balance.own === "0.00";
-  useEffect(() => void (isMoving && isEmpty && !isPending && openCard(link, true)), [isMoving, isEmpty, isPending, link]);
   const move = async (typed: Typed): Promise<void> => {
-    const amount = view.balance.own;
-    const order = orderOf({ address, amount, note: "", kind: "", claimedName: "", epoch: "" }, true);
-    await ask("pay", { ...order, fee: "", total: amount, feeRate: 0, password: typed("password") });
-    setMoving(true);
+    const order = orderOf({ address: successor, amount: movable, note: "", kind: "", claimedName: "", epoch: "" }, true);
+    await ask("pay", { ...order, fee: "", total: movable, feeRate: 0, password: typed("password") });
+    moved?.();
   };
-  if (isPending) return <p role="status">{t("The money is on its way. Keep this page open.")}</p>;
-  if (isEmpty) return null;
+  if (view.history.some((entry) => entry.isOutgoing && isPending(entry))) return <p role="status">{t("A payment of this card is not final yet. Keep this page open.")}</p>;
+  if (!movable || !successor) return null;
   return (
-    <Form action={t("Move {amount} {unit} to the new card", { amount: localAmount(view.balance.own), unit })} submit={move}>
+    <Form action={t("Move {amount} {unit} to the new card", { amount: localAmount(movable), unit })} submit={move}>
       {!isCard && <Password />}
     </Form>
   );
 }
 
-/** Without a `view`, the browser has only a desk of the card's club, or else only wallets of another club. */
-export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { link: string; view: View | null; isCard?: boolean; hasDesk?: boolean }): ReactNode {
+/** Nothing shows here that the owner holds the new card, and the treasurer may have entered it for the wrong member. */
+export function Replaced({ former, view, opened, isCard }: { former: FormerCard; view: View; opened: Opened; isCard: boolean }): ReactNode {
+  return (
+    <>
+      <Alert>{t("The club no longer pays into this wallet. If you have a new card, scan its secret code. If not, ask the treasurer.")}</Alert>
+      <Move former={former} view={view} isCard={isCard} />
+      {former.movable && former.successor && <p className="small">{rich("Move it only if the new card has this public code: {code}", { code: <Code text={grouped(former.successor)} /> })}</p>}
+      {!former.holds && <OtherWallets opened={opened} />}
+    </>
+  );
+}
+
+/** Gives nothing until the servers were heard. */
+function useOtherWallets(): AnswerOf<"otherWallets"> {
+  const [clubs, setClubs] = useState({});
+  useEffect(() => void ask("otherWallets", {}).then(setClubs, () => undefined), []);
+  return clubs;
+}
+
+const openWallet = ({ network }: Opened, slot: string): void => openLink(`#network=${network}&wallet=${slot}`);
+
+/** Leads to the wallets of this browser that the one with this address has replaced, as long as they hold anything. */
+export function MoneyOnFormerCards({ address, opened }: { address: string; opened: Opened }): ReactNode {
   const { unit } = useUnit();
-  const [card, setCard] = useState<OtherCard | string | null>(view ? null : { kind: "other", address: "" });
+  return Object.entries(useOtherWallets()).map(
+    ([slot, club]) =>
+      club?.former?.successor === address &&
+      club.former.holds && (
+        <div key={slot} className="card due">
+          <p>{rich("A former card on this phone still has <b>{amount} {unit}</b>.", { amount: <Money amount={club.former.holds} />, unit })}</p>
+          <button type="button" className="primary" onClick={() => openWallet(opened, slot)}>
+            {t("Move it here")}
+          </button>
+        </div>
+      ),
+  );
+}
+
+/** Without a `view`, the browser has only a desk of the card's club, or else only wallets of another club. A replacement `isChosen` if the open wallet is. */
+export function AnotherCard({ link, view, isCard = false, isChosen = true, hasDesk = false }: { link: string; view: View | null; isCard?: boolean; isChosen?: boolean; hasDesk?: boolean }): ReactNode {
+  const { unit } = useUnit();
+  const [card, setCard] = useState<{ kind: OtherCard } | string | null>(view ? null : { kind: "other" });
+  const [isMoving, setMoving] = useState(false);
+  const former = view?.club?.former;
+  const isMoved = isMoving && !former?.holds;
+  useEffect(() => void (isMoved && openCard(link, isChosen)), [isMoved, link, isChosen]);
   const hasWallet = view !== null;
   const isUnknown = card === null;
   useEffect(() => {
-    if (hasWallet && isUnknown) ask("otherCard", { link }).then((found) => (found.kind === "same" ? replace(home) : setCard(found)), (error: unknown) => setCard(errorText(error)));
+    if (hasWallet && isUnknown) ask("otherCard", { link }).then((kind) => (kind === "same" ? replace(home) : setCard({ kind })), (error: unknown) => setCard(errorText(error)));
   }, [link, hasWallet, isUnknown]);
   useEffect(() => () => void ask("lockCards", {}), []);
   const stay = <Link press={() => (view ? replace(home) : openLink(hasDesk ? `#${/network=\w+/.exec(link)?.[0]}&wallet=desk` : "#"))}>{t("Close")}</Link>;
@@ -77,8 +114,8 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
     );
   }
   const isNew = card.kind === "replacement";
-  // Once the new card is chosen, no scan leads back to the money on the old one.
-  const mustMove = isNew && isCard && view?.balance.own !== "0.00";
+  // A finder of the old card could spend its money.
+  const mustMove = isNew && isCard && Boolean(former?.holds);
   return (
     <Page title={isNew ? t("Your new card") : t("Another card")} corner={stay}>
       {view ? (
@@ -87,9 +124,9 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
         <Alert>{hasDesk ? t("This is the secret code of a card. The desk needs only its public code.") : t("This card is not of the club whose wallet you have here, whatever its name says.")}</Alert>
       )}
       {view && <Problems view={view} isPaying />}
-      {view && isNew && <Move link={link} address={card.address} view={view} isCard={isCard} />}
+      {view && isNew && former && <Move former={former} view={view} isCard={isCard} moved={() => setMoving(true)} />}
       {!mustMove && (
-        <Form action={t("Use this card from now on")} look={isNew && view?.balance.own === "0.00" ? "primary" : "secondary"} submit={() => openCard(link, true)}>
+        <Form action={t("Use this card from now on")} look={isNew && !former?.holds ? "primary" : "secondary"} submit={() => openCard(link, isChosen || !isNew)}>
           {!isNew && <p>{t("Use it only if it is your own card.")}</p>}
         </Form>
       )}
@@ -98,16 +135,24 @@ export function AnotherCard({ link, view, isCard = false, hasDesk = false }: { l
   );
 }
 
-export function OtherWallets({ opened: { others, network } }: { opened: Opened }): ReactNode {
-  if (others.length === 0) return null;
-  const kindOf = (slot: string): string => (isDeskSlot(slot) ? t("Treasurer's desk") : slot === "own" ? t("Wallet with a seed phrase") : t("Card"));
+export function OtherWallets({ opened }: { opened: Opened }): ReactNode {
+  return opened.others.length > 0 && <WalletList opened={opened} />;
+}
+
+function WalletList({ opened }: { opened: Opened }): ReactNode {
+  const clubs = useOtherWallets();
+  const kindOf = (slot: string): string => {
+    if (isDeskSlot(slot)) return t("Treasurer's desk");
+    if (slot === "own") return t("Wallet with a seed phrase");
+    return { bar: t("Till"), replaced: t("Former card"), member: t("Card"), "": t("Card") }[clubs[slot]?.role ?? ""];
+  };
   return (
     <>
       <h2>{t("Other wallets in this browser")}</h2>
       <ul className="stack">
-        {others.map(({ slot, madeAt }) => (
+        {opened.others.map(({ slot, madeAt }) => (
           <li key={slot}>
-            <button type="button" className="card request" onClick={() => openLink(`#network=${network}&wallet=${slot}`)}>
+            <button type="button" className="card request" onClick={() => openWallet(opened, slot)}>
               <strong>{kindOf(slot)}</strong>
               <span className="soft small">{rich("first opened {time}", { time: <When seconds={madeAt / 1000} /> })}</span>
             </button>

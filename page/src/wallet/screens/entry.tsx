@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { localAmount, locale, plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { Code, Form, Money, Note } from "../parts";
-import type { Entry, View } from "../protocol";
+import type { Entry, PaymentState, View } from "../protocol";
 import { ask } from "../wallet";
 
 /** "today 14:05" or "3 May 14:05". */
@@ -25,12 +25,14 @@ function confirmationsText(count: number, weight: number): string {
   return plural("{count} confirmation, counted as {weight}", "{count} confirmations, counted as {weight}", count, { weight });
 }
 
-export function stateText({ status, isDelivered, isUndone, isFinal, confirmations, weighedConfirmations }: Entry): string {
-  if (isFinal) return t("final");
-  if (status === "confirmed") return confirmationsText(confirmations, weighedConfirmations);
-  if (isUndone) return t("undone, but it may come back");
-  if (status === "waiting") return isDelivered ? t("not in a block yet") : t("no server reports it now");
-  return status === "lost" ? t("not paid: lost, it cannot be confirmed") : t("not paid: abandoned");
+/** All screens call a state by these words. */
+export const wordsOf = (state: PaymentState): string => ({ not_sent: t("not sent yet"), on_its_way: t("on its way"), final: t("final"), failed: t("failed") })[state];
+
+/** With miners no payment is final for good, so it has its confirmations instead. */
+export function stateText({ state, status, isUndone, isFinal, confirmations, weighedConfirmations }: Entry): string {
+  if (status === "confirmed" && !isFinal) return confirmationsText(confirmations, weighedConfirmations);
+  if (status === "abandoned") return t("failed: abandoned");
+  return isUndone ? t("undone, but it may come back") : wordsOf(state);
 }
 
 /** "Dues, May". The desk calls all dues so in English. */
@@ -42,7 +44,8 @@ export const goodsText = ({ quantity, note }: Entry): string => (quantity > 1 &&
 export function subjectOf(entry: Entry): string {
   const { purpose, name, note } = entry;
   if (purpose === "dues") return duesText(name, note);
-  return { "": [name, goodsText(entry)].filter(Boolean).join(": "), topUp: t("Top-up"), cashOut: t("Cash out"), fromClub: note || t("From the club") }[purpose];
+  if (purpose === "move") return entry.isOutgoing ? t("To the new card") : t("From the former card");
+  return { "": [name, goodsText(entry)].filter(Boolean).join(": "), topUp: t("Top-up"), cashOut: t("Cash out"), fromClub: note || t("From the club"), takings: note || t("Takings") }[purpose];
 }
 
 function titleOf(entry: Entry): ReactNode {
@@ -75,7 +78,7 @@ function Checks({ height, isFinal, view }: { height: number; isFinal: boolean; v
   );
 }
 
-function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canAbandon } }: { entry: Entry }): ReactNode {
+function Unconfirmed({ entry: { id, state, status, isOutgoing, canAbandon } }: { entry: Entry }): ReactNode {
   if (status === "lost") return <p>{t("Another payment has spent its coins, or the chain has taken them back.")}</p>;
   if (status === "abandoned" && !isOutgoing) return <p>{t("The wallet no longer offers it. It still counts if it is confirmed.")}</p>;
   if (status === "abandoned") {
@@ -85,7 +88,8 @@ function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canAbandon 
       </p>
     );
   }
-  if (isDelivered && !canAbandon) return <p>{t("Only the server says that it is on its way. It counts when this phone has seen it in a block.")}</p>;
+  if (state === "on_its_way" && !canAbandon) return <p>{t("Only the server says that it is on its way. It counts when this phone has seen it in a block.")}</p>;
+  if (!canAbandon) return <p>{t("The wallet offers it as soon as a server answers. Only then can you abandon it.")}</p>;
   if (!isOutgoing) {
     return (
       <Form action={t("Abandon it")} look="secondary" submit={() => ask("abandon", { id })}>
@@ -112,7 +116,7 @@ export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; i
           {isOutgoing ? "−" : "+"}
           <Money amount={amount} />
         </span>
-        <span className="soft small">
+        <span className={`small ${entry.state === "failed" ? "impossible" : "soft"}`}>
           {status === "confirmed" ? <><When seconds={entry.time} /> · {stateText(entry)} · <Mark id={id} /></> : stateText(entry)}
         </span>
       </summary>

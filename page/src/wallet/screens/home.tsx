@@ -6,9 +6,9 @@ import type { Failure } from "../../protocol";
 import { useUnit } from "../../unit";
 import { go, screenOf } from "../navigation";
 import { Alert, Code, failureText, Form, Link, Money, Note, Page } from "../parts";
-import { entriesStep, type Club, type View } from "../protocol";
+import { entriesStep, isPending, type Club, type Opened, type View } from "../protocol";
 import { ask } from "../wallet";
-import { PocketMoney } from "./card";
+import { MoneyOnFormerCards, PocketMoney, Replaced } from "./card";
 import { duesText, EntryCard } from "./entry";
 import { hasScanner } from "./scan";
 import { Problems, State, Unlock } from "./state";
@@ -93,38 +93,51 @@ function Dues({ view }: { view: View }): ReactNode {
   );
 }
 
-function BarHome({ view, club: { bar, treasurer } }: { view: View; club: Club }): ReactNode {
-  const { unit } = useUnit();
-  const takings = { address: treasurer, amount: view.balance.own, note: "", kind: "", claimedName: "", epoch: "" } as const;
+function HandIn({ view, club: { treasurer } }: { view: View; club: Club }): ReactNode {
   return (
-    <Page title={bar || t("Till")} corner={<State view={view} />}>
-      <Problems view={view} />
-      <Till view={view} />
-      <p>{rich("The bar has <b>{amount} {unit}</b>. Keep enough for refunds.", { amount: <Money amount={view.balance.own} />, unit })}</p>
-      <div className="pair">
-        <button type="button" onClick={() => go({ name: "pay", payee: takings })}>
-          {t("Hand in the takings")}
-        </button>
-        <button type="button" onClick={() => go({ name: "receive" })}>
-          {t("Receive")}
-        </button>
-      </div>
-      <footer>
-        <p className="soft small">{t("Serve a drink when this phone shows its green tick.")}</p>
-        <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
-      </footer>
+    <button type="button" onClick={() => go({ name: "pay", payee: { address: treasurer, amount: view.till.spare, note: "", kind: "", claimedName: "", epoch: "" } })}>
+      {t("Hand in the takings")}
+    </button>
+  );
+}
+
+function BarHome({ view, club, children }: { view: View; club: Club; children: ReactNode }): ReactNode {
+  const { unit } = useUnit();
+  return (
+    <Page title={club.bar || t("Till")} corner={<State view={view} />}>
+      {children}
+      {view.history.map((entry) => entry.isOutgoing && isPending(entry) && !entry.isRefund && <EntryCard key={entry.id} entry={entry} view={view} />)}
+      <Till view={view}>
+        <p>{rich("The bar has <b>{amount} {unit}</b>.", { amount: <Money amount={view.balance.own} />, unit })}</p>
+        <div className="pair">
+          <HandIn view={view} club={club} />
+          <button type="button" onClick={() => go({ name: "receive" })}>
+            {t("Receive")}
+          </button>
+        </div>
+        <footer>
+          <p className="soft small">{t("Serve a drink when this phone shows its green tick.")}</p>
+          <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
+        </footer>
+      </Till>
     </Page>
   );
 }
 
-export function Home({ view, isCard, storageFailure }: { view: View; isCard: boolean; storageFailure: Failure | null }): ReactNode {
-  if (isCard && view.club?.role === "bar") return <BarHome view={view} club={view.club} />;
+export function Home({ view, opened, isCard, storageFailure }: { view: View; opened: Opened; isCard: boolean; storageFailure: Failure | null }): ReactNode {
+  const notices = (
+    <>
+      {storageFailure && <Alert>{failureText(storageFailure)}</Alert>}
+      <Problems view={view} />
+      {view.club?.former && <Replaced former={view.club.former} view={view} opened={opened} isCard={isCard} />}
+      {view.club?.hasFormer && <MoneyOnFormerCards address={view.club.address} opened={opened} />}
+    </>
+  );
+  if (isCard && view.club?.role === "bar") return <BarHome view={view} club={view.club}>{notices}</BarHome>;
   return (
     <Page title={view.name} corner={<State view={view} />}>
       <Balance view={view} />
-      {storageFailure && <Alert>{failureText(storageFailure)}</Alert>}
-      <Problems view={view} />
-      {view.club?.role === "replaced" && <Alert>{t("The club no longer pays into this wallet. If you have a new card, scan its secret code. If not, ask the treasurer.")}</Alert>}
+      {notices}
       <Dues view={view} />
       <Unlock view={view} />
       <div className="pair">
@@ -145,6 +158,7 @@ export function Home({ view, isCard, storageFailure }: { view: View; isCard: boo
           {t("Till")}
         </button>
       )}
+      {view.club?.role === "bar" && <HandIn view={view} club={view.club} />}
       <NewServers view={view} />
       <footer>
         {isCard ? <PocketMoney /> : <p className="soft small">{t("Your keys are on this phone only.")}</p>}

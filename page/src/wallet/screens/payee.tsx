@@ -31,9 +31,9 @@ export function Who({ payee: { address, claimedName }, known, isTreasurer }: { p
   );
 }
 
-/** It is green only when this phone has seen the payment in a block, and nothing is wrong with it. The mark is the same for payer and payee. */
+/** It is green only when the payment is final, and nothing is wrong with it. The mark is the same for payer and payee. */
 export function Receipt({ entry, isWrong = false, children }: { entry: Entry; isWrong?: boolean; children?: ReactNode }): ReactNode {
-  const isSafe = entry.weighedConfirmations > 0 && !isWrong;
+  const isSafe = entry.state === "final" && !isWrong;
   return (
     <div className={`card receipt ${isSafe ? "safe" : ""} ${isWrong ? "wrong" : ""}`}>
       {children}

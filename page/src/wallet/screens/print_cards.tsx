@@ -3,15 +3,12 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { t } from "../../language/language";
 import { QrCode } from "../../qr_code";
-import { Field, Form, Note, Page } from "../parts";
+import { Field, Form, grouped, Link, Note, Page } from "../parts";
 import type { BlankCard } from "../protocol";
 import { ask } from "../wallet";
 import { PocketMoney } from "./card";
 
 const cardsOnPage = 4;
-
-/** Writes a code in groups of four, for a person to type. */
-export const grouped = (code: string): string => code.replace(/.{4}(?=.)/g, "$& ");
 
 /** The right third folds over the middle one, which hides all secrets. */
 export function Card({ card: { publicLink, secretLink, pin, address, words }, club, name, mark }: { card: BlankCard; club: string; name?: string; mark?: string }): ReactNode {
@@ -65,7 +62,7 @@ export function PrintCards({ club }: { club: string }): ReactNode {
   const [cards, setCards] = useState<BlankCard[]>([]);
   const [progress, make] = useCardMaker();
   const [hasPrinted, setPrinted] = useState(false);
-  // A second print of the same cards would give two members one wallet.
+  // A second print of the same cards would give two members one wallet. A page cannot tell whether a print was cancelled.
   const printOnce = (): void => (print(), setPrinted(true));
   useEffect(() => setPrinted(false), [cards]);
   return (
@@ -83,6 +80,7 @@ export function PrintCards({ club }: { club: string }): ReactNode {
           <button type="button" className="primary" onClick={hasPrinted ? () => setCards([]) : printOnce}>
             {hasPrinted ? t("Done: forget these cards") : t("Print")}
           </button>
+          {hasPrinted && <Link press={() => print()}>{t("Nothing was printed: try again")}</Link>}
           <div className="sheet cards">
             {cards.map((card) => (
               <Card key={card.address} card={card} club={club} />

@@ -45,7 +45,7 @@ function stateText({ kind, state, received, waiting }: PaymentRequest): string {
   const parts = [
     kind === "standing" ? t("standing") : states[state],
     received && t("{amount} received", { amount: localAmount(received) }),
-    waiting && t("{amount} not safe yet", { amount: localAmount(waiting) }),
+    waiting && t("{amount} not final yet", { amount: localAmount(waiting) }),
   ];
   return parts.filter(Boolean).join(" · ");
 }

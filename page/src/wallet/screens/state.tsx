@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the wallet is up to date, and what is wrong.
 import { useEffect, useState, type ReactNode } from "react";
-import { locale, t } from "../../language/language";
+import { locale, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { Alert, failureText, Form, Password, sentence } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
+import { EntryCard } from "./entry";
 
 /** A wallet that lacks fewer blocks is done before a bar could be read. */
 const blocksWorthABar = 100;
@@ -39,6 +40,20 @@ function Progress({ view: { state, progress } }: { view: View }): ReactNode {
   );
 }
 
+function Failures({ view }: { view: View }): ReactNode {
+  if (view.failures.length === 0) return null;
+  return (
+    <section className="warning">
+      <Form action={t("Got it")} look="secondary" submit={() => ask("acknowledgeFailures", { ids: view.failures.map(({ id }) => id) })}>
+        <p role="alert">{plural("{count} payment has failed. Its payee got nothing by it.", "{count} payments have failed. Their payees got nothing by them.", view.failures.length)}</p>
+        {view.failures.map((entry) => (
+          <EntryCard key={entry.id} entry={entry} view={view} />
+        ))}
+      </Form>
+    </section>
+  );
+}
+
 /** These concern only money that comes in. */
 const ofReceiving = ["cheap_confirmations", "undone", "old_gap_limit", "ignores_crumbs"];
 
@@ -49,6 +64,7 @@ export function Problems({ view, isPaying = false, ofAllServers = false }: { vie
   return (
     <>
       <Progress view={view} />
+      {!isPaying && <Failures view={view} />}
       {[...new Set(problems.map(({ text, phrase }) => (locale() === "en" ? text : say(phrase))))].map((text) => (
         <Alert key={text}>{sentence(text)}</Alert>
       ))}

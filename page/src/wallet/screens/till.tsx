@@ -7,14 +7,14 @@ import { useUnit } from "../../unit";
 import { Alert, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
 import { entriesStep, type Sale, type View } from "../protocol";
 import { ask } from "../wallet";
-import { goodsText, Mark, stateText, When } from "./entry";
+import { goodsText, Mark, stateText, When, wordsOf } from "./entry";
 import { Receipt } from "./payee";
 import { Problems } from "./state";
 
 const keyOf = ({ id, output }: Sale): string => `${id}:${output}`;
 
-function flawOf({ isRefunded, isForeign, isOutdated, isShort, price }: Sale): string {
-  if (isRefunded) return t("refunded");
+function flawOf({ refund, isForeign, isOutdated, isShort, price }: Sale): string {
+  if (refund) return refund === "final" ? t("refunded") : t("refund: {state}", { state: wordsOf(refund) });
   if (isForeign) return t("not a code of this till: check the amount");
   if (isOutdated) return t("an old sign: check the amount");
   return isShort ? t("too little: the price is {price}", { price: localAmount(price) }) : "";
@@ -37,11 +37,13 @@ function Refund({ sale: { id, output, amount } }: { sale: Sale }): ReactNode {
 }
 
 function SaleCard({ sale }: { sale: Sale }): ReactNode {
+  const isSafe = sale.state === "final" && !flawOf(sale);
   return (
-    <li className={`card sale ${sale.isRefunded ? "refunded" : ""}`}>
+    <li className={`card sale ${sale.refund === "final" ? "refunded" : ""}`}>
       <strong>{sale.note ? <Note text={goodsText(sale)} /> : t("Sale")}</strong>
-      <span className="amount">
-        +<Money amount={sale.amount} />
+      <span className={`amount ${isSafe ? "safe" : ""}`}>
+        {isSafe && "✓ "}
+        <Money amount={sale.amount} />
       </span>
       <span className="soft small">
         <When seconds={sale.time} /> · {stateText(sale)} · <Mark id={sale.id} />
@@ -65,7 +67,8 @@ function Newest({ sale, isNews }: { sale: Sale; isNews: boolean }): ReactNode {
   );
 }
 
-export function Till({ view: { till, entries } }: { view: View }): ReactNode {
+/** Its children stand before the list, which may be long. */
+export function Till({ view: { till, entries }, children }: { view: View; children?: ReactNode }): ReactNode {
   const { sales, hour, zone, today, yesterday, clockErrorMinutes } = till;
   const { unit } = useUnit();
   const newest = sales.at(0);
@@ -75,7 +78,7 @@ export function Till({ view: { till, entries } }: { view: View }): ReactNode {
   return (
     <>
       <section className={`stack till ${isNews ? "news" : ""}`} aria-live="polite">
-        {newest && <Newest key={keyOf(newest)} sale={newest} isNews={isNews} />}
+        {newest?.isFresh && <Newest key={keyOf(newest)} sale={newest} isNews={isNews} />}
         <p>
           {richPlural("Since {hour}:00 ({zone}): <b>{amount} {unit}</b> in {count} payment", "Since {hour}:00 ({zone}): <b>{amount} {unit}</b> in {count} payments", today.count, totalOf(today.sum))}
         </p>
@@ -94,6 +97,7 @@ export function Till({ view: { till, entries } }: { view: View }): ReactNode {
           )}
         </Alert>
       )}
+      {children}
       <ul className="stack" aria-label={t("Sales")}>
         {sales.map((sale) => (
           <SaleCard key={keyOf(sale)} sale={sale} />

@@ -8,7 +8,7 @@ import { randomHex, toHex } from "./module";
 import { post } from "./post";
 import { deviceZone, zoneSince } from "./zones";
 
-type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> };
+type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> } & { touchDesk: () => Promise<null> };
 
 /** How links for other phones begin (printed_invitation in src/wasm/wallet.hpp). */
 export type Inviting = (forPrint: boolean) => Promise<{ invitation: string; page: string }>;
@@ -20,7 +20,7 @@ const firstClubSeconds = Date.UTC(2025, 0) / 1000;
 const stepsMax = 100;
 
 export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): DeskAnswers {
-  let [seed, locksAt, isChosen] = ["", 0, false];
+  let [seed, locksAt, rankedAs] = ["", 0, ""];
   const setSeed = (next: string): null => (([seed, keeper.isDeskOpen, locksAt] = [next, next !== "", Date.now() + unlockedMilliseconds]), null);
   // A phone that sleeps runs no timer, so each use looks at the clock, too.
   const lockIfIdle = (): void => {
@@ -29,10 +29,9 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
     void keeper.step(() => null);
   };
   setInterval(lockIfIdle, 10_000);
-  const unlocked = (isAction: boolean): { seed: string; deviceZone: string } => {
+  const unlocked = (): { seed: string; deviceZone: string } => {
     lockIfIdle();
     if (!seed) throw new ProgramError(phrasedFailure(phrase("the desk is locked"), phrase("type your password")));
-    if (isAction) setSeed(seed);
     return { seed, deviceZone: deviceZone() };
   };
   const clubDays = (): object => {
@@ -47,22 +46,24 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
   return {
     openDesk: ({ password }) => keeper.step(() => setSeed(keeper.ask("seed", { password }))),
     lockDesk: () => keeper.step(() => setSeed("")),
+    touchDesk: () => Promise.resolve((lockIfIdle(), setSeed(seed))),
     async desk(request) {
-      const desk = await keeper.askSettled("desk", { ...request, ...(await inviting(request.forPrint)), ...unlocked(false) });
-      // A browser may have the desks of a treasurer and of her successor. Links open the one that is in office.
-      if (desk.role === "treasurer" && !isChosen) await keeper.act(() => (keeper.expectWallet(), (isChosen = true)), { changes: { chosenAt: Date.now() } });
+      const desk = await keeper.askSettled("desk", { ...request, ...(await inviting(request.forPrint)), ...unlocked() });
+      // A browser may have the desks of a treasurer and of her successor. Links open the one that is in office, and one that has handed over last.
+      if ((desk.role === "treasurer" || desk.role === "former") && rankedAs !== desk.role)
+        await keeper.act(() => (keeper.expectWallet(), (rankedAs = desk.role)), { changes: { chosenAt: desk.role === "former" ? -1 : Date.now() } });
       return desk;
     },
-    readSheet: async (sheet) => keeper.askSettled("readSheet", { ...sheet, ...unlocked(true) }),
-    sealText: (request) => keeper.step(() => keeper.ask("sealText", { ...request, nonce: randomHex(24), ...unlocked(true) })),
-    deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(true) }),
+    readSheet: async (sheet) => keeper.askSettled("readSheet", { ...sheet, ...unlocked() }),
+    sealText: (request) => keeper.step(() => keeper.ask("sealText", { ...request, nonce: randomHex(24), ...unlocked() })),
+    deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked() }),
     // It signs nothing while the desk is locked, and never repeats a payment that the treasurer has abandoned meanwhile.
     async deskOrder({ warnings, ...order }) {
-      unlocked(true);
+      unlocked();
       let hasPaid = false;
       for (let count = 0; count < stepsMax; count += 1) {
         const next = (): DeskStep => {
-          const request = { ...order, ...unlocked(false) };
+          const request = { ...order, ...unlocked() };
           if (count === 0 && keeper.ask("deskStep", request).warnings.length > warnings)
             throw new ProgramError(phrasedFailure(phrase("the books have changed meanwhile"), phrase("read again what this will do")));
           return keeper.ask("deskStep", { ...request, isAgreed: !hasPaid });
@@ -74,12 +75,12 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
       }
       throw new ProgramError(phrasedFailure(phrase("this is not finished yet"), phrase("try again")));
     },
-    cashOut: async (request) => keeper.askSettled("cashOut", { ...request, ...(await inviting(true)), ...unlocked(false) }),
-    report: async (request) => keeper.askSettled("report", { ...request, ...clubDays(), ...unlocked(false) }),
-    journal: async (request) => keeper.askSettled("journal", { ...request, ...clubDays(), ...unlocked(true) }),
+    cashOut: async (request) => keeper.askSettled("cashOut", { ...request, ...(await inviting(true)), ...unlocked() }),
+    report: async (request) => keeper.askSettled("report", { ...request, ...clubDays(), ...unlocked() }),
+    journal: async (request) => keeper.askSettled("journal", { ...request, ...clubDays(), ...unlocked() }),
     async status() {
       const challenge = toHex(await askStatus(""));
-      const reply = await askStatus(await keeper.step(() => keeper.ask("challenge", { challenge, ...unlocked(false) })));
+      const reply = await askStatus(await keeper.step(() => keeper.ask("challenge", { challenge, ...unlocked() })));
       return new Response(reply.slice()).json().catch(silence) as Promise<Condition[]>;
     },
   };

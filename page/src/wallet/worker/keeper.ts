@@ -134,6 +134,12 @@ export class Keeper {
     if (this.record && !this.damage) this.module.ask("wake");
   }
 
+  /** Closes the wallet for good, so that another keeper can use the module. */
+  end(): Promise<void> {
+    this.tabs.close();
+    return this.step(() => this.load(undefined));
+  }
+
   /** Loads the stored record if it has another revision. Returns whether it has. */
   async followRecord(): Promise<boolean> {
     const stored = await readRecord(this.place.network, this.record?.revision);
@@ -209,7 +215,7 @@ export class Keeper {
       this.noteSettled(true);
       return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
     }
-    const { areWordsWritten, ownName = "", oneTap, card } = this.record;
+    const { areWordsWritten, ownName = "", oneTap, card, seenFailures } = this.record;
     const turn = this.module.ask("turn", { link: this.link.text });
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
@@ -219,7 +225,7 @@ export class Keeper {
     this.clubZone = turn.zone;
     const since = Date.now() / 1000 - tillSeconds;
     const zone = zoneSince(turn.zone || deviceZone(), since) ?? zoneSince(deviceZone(), since);
-    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, ...zone });
+    const view = this.module.ask("view", { entries: this.entries, page, furtherServers, ownName, seenFailures, ...zone });
     this.followsOtherTab &&= !turn.isSettled;
     this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, isCard: card !== undefined, isDeskOpen: this.isDeskOpen, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });

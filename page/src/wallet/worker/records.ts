@@ -24,6 +24,8 @@ export interface WalletRecord extends WalletFiles {
   cardId?: string;
   /** When the owner chose it among several wallets; without that, when it was made. */
   chosenAt?: number;
+  /** The ids of the lost payments that the owner has seen. */
+  seenFailures?: string[];
 }
 
 /** WebKit can keep the connection of a worker that has ended. A higher version would wait for it until the browser is restarted. */

@@ -134,6 +134,10 @@ function answersOf(session: CardSession, opened: Opened, url: string): Answers {
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
     acknowledgeServers: acting("acknowledgeServers"),
+    acknowledgeFailures({ ids }) {
+      const changes: Partial<WalletRecord> = {};
+      return keeper.act(() => (keeper.expectWallet(), (changes.seenFailures = [...(keeper.record?.seenFailures ?? []), ...ids]), null), { changes });
+    },
     receive: (request) => keeper.act(() => keeper.ask("receive", { ...request, page, key: randomHex(16) }), { needsServer: true, changes: { ownName: request.ownName } }),
     pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.secret() }), { needsServer: true }),
     refund: (request) => keeper.act(() => keeper.ask("refund", { ...request, ...keeper.secret() }), { needsServer: true }),
