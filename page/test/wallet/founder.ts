@@ -21,6 +21,8 @@ export class Founder {
   /** The link that it has printed for the treasurer. */
   desk = "";
   log = "";
+  /** The node's folder, for `call`. */
+  data = "data";
   /** All output of all its nodes. */
   printed = "";
   /** The port for wallets; without one, each start takes a free one. */
@@ -62,7 +64,7 @@ export class Founder {
 
   /** Calls a method of that node, far quicker than `run`. */
   async call(method: string, ...params: unknown[]): Promise<unknown> {
-    const [address, cookie] = ["rpc.address", ".cookie"].map((name) => readFileSync(join(this.folder, "data", name), "utf8").trim());
+    const [address, cookie] = ["rpc.address", ".cookie"].map((name) => readFileSync(join(this.folder, this.data, name), "utf8").trim());
     const headers = { authorization: `Basic ${btoa(cookie)}`, "content-type": "application/json" };
     const reply = await fetch(`http://${address}/`, { method: "POST", headers, body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }) });
     const { result, error } = (await reply.json()) as { result: unknown; error?: unknown };
