@@ -112,7 +112,8 @@ std::vector<std::pair<Address, ClubPayment>> own_dues(
     const Register& book = treasury.book();
     const auto own = book.member_at.find(treasury.books().club.own);
     std::vector<std::pair<Address, ClubPayment>> all;
-    if (own == book.member_at.end() || book.members.at(own->second).address != own->first)
+    if (own == book.member_at.end() || book.members.at(own->second).address != own->first ||
+        book.needs_later_version)
         return all;
     const MemberAccount account = treasury.account_of(own->second);
     const WalletStatement rows = account.debts.empty() ? WalletStatement{} : statement();

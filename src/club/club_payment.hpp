@@ -38,7 +38,8 @@ struct ClubPayment {
                                                const std::function<WalletStatement()>& statement);
 
 /// Returns what the wallet's member still has to pay, oldest first, each with its address. The same
-/// holds for the books. A wallet that the register has replaced has no dues.
+/// holds for the books. A wallet that the register has replaced has no dues. Neither has a
+/// program that skips essential records, which may have settled them.
 [[nodiscard]] std::vector<std::pair<Address, ClubPayment>> own_dues(
     const Treasury& treasury, const std::function<WalletStatement()>& statement);
 

@@ -90,6 +90,7 @@ json::value club_json(const Call& call) {
             {"address", call.text_of({own})},
             {"bar", book.bars.empty() ? "" : book.bars.back().name},
             {"treasurer", call.text_of({book.treasurer()})},
+            {"isOutdated", book.needs_later_version},
             {"isRead", call.club->has_register()},
             {"dues", std::move(dues)}};
 }

@@ -135,11 +135,17 @@ function Start(): ReactNode {
       (error: unknown) => setOpened(errorText(error)),
     );
     // A page that has lost its worker's file never opens, and needs the renewal most.
-    Promise.race([opening, new Promise((resolve) => setTimeout(resolve, 10_000))]).then(renew).catch(() => undefined);
+    Promise.race([opening, new Promise((resolve) => setTimeout(resolve, 10_000))]).then(() => renew()).catch(() => undefined);
   }, []);
+  // A page that cannot read the club's books pays nothing until it has looked for a newer one.
+  const isOutdated = standing?.kind === "open" && standing.view.club?.isOutdated === true;
+  const [hasLooked, setLooked] = useState(false);
+  useEffect(() => {
+    if (isOutdated) void Promise.race([renew(true), new Promise((resolve) => setTimeout(resolve, 60_000))]).catch(() => undefined).then(() => setLooked(true));
+  }, [isOutdated]);
   if (standing?.kind === "stopped") return <Stopped text={failureText(standing.failure)} />;
   if (typeof opened === "string") return <Stopped text={opened} hasLink={location.hash !== ""} />;
-  if (opened && standing) {
+  if (opened && standing && (!isOutdated || hasLooked)) {
     return (
       <OwnUnit.Provider value={standing.kind === "open" ? standing.view.unit : opened.unit}>
         <Wallet opened={opened} standing={standing} />

@@ -104,6 +104,8 @@ export interface Club {
   hasFormer: boolean;
   /** Until then, the rest may be old. */
   isRead: boolean;
+  /** A later version has written what this page cannot read. */
+  isOutdated: boolean;
   address: string;
   /** The bar's name, and the treasurer's address. */
   bar: string;

@@ -30,8 +30,9 @@ const versionOf = async (page: Response): Promise<string> => /\?v=\w+/.exec(awai
 /**
  * Keeps the served version for the next start: first its files, and then the page that names them. It rejects while the server is
  * off, and changes nothing then. The first request has a URL of its own, because a frozen server would block the cached page.
+ * If that `isUrgent`, a newer version starts at once.
  */
-export async function renew(): Promise<void> {
+export async function renew(isUrgent = false): Promise<void> {
   const [store, served] = [await openStore(), await versionOf(await load("?newest", "no-store"))];
   const urls = [...(recall("localStorage", keys.desk) ? ["desk.wasm"] : []), ...files].map((name) => new URL(name + served, location.href).href);
   if (served !== version) await Promise.all(urls.map((url) => load(url, "default")));
@@ -43,7 +44,7 @@ export async function renew(): Promise<void> {
   }
   const wasRenewed = recall("localStorage", keys.renewed) === served;
   remember("localStorage", keys.renewed, served);
-  if (served === version || !wasRenewed || recall("sessionStorage", keys.reloaded) === served) return;
+  if (served === version || !(wasRenewed || isUrgent) || recall("sessionStorage", keys.reloaded) === served) return;
   // Chrome keeps another copy for links from other sites, which only a reload renews.
   remember("sessionStorage", keys.reloaded, served);
   location.reload();

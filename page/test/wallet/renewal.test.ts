@@ -32,3 +32,31 @@ void test("the page renews itself when a newer release is served, and opens that
   assert.ok((await script()).endsWith(front.release));
   assert.deepEqual(mia.tab.errors, []);
 });
+
+void test("a page that cannot read its club's books starts the newer release before it shows the wallet", async (context) => {
+  const founder = new Founder();
+  context.after(() => founder.end());
+  await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
+  const [front, browser] = [await Front.start(founder.server), await openBrowser("MAP club.test 127.0.0.1, MAP * ~NOTFOUND")];
+  context.after(() => (front.end(), browser.close()));
+  const invitation = front.linkOf(founder.invitation).replace("127.0.0.1", "club.test");
+  const mia = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "outdated");
+  mia.unit = "Pawn";
+  await mia.join(invitation);
+  await mia.seesBalance("0.00");
+  // No program of today writes a later kind of record, so the worker's news is changed.
+  await mia.page.addInitScript(() => {
+    const plain = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data");
+    Object.defineProperty(MessageEvent.prototype, "data", {
+      get(this: MessageEvent) {
+        const data = plain?.get?.call(this) as { standing?: { view?: { club?: object } } } | null;
+        Object.assign(data?.standing?.view?.club ?? {}, { isOutdated: true });
+        return data;
+      },
+    });
+  });
+  front.release = "2".repeat(24);
+  await mia.open(invitation);
+  await mia.seesBalance("0.00");
+  assert.ok((await mia.page.evaluate(() => document.scripts[0].src)).endsWith(front.release));
+});

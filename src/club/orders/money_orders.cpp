@@ -173,6 +173,9 @@ private:
     // would owe it again. So the plan sees no amounts, and this compares them.
     Step charge_dues() {
         if (auto plain = check_text(); !plain) return unexpected{plain.error()};
+        for (const KnownMember* each : people_)
+            if (each->has_left)
+                return refusal(phrase("{other} has left the club", {{"other", each->shown()}}));
         RegisterChange change;
         const std::vector<Due> dues = dues_to_charge(change);
         std::vector<KnownRequest> known;

@@ -86,6 +86,9 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
+    if (is_request && treasury.book().needs_later_version)
+        return doubt_unread_books(wallet, payee, location.doubts,
+                                  input_error("they need a later version of this program", {}));
     if (is_request && treasury.book().charges.contains(address->topic))
         return check_dues(wallet, location, payee, *address);
     const auto bill = is_sign ? club_payment(treasury, *address, {}, 1, {}) : ClubPayment{};
