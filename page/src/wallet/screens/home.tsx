@@ -109,17 +109,13 @@ function BarHome({ view, club, children }: { view: View; club: Club; children: R
       {view.history.map((entry) => entry.isOutgoing && isPending(entry) && !entry.isRefund && <EntryCard key={entry.id} entry={entry} view={view} />)}
       <Till view={view}>
         <p>{rich("The bar has <b>{amount} {unit}</b>.", { amount: <Money amount={view.balance.own} />, unit })}</p>
-        <div className="pair">
-          <HandIn view={view} club={club} />
-          <button type="button" onClick={() => go({ name: "receive" })}>
-            {t("Receive")}
-          </button>
-        </div>
+        <HandIn view={view} club={club} />
         <footer>
-          <p className="soft small">{t("Serve a drink when this phone shows its green tick.")}</p>
+          <Link press={() => go({ name: "receive" })}>{t("Receive")}</Link>
           <Link press={() => go({ name: "settings" })}>{t("Settings")}</Link>
         </footer>
       </Till>
+      <p className="soft small">{t("Serve a drink when this phone shows its green tick.")}</p>
     </Page>
   );
 }

@@ -127,7 +127,7 @@ function Done({ order, outcome: { paid, by }, view, warning, isOfClub }: { order
   if (by === "other" && !hasFailed) return <PaidEarlier order={order} entry={entry} view={view} />;
   return (
     <Page title={entry.state === "final" ? titleIfFinal : capitalised(wordsOf(entry.state))}>
-      {by === "order" && !hasFailed && <p>{rich("This wallet made this payment {time}, and has not made it again.", { time: <When seconds={entry.time} /> })}</p>}
+      {by === "order" && entry.state === "final" && <p>{rich("This wallet made this payment {time}, and has not made it again.", { time: <When seconds={entry.time} /> })}</p>}
       {warning && <Alert>{warning}</Alert>}
       <Problems view={{ ...view, problems }} isPaying />
       {by === "call" && !hasFailed && (
@@ -139,7 +139,7 @@ function Done({ order, outcome: { paid, by }, view, warning, isOfClub }: { order
         </Receipt>
       )}
       {isPending(entry) && <p role="status">{rich("<b>Do not pay again</b>, not even in cash. The wallet keeps trying while this page is open, and whenever you open it again.")}</p>}
-      <EntryCard entry={entry} view={view} isOpen={by !== "call" || hasFailed || (entry.state === "not_sent" && !isOfClub)} />
+      <EntryCard entry={entry} view={view} isOpen={isPending(entry) ? entry.state === "not_sent" && !isOfClub : by !== "call" || hasFailed} />
       <button type="button" className="primary" onClick={() => replace(home)}>
         {t("Done")}
       </button>

@@ -49,7 +49,7 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
     touchDesk: () => Promise.resolve((lockIfIdle(), setSeed(seed))),
     async desk(request) {
       const desk = await keeper.askSettled("desk", { ...request, ...(await inviting(request.forPrint)), ...unlocked() });
-      // A browser may have the desks of a treasurer and of her successor. Links open the one that is in office, and one that has handed over last.
+      // A browser may have the desks of a treasurer and of her successor. Links prefer the one that is in office, and then any that has not handed over.
       if ((desk.role === "treasurer" || desk.role === "former") && rankedAs !== desk.role)
         await keeper.act(() => (keeper.expectWallet(), (rankedAs = desk.role)), { changes: { chosenAt: desk.role === "former" ? -1 : Date.now() } });
       return desk;
