@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club's screens say no more than they know, and lead to all money. wallet/evening.test.ts generates the same faults without a browser.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
+import { chromium } from "playwright-core";
 import { violationsIn } from "../axe";
-import { CardClub, firstDrinks, scanNewCard } from "../wallet/card_club";
-import { password, type ChromiumPhone } from "../wallet/phone";
+import { Firefox } from "../site/firefox";
+import { buy, CardClub, firstDrinks, scanNewCard } from "../wallet/card_club";
+import { ChromiumPhone, password, Phone, phoneSize } from "../wallet/phone";
 
 const submit = 4;
 
@@ -31,6 +34,9 @@ void test("a club's screens", async (context) => {
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${screen} is too wide`);
     if (process.env.PICTURES) await tab.screenshot(`${process.env.PICTURES}/${screen}.png`);
   };
+
+  /** Browsers offer the camera on loopback, and Firefox reaches nothing else. */
+  const onLoopback = (link: string): string => founder.desk.replace(/#.*/, link.replace(/.*#/, "#"));
 
   await context.test("a payment that is not sent is not called paid, and says not to pay again", async () => {
     await mia.open(signs[0]);
@@ -60,7 +66,7 @@ void test("a club's screens", async (context) => {
     await mia.seesBalance("13.50");
     await mia.press("Pay these dues");
     await mia.sees(/Pay 5\.00/);
-    await treasurer.order(["Mia", "Dues in cash"], { "Amount in cash": "2", "The member pays it": null }, /Mia pays 2\.00/);
+    await treasurer.order(["Mia", "Book dues or a charge"], { "Amount in Pawn": "2", "The member pays dues in cash": null }, /Mia pays 2\.00/);
     await mia.press("Pay 3.00");
     await mia.sees(/✓ 3\.00/);
   });
@@ -119,6 +125,42 @@ void test("a club's screens", async (context) => {
     await mia.open(founder.invitation);
     await mia.press("Settings");
     await shows(mia, /Other wallets in this browser(?=.*\sTill\s)(?=.*\sFormer card\s)/s, "wallets");
+  });
+
+  await context.test("a cancelled print is repeated, and the page's scanner reads the card", async () => {
+    await desk.page.evaluate(() => void (window.print = () => void (document.title += "+")));
+    for (const name of ["Print blank cards", "Make the cards"]) await desk.press(name);
+    await desk.sees(/Print them once/);
+    for (const name of ["Print", "Nothing was printed"]) await desk.press(name);
+    assert.match(await desk.page.title(), /\w\+\+$/);
+    const [photo, pin] = [join(founder.folder, "camera.mjpeg"), await desk.page.locator(".pin b").first().innerText()];
+    await desk.page.locator(".sheet").evaluate(({ style }: HTMLElement) => void Object.assign(style, { rotate: "5deg", filter: "blur(0.2px)" }));
+    await desk.page.locator(".printed-card > :last-child").first().screenshot({ path: photo, type: "jpeg" });
+    await desk.press("Close");
+    const args = ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${photo}`, "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
+    const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args });
+    try {
+      const phone = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "camera");
+      await scanNewCard(phone, { ...cards[2], secretLink: onLoopback(cards[2].secretLink) });
+      await phone.press("Scan");
+      await phone.type("PIN", pin);
+      await phone.press("Open the card");
+      await phone.sees(/^Another card/);
+    } finally {
+      await browser.close();
+    }
+  });
+
+  await context.test("a card buys a drink in Firefox", async () => {
+    const [sign] = await treasurer.printSigns();
+    const firefox = await Firefox.start();
+    try {
+      const phone = new Phone(firefox, "firefox");
+      await scanNewCard(phone, { ...cards[2], secretLink: onLoopback(cards[2].secretLink) });
+      await buy(phone, onLoopback(sign), "2.50");
+    } finally {
+      await firefox.end();
+    }
   });
 
   await context.test("the only server stays", async () => {
