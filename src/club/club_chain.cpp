@@ -68,46 +68,72 @@ Hash256 checksum_of_cache(ByteView content, const ClubIdentity& club) {
 Result<std::size_t> ClubChain::follow(const ClubIdentity& club, const ChainSource& source,
                                       const BlockName& last, BooksScope scope,
                                       const std::set<PublicKeyHash>& further) {
-    const BlockName genesis{Height{0}, club.genesis};
-    if (tip != last && (has_all_owners || !owners.empty())) {
-        auto news = tip.height < last.height
-                        ? source(std::vector(owners.begin(), owners.end()), tip, last)
-                        : FetchedPayments{.is_other_chain = true};
-        if (!news) return unexpected{news.error()};
-        // A source that cannot tell all payments must be asked for each owner.
-        if (news->is_other_chain || (has_all_owners && !news->has_all_owners)) {
-            const ClubBooks before{club, *this};
-            ClubChain anew{.revision = revision + 1, .undone = before.undone};
-            const bool is_office = before.book.is_office(club.own);
-            if (auto followed = anew.follow(club, source, last,
-                                            is_office ? BooksScope::everybody : scope, further);
-                !followed)
-                return followed;
-            if (news->is_other_chain && is_office) keep_rows(before.journal, anew.undone);
-            const ClubBooks after{club, anew};
-            anew.undone = after.undone;
-            *this = std::move(anew);
-            const auto gone = std::ranges::mismatch(before.book.entries, after.book.entries).in1;
-            return static_cast<std::size_t>(before.book.entries.end() - gone);
-        }
-        merge_payments(*this, std::move(news->payments));
+    ChainUpdate update{club, *this, last};
+    while (const auto query = update.next_query(scope, further)) {
+        auto answer = source(query->owners, query->after, query->last);
+        if (!answer) return unexpected{answer.error()};
+        if (auto taken = update.take(*query, *std::move(answer)); !taken)
+            return unexpected{taken.error()};
     }
-    tip = last;
-    while (!has_all_owners) {
-        std::vector<PublicKeyHash> missing;
-        std::ranges::set_difference(wanted_owners(club, payments, scope, further), owners,
-                                    std::back_inserter(missing));
-        if (missing.empty()) break;
-        auto history = source(missing, genesis, last);
-        if (!history) return unexpected{history.error()};
-        if (history->is_other_chain)
-            return unexpected{
-                environment_error("the chain has changed while it was read", "try again")};
-        merge_payments(*this, std::move(history->payments));
-        owners.insert(missing.begin(), missing.end());
-        has_all_owners = history->has_all_owners;
+    return update.undone_entries();
+}
+
+// The known owners catch up first. Their payments may name further owners, whose history follows.
+std::optional<PaymentQuery> ChainUpdate::next_query(BooksScope scope,
+                                                    const std::set<PublicKeyHash>& further) {
+    if (!replacement_ && chain_.tip != last_ && (chain_.has_all_owners || !chain_.owners.empty())) {
+        if (chain_.tip.height < last_.height)
+            return PaymentQuery{{chain_.owners.begin(), chain_.owners.end()}, chain_.tip, last_};
+        start_replacement(true);
     }
-    return 0;
+    if (replacement_ && replacement_->was_treasurer) scope = BooksScope::everybody;
+    ClubChain& chain = growing();
+    chain.tip = last_;
+    std::vector<PublicKeyHash> missing;
+    if (!chain.has_all_owners) {
+        std::ranges::set_difference(wanted_owners(club_, chain.payments, scope, further),
+                                    chain.owners, std::back_inserter(missing));
+    }
+    if (!missing.empty()) return PaymentQuery{missing, {Height{0}, club_.genesis}, last_};
+    if (replacement_) finish_replacement();
+    return std::nullopt;
+}
+
+Result<void> ChainUpdate::take(const PaymentQuery& query, FetchedPayments answer) {
+    ClubChain& chain = growing();
+    const bool is_news = chain.tip != last_;
+    // A source that cannot tell all payments must be asked for each owner.
+    if (is_news && (answer.is_other_chain || (chain.has_all_owners && !answer.has_all_owners))) {
+        start_replacement(answer.is_other_chain);
+        return {};
+    }
+    if (answer.is_other_chain)
+        return unexpected{
+            environment_error("the chain has changed while it was read", "try again")};
+    merge_payments(chain, std::move(answer.payments));
+    chain.tip = last_;
+    chain.owners.insert(query.owners.begin(), query.owners.end());
+    if (!is_news) chain.has_all_owners = answer.has_all_owners;
+    return {};
+}
+
+void ChainUpdate::start_replacement(bool is_other_chain) {
+    const ClubBooks old{club_, chain_};
+    replacement_ = Replacement{{.revision = chain_.revision + 1, .undone = old.undone},
+                               old.book.entries,
+                               old.book.is_office(club_.own)};
+    if (is_other_chain && replacement_->was_treasurer)
+        keep_rows(old.journal, replacement_->chain.undone);
+}
+
+void ChainUpdate::finish_replacement() {
+    chain_ = std::move(replacement_.value().chain);
+    const ClubBooks books{club_, chain_};
+    chain_.undone = books.undone;
+    const std::vector<TransactionId>& old = replacement_.value().old_entries;
+    undone_entries_ =
+        static_cast<std::size_t>(old.end() - std::ranges::mismatch(old, books.book.entries).in1);
+    replacement_.reset();
 }
 
 Bytes BooksCache::bytes(const ClubIdentity& club) const {

@@ -10,6 +10,10 @@ namespace bezant::light {
 /// Keeps a club's books at the tip of a light wallet that cannot wait for a reply, as in a browser.
 /// It reads the register first, and then as much as the wallet's role needs: the dues of a member,
 /// or all balances for the treasurer. Like a Synchronizer it owns no clock, socket or file.
+///
+/// A ChainUpdate says which payments are missing, and a PaymentFetch gets them from one server. A
+/// fetch outlasts silence, so a lost reply costs only that reply. No server continues the fetch of
+/// another, because it would then be blamed for the other's false pages.
 class ClubReader {
 public:
     /// Its requests have numbers from this one on, which a Synchronizer never reaches.
@@ -42,29 +46,32 @@ public:
 
     [[nodiscard]] const ClubIdentity& club() const { return club_; }
     [[nodiscard]] const ClubChain& chain() const { return chain_; }
-    /// Returns the books without names. They are valid until the next `request`.
+    /// Returns the books without names. They are valid until the next `request` or `answered`.
     [[nodiscard]] const Treasury& treasury() const { return *treasury_; }
     /// Returns whether the driver should store the chain again.
     [[nodiscard]] bool take_changed() { return std::exchange(has_changed_, false); }
 
 private:
-    /// The owners of a fetch, and the block after which it begins.
-    using Asked = std::pair<std::vector<PublicKeyHash>, BlockHash>;
-
     [[nodiscard]] BooksScope scope() const;
-    [[nodiscard]] bool follow(BooksScope scope);
+    void plan();
+    [[nodiscard]] bool lacks(BooksScope scope);
     void read_books();
-    void advance();
+    void finish_update();
+    void fail(Error error, ByteView reply, Time now);
+    void drop_query();
 
     ClubIdentity club_;
     ClubChain chain_;
     ClubBooks books_;
     std::optional<Treasury> treasury_;
-    std::optional<BlockName> target_;  ///< stays the same until it is reached, or a server fails
-    std::optional<BlockName> register_at_;      ///< up to which the register was read since `wake`
-    std::map<Asked, FetchedPayments> fetched_;  ///< on the way to the target
-    std::optional<std::pair<Asked, PaymentFetch>> fetch_;
-    std::string server_;
+    std::pair<std::uint64_t, std::size_t> booked_;  ///< the chain's revision and size in `books_`
+    std::optional<BlockName> register_at_;  ///< up to which the register was read since `wake`
+    std::optional<ChainUpdate> update_;     ///< keeps its last block while the tip moves on
+    std::optional<PaymentQuery> query_;     ///< of that update
+    std::map<std::string, PaymentFetch> fetches_;  ///< of that query, by server
+    std::string server_;                           ///< that was asked last
+    Time asked_at_;
+    std::uint32_t losses_ = 0;             ///< replies in a row that were lost
     std::map<std::string, Time> resting_;  ///< servers that have failed, and until when
     std::optional<Error> failure_;
     std::uint64_t request_ = first_request;

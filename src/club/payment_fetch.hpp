@@ -4,38 +4,39 @@
 #include <map>
 
 #include "club/club_chain.hpp"
-#include "wallet/light/messages.hpp"
+#include "wallet/light/scan.hpp"
 
 namespace bezant::light {
 
-/// Fetches from one server what a ChainSource returns. It checks that each payment is in the block
-/// of its header, and that the headers lead through these blocks to the last one: a light wallet
-/// keeps too few hashes to check them itself. The caller must know that the last block is on its
-/// chain.
+/// Answers a PaymentQuery from one server. A Scan brings the payments. Then headers must lead
+/// through their blocks to the last one, because a light wallet keeps too few hashes to check
+/// these blocks itself. The caller must know that the last block is on its chain.
 class PaymentFetch {
 public:
-    PaymentFetch(std::span<const PublicKeyHash> owners, const BlockName& after,
-                 const BlockName& last);
+    explicit PaymentFetch(const PaymentQuery& query);
 
     /// Returns what to ask next; nothing once it has the result.
     [[nodiscard]] std::optional<Question> question() const;
-    /// Takes the reply to that question; no bytes stand for silence. After an error, which names
-    /// the server, the fetch is of no use.
+    /// Takes the reply to that question; no bytes stand for silence. An error names the server.
+    /// After one of the kind `check` the fetch is of no use. Any other leaves it unchanged.
     [[nodiscard]] Result<void> take(ByteView reply, const std::string& server);
-    [[nodiscard]] FetchedPayments result() const;
+    /// Whether it has taken a reply.
+    [[nodiscard]] bool has_begun() const { return has_begun_; }
+    /// No payment is proved until `question` returns nothing.
+    [[nodiscard]] FetchedPayments result() &&;
 
 private:
     [[nodiscard]] bool take_page(Payments page);
     [[nodiscard]] bool take_headers(const Headers& page);
     [[nodiscard]] bool reach(const BlockName& block);
 
-    std::vector<PublicKeyHash> owners_;  ///< whose payments are still to be asked for
-    BlockName after_;
-    BlockName last_;
-    Place first_;        ///< of the next page
-    BlockName reached_;  ///< by the headers
-    std::map<Place, ProvenPayment> proven_;
-    bool is_other_chain_ = false;
+    Scan scan_;
+    bool is_from_genesis_;
+    BlockName reached_;                   ///< by the headers
+    std::map<Height, BlockHash> blocks_;  ///< of the payments, as the server claims
+    std::map<Place, ChainPayment> payments_;
+    bool is_other_chain_;
+    bool has_begun_ = false;
 };
 
 }  // namespace bezant::light

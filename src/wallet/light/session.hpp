@@ -6,7 +6,7 @@
 #include <optional>
 #include <set>
 
-#include "wallet/light/problem.hpp"
+#include "wallet/light/scan.hpp"
 #include "wallet/light/stored_state.hpp"
 
 namespace bezant::light {
@@ -14,17 +14,14 @@ namespace bezant::light {
 /// A status counts for so long after its request: two waiting requests, and a little more.
 inline constexpr Duration status_age_max = seconds(60);
 
-/// Asks one server for the payments of some keys in a range of blocks, a page at a time.
-struct Scan {
-    Height first;
-    BlockName last;
-    KeyCounts keys{};                   ///< how many the server will have been asked for at the end
-    std::vector<PublicKeyHash> owners;  ///< that are left; each request names the last owners_max
-    Place next;                         ///< where the next page begins
-    std::deque<ProvenPayment> page{};   ///< received, and not yet checked
-    bool is_last_page = false;          ///< for these owners
-    std::set<TransactionId> seen{};     ///< for these owners
-    std::set<OutPoint> spent{};         ///< the coins that the payments in `seen` spend
+/// A Scan for the wallet's keys, and what is left to check of it.
+struct KeyScan {
+    Scan pages;
+    KeyCounts keys{};                  ///< how many the server will have been asked for at the end
+    std::deque<ProvenPayment> page{};  ///< whose blocks are not yet known to be on the chain
+    bool is_last_page = false;         ///< of the batch
+    std::set<TransactionId> seen{};    ///< in the batch
+    std::set<OutPoint> spent{};        ///< the coins that the payments in `seen` spend
 };
 
 /// What a light wallet knows of one server since its own start.
@@ -66,7 +63,7 @@ struct Session {
     /// Its checked epochs. While they differ from the wallet's, its headers go to `branch`.
     std::optional<Epochs> epochs;
     bool needs_consent = false;  ///< its branch becomes an Offer
-    std::optional<Scan> scan;
+    std::optional<KeyScan> scan;
     std::optional<Synced> synced;  ///< the last one
     /// It is known to have proved each stored payment of the chain below this height.
     mutable Height told_below;

@@ -188,7 +188,7 @@ private:
     [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
     [[nodiscard]] std::optional<Question> headers_question(Session& session) const;
     [[nodiscard]] std::optional<Question> payments_question(Server server);
-    [[nodiscard]] std::optional<Scan> next_scan(Server server);
+    [[nodiscard]] std::optional<KeyScan> next_scan(Server server);
     [[nodiscard]] std::optional<Question> offer(Session& session, Time now) const;
     [[nodiscard]] KeyCounts watched() const;
     [[nodiscard]] KeyCounts watched_in_mempool() const;
@@ -204,7 +204,7 @@ private:
                                        const Headers& reply, Time now);
     [[nodiscard]] Verdict take_old_headers(Server server, const BlockName& block,
                                            const Headers& reply);
-    [[nodiscard]] Verdict take_payments(Server server, const GetPayments& question, Payments reply);
+    [[nodiscard]] Verdict take_payments(Server server, Payments reply);
     [[nodiscard]] Verdict check_page(Server server);
     [[nodiscard]] static Verdict stall(Server server);
     [[nodiscard]] static Verdict fail_ancestry(Server server);

@@ -125,7 +125,7 @@ std::optional<Question> Synchronizer::headers_question(Session& session) const {
 }
 
 std::optional<Question> Synchronizer::payments_question(Server server) {
-    std::optional<Scan>& scan = server.session.scan;
+    std::optional<KeyScan>& scan = server.session.scan;
     if (!scan) scan = next_scan(server);
     if (!scan) return std::nullopt;
     if (!scan->page.empty()) {
@@ -134,24 +134,17 @@ std::optional<Question> Synchronizer::payments_question(Server server) {
         return GetHeaders{.after = {payment.height, block_hash(payment.header)},
                           .count = chain().next_known(payment.height).value - payment.height.value};
     }
-    const std::span owners{scan->owners};
-    const auto asked = owners.last(std::min(owners.size(), owners_max));
-    return GetPayments{
-        .first = scan->next, .last = scan->last, .owners = {asked.begin(), asked.end()}};
+    return scan->pages.question();
 }
 
 // New keys catch up with the others first, and then all go on to the shared block.
-std::optional<Scan> Synchronizer::next_scan(Server server) {
+std::optional<KeyScan> Synchronizer::next_scan(Server server) {
     if (chain().tip().work < stored_.least_work) return std::nullopt;
     KnownServer& known = server.known;
     const KeyCounts all = watched();
     const BlockName& shared = server.session.shared;
     const auto scan = [&](Height after, const BlockName& last, const KeyCounts& from) {
-        return Scan{.first = next(after),
-                    .last = last,
-                    .keys = all,
-                    .owners = owners_between(from, all),
-                    .next = {next(after), 0}};
+        return KeyScan{{owners_between(from, all), after, last}, all};
     };
     if (known.height <= stored_.born) {
         known.keys = all;

@@ -18,12 +18,6 @@ unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
     return unexpected{problem_of(kind, server.url, detail)};
 }
 
-bool is_proved(const ProvenPayment& payment) {
-    return payment.transaction.is_coinbase() == (payment.proof.position == 0) &&
-           proves(payment.proof, full_transaction_id(payment.transaction),
-                  payment.header.merkle_root);
-}
-
 /// Returns when a proved payment was made. That is its block's time. But nothing checks that time
 /// on a signed network, and a small computer may start with a wrong clock. So no block is from the
 /// future, and one that is new since the server's last answer was made after that answer. Many new
@@ -87,7 +81,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
                                            : take_headers(server, asked, *headers, now);
     }
     if (auto* payments = std::get_if<Payments>(&reply))
-        return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
+        return take_payments(server, std::move(*payments));
     if (const auto* servers = std::get_if<Servers>(&reply)) {
         take_servers(server.session, *servers);
         return {};
@@ -205,30 +199,26 @@ Synchronizer::Verdict Synchronizer::take_old_headers(Server server, const BlockN
     return check_page(server);
 }
 
-Synchronizer::Verdict Synchronizer::take_payments(Server server, const GetPayments& question,
-                                                  Payments reply) {
+Synchronizer::Verdict Synchronizer::take_payments(Server server, Payments reply) {
     if (!server.session.scan) return {};
-    Scan& scan = *server.session.scan;
+    KeyScan& scan = *server.session.scan;
     if (reply.payments.empty() && !reply.is_complete)
         return blame(server.known, ProblemKind::malformed);
     for (ProvenPayment& payment : reply.payments) {
-        const Place place{payment.height, payment.proof.position};
         const PaymentFacts facts = facts_of(payment.transaction, {}, {}, {});
-        if (!is_proved(payment)) return blame(server.known, ProblemKind::false_proof);
+        if (const auto taken = scan.pages.take(payment); !taken)
+            return blame(server.known, taken.error());
         if (const auto valid = check_format(payment.transaction, stored_.parameters); !valid) {
             return blame(server.known, ProblemKind::invalid_header,
                          std::string{to_text(valid.error().reason)});
         }
-        if (place.height > question.last.height)
-            return blame(server.known, ProblemKind::stale_proof);
-        if (place < scan.next || !scan.seen.insert(facts.id).second ||
+        if (!scan.seen.insert(facts.id).second ||
             !concerns(facts.transaction, facts.spent, keyring_))
             return blame(server.known, ProblemKind::malformed);
         if (is_rival(payment.transaction, scan.spent)) {
             return blame(server.known, ProblemKind::invalid_header,
                          std::string{to_text(Reason::coin_already_spent)});
         }
-        scan.next = {place.height, place.position + 1};
         scan.page.push_back(std::move(payment));
     }
     scan.is_last_page = reply.is_complete;
@@ -237,7 +227,7 @@ Synchronizer::Verdict Synchronizer::take_payments(Server server, const GetPaymen
 
 // Stops at a payment whose block's hash is not kept; the next request is for the headers after it.
 Synchronizer::Verdict Synchronizer::check_page(Server server) {
-    Scan& scan = *server.session.scan;
+    KeyScan& scan = *server.session.scan;
     for (; !scan.page.empty(); scan.page.pop_front()) {
         ProvenPayment& payment = scan.page.front();
         const auto hash = chain().hash_at(payment.height);
@@ -266,13 +256,12 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
     // Saving may write the whole file. Batches that double keep a long scan linear.
     if (2 * unsaved_payments_ > stored_.payments.size()) change();
     if (!std::exchange(scan.is_last_page, false)) return {};
-    scan.owners.resize(scan.owners.size() - std::min(scan.owners.size(), owners_max));
-    scan.next = {scan.first, 0};
+    scan.pages.end_batch();
     scan.seen.clear();
     scan.spent.clear();
-    if (!scan.owners.empty()) return {};
+    if (!scan.pages.is_done()) return {};
     server.known.keys = scan.keys;
-    server.known.height = scan.last.height;
+    server.known.height = scan.pages.last().height;
     server.session.scan.reset();
     mark_keys();
     learn_genesis();

@@ -227,7 +227,7 @@ Progress Synchronizer::progress() const {
         if (session.status && session.status->work > chain().tip().work)
             progress.target = std::max(progress.target, session.status->tip.height);
         const Height scanned =
-            session.scan ? Height{session.scan->next.height.value - 1} : stored_.servers[i].height;
+            session.scan ? session.scan->pages.height() : stored_.servers[i].height;
         progress.scanned = std::max(progress.scanned, scanned);
     }
     return progress;

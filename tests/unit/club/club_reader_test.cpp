@@ -109,6 +109,71 @@ TEST_F(ClubWithBar, ARegisterThatIsBehindDoesNotCountAsRead) {
     EXPECT_FALSE(reader.has_register_at(server.node.tip().name()));
 }
 
+/// Returns how many requests a new reader needs for the tip. `change` may spoil each reply, and
+/// gets its number. The time moves on whenever the reader rests.
+std::size_t requests_to_open(ClubServer server, const ClubIdentity& club,
+                             const std::function<void(std::size_t, Bytes&)>& change,
+                             const std::vector<std::string>& servers = {"one", "other"}) {
+    light::ClubReader reader{club, {}};
+    const BlockName tip = server.node.tip().name();
+    std::size_t count = 0;
+    for (int turn = 0; turn < 1'000 && !reader.is_at(tip); ++turn) {
+        const auto request = reader.request(tip, servers, server.now);
+        if (!request) {
+            server.now = server.now + seconds(10);
+            continue;
+        }
+        Bytes reply = encoded(server.node.answer(light::request_from_bytes(request->body).value()));
+        change(++count, reply);
+        reader.answered(request->number, reply, server.now);
+    }
+    EXPECT_TRUE(reader.is_at(tip) && !reader.failure());
+    EXPECT_EQ(reader.treasury().book().signs.size(), 1U);
+    return count;
+}
+
+TEST_F(ClubWithBar, ALostReplyCostsOnlyThatReply) {
+    ClubServer server{club};
+    server.node.page_size = 1;
+    const ClubIdentity desk = club.identity(club_keys(0));
+    const std::size_t needed = requests_to_open(server, desk, [](std::size_t, Bytes&) {});
+    const auto lose_every_other = [](std::size_t number, Bytes& reply) {
+        if (number % 2 == 1) reply.clear();
+    };
+    EXPECT_EQ(requests_to_open(server, desk, lose_every_other), 2 * needed);
+    for (const Bytes& instead :
+         {Bytes{}, encoded(light::Reply{light::Refusal{light::Refusal::Why::busy}})}) {
+        const auto outage = [&](std::size_t number, Bytes& reply) {
+            if (number >= 3 && number < 10) reply = instead;
+        };
+        EXPECT_EQ(requests_to_open(server, desk, outage, {"one"}), needed + 7);
+    }
+}
+
+TEST_F(ClubWithBar, AServerThatFallsSilentLeavesNoFalsePageToAnother) {
+    ClubServer server{club};
+    server.node.page_size = 1;
+    bool has_lied = false;
+    const std::vector<std::string> servers{"liar", "honest"};
+    const BlockName tip = server.node.tip().name();
+    while (const auto request = reader.request(tip, servers, server.now)) {
+        light::Reply reply = server.node.answer(light::request_from_bytes(request->body).value());
+        const bool is_liar = request->server == "liar";
+        if (is_liar) ++std::get<light::Payments>(reply).payments.at(0).header.time;
+        const bool is_silent = is_liar && std::exchange(has_lied, true);
+        reader.answered(request->number, is_silent ? Bytes{} : encoded(reply), server.now);
+    }
+    EXPECT_TRUE(reader.is_at(tip) && !reader.failure());
+}
+
+TEST_F(ClubWithBar, AServerThatHangsIsNotWaitedForTwice) {
+    const BlockName tip = ClubServer{club}.node.tip().name();
+    const std::vector<std::string> servers{"hangs", "honest"};
+    const Time later = Time{} + seconds(30);
+    reader.answered(reader.request(tip, servers, Time{}).value().number, {}, later);
+    EXPECT_EQ(reader.request(tip, servers, later).value().server, "honest");
+}
+
 TEST_F(ClubWithBar, OneWaivedChargeDoesNotRefuseItsRunForANewMember) {
     const MemberId first = entered().member_at.at(club_keys(2).owner);
     order({.kind = charge, .members = {first}, .text = "2027", .amount = 500});

@@ -24,11 +24,11 @@ Result<light::Redeemed> WalletServer::redeem(const Transaction& redemption) cons
 Result<FetchedPayments> WalletServer::payments_of(std::span<const PublicKeyHash> owners,
                                                   const BlockName& after,
                                                   const BlockName& last) const {
-    light::PaymentFetch fetch{owners, after, last};
+    light::PaymentFetch fetch{{{owners.begin(), owners.end()}, after, last}};
     while (auto question = fetch.question())
         if (auto taken = fetch.take(reply_to(*std::move(question)), url_); !taken)
             return unexpected{taken.error()};
-    return fetch.result();
+    return std::move(fetch).result();
 }
 
 }  // namespace bezant::cli
