@@ -25,8 +25,7 @@ export function useAnswer<Answer>(ask: () => Promise<Answer>, cause: string): An
   return answer;
 }
 
-/** Changes whenever the books may have. */
-export const newsOf = ({ state, progress, history }: View): string => [state, progress.checked, history[0]?.id, history[0]?.status].join();
+export { newsOf } from "./news";
 
 export function Go({ to, look = "", children }: { to: Screen; look?: string; children: ReactNode }): ReactNode {
   return (
