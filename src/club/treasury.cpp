@@ -9,20 +9,9 @@
 #include <deque>
 #include <ranges>
 
-#include "wallet/light/link.hpp"
-
 namespace bezant {
 
 namespace {
-
-/// Returns the payments that have not failed, by their ids.
-std::map<OrderId, const StatementRow*> rows_by_id(const WalletStatement& statement) {
-    std::map<OrderId, const StatementRow*> rows;
-    for (const StatementRow& row : statement)
-        if (row.is_outgoing && !has_failed(row.status) && !row.ids.empty())
-            rows[row.ids.front()] = &row;
-    return rows;
-}
 
 /// Returns the account of a member with these requests, oldest first. What she has paid `ahead`
 /// counts as received for the oldest ones, and what she has paid too much covers the next.
@@ -55,35 +44,6 @@ MemberAccount settled(std::span<RequestReport* const> requests, Amount ahead) {
 bool is_charged_earlier(const Register::Charge* one, const Register::Charge* other) {
     return std::tie(one->time, one->place, one->line.topic) <
            std::tie(other->time, other->place, other->line.topic);
-}
-
-/// Returns the rows that the statements of the other treasurers have: what they paid in office, and
-/// all that they got. None counts for a balance, and none has a note.
-WalletStatement rows_of_other_treasurers(const ClubBooks& books) {
-    const ClubIdentity& club = books.club;
-    WalletStatement rows;
-    for (const ChainPayment& payment : books.payments) {
-        if (payment.payer == club.own) continue;
-        const bool is_outgoing = books.book.is_official(payment);
-        const Transaction& paying = payment.transaction;
-        for (std::uint32_t at = 0; at < paying.outputs.size(); ++at) {
-            const auto& [amount, owner] = paying.outputs[at];
-            if (is_reference(paying, at) || owner == payment.payer || owner == club.own ||
-                owner == books.book.board || (!is_outgoing && !books.book.is_office(owner)))
-                continue;
-            rows.push_back({.payment = payment.id,
-                            .time = statement_time(payment.time),
-                            .status = PaymentStatus::confirmed,
-                            .is_outgoing = is_outgoing,
-                            .amount = amount,
-                            .output = at,
-                            .address = address_of(address_paid_by(paying, at), club.prefix),
-                            .payer = is_outgoing ? "" : address_of(payment.payer, club.prefix),
-                            .ids = ids_after(paying, at),
-                            .coin = is_outgoing ? "" : coin_text(paying.inputs.front().previous)});
-        }
-    }
-    return rows;
 }
 
 }  // namespace
@@ -387,166 +347,12 @@ std::string Treasury::text_of(const JournalRow& row) const {
     return fmt::to_string(fmt::join(parts, ", "));
 }
 
-WalletStatement Treasury::with_history(const WalletStatement& statement) const {
-    WalletStatement rows = is_treasurer() ? rows_of_other_treasurers(books_) : WalletStatement{};
-    rows.insert(rows.end(), statement.begin(), statement.end());
-    for (StatementRow& row : rows) {
-        if (const KnownMember* const holder = row.is_outgoing && row.output
-                                                  ? members_.holder_of({row.payment, *row.output})
-                                                  : nullptr)
-            row.note = std::string{voucher_note} + holder->shown();
-    }
-    return rows;
-}
-
-Result<void> Treasury::read_vouchers(VoucherBook& vouchers,
-                                     const WalletStatement& statement) const {
-    std::set<OutPoint> used;
-    for (const ClubBooks::Funding& each : books_.vouchers)
-        if (each.user && !each.is_back) used.insert(each.coin);
-    return vouchers.read(with_history(statement), used);
-}
-
 MemberId Treasury::member_id(const std::string& name) const {
     const KnownMember* const person = members_.called(name);
     if (person != nullptr && person->id) return *person->id;
     for (std::uint32_t number = 0;; ++number)
         if (const MemberId id = keys_.member_id(folded(name), number); !book().members.contains(id))
             return id;
-}
-
-std::string Treasury::first_address_of(const std::string& address) const {
-    if (!is_treasurer()) return address;
-    const Address read = read_address(address);
-    const auto member = book().member_at.find(read.owner);
-    if (member == book().member_at.end()) return address;
-    return text_of({book().members.at(member->second).addresses.front(), read.topic});
-}
-
-Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
-                                      const WalletStatement& statement, const RunTerms& run,
-                                      const RunFacts& facts) const {
-    WalletStatement history = with_history(statement);
-    for (StatementRow& row : history)
-        if (row.is_outgoing) row.address = first_address_of(row.address);
-    std::vector<PublicKeyHash> owners;
-    for (ListedPayout& row : table) {
-        owners.push_back(read_address(row.payout.address).owner);
-        row.payout.address = first_address_of(row.payout.address);
-    }
-    auto plan = plan_table(table, history, run, facts);
-    for (const std::size_t at : plan ? plan->rows : std::vector<std::size_t>{}) {
-        const KnownMember* const person = members_.at(owners[at]);
-        if (person != nullptr && person->address != owners[at])
-            return unexpected{Error{table[at].where,
-                                    fmt::format("{} no longer has this address", person->shown()),
-                                    "write her name in its place"}};
-    }
-    return plan;
-}
-
-/// Returns to whom the money goes that an owner has paid.
-Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
-    const auto refusal = [](Phrase why) {
-        return unexpected{
-            input_error(std::move(why), phrase("ask who has paid it, and pay her by name"))};
-    };
-    const Phrase lost = phrase("the wallet that has paid this is lost");
-    const KnownMember* const person = members_.at(payer);
-    if (person != nullptr && person->id)
-        return person->address ? Result<PublicKeyHash>{*person->address} : refusal(lost);
-    if (const auto member = book().member_at.find(payer);
-        member != book().member_at.end() && book().is_bar(books_.club.own)) {
-        const auto& present = book().members.at(member->second).address;
-        return present ? Result<PublicKeyHash>{*present} : refusal(lost);
-    }
-    // It may have been stolen before the treasurer had confirmed it, or never have been hers.
-    for (const ClubBooks::Funding& voucher : books_.vouchers) {
-        const KnownMember* const holder =
-            voucher.user == payer && person == nullptr && book().is_free(payer)
-                ? members_.holder_of(voucher.coin)
-                : nullptr;
-        if (holder != nullptr && holder->address) {
-            return refusal(
-                phrase("the wallet that has paid this has used the voucher of {name}, who now has "
-                       "another one",
-                       {{"name", holder->shown()}}));
-        }
-    }
-    return payer;
-}
-
-Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Amount> total,
-                                      const WalletStatement& history) const {
-    const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
-    SinglePayout plan{.payout = {}, .payee = sale.name.empty() ? sale.payer : sale.name};
-    const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
-        const auto found = paid.find(id);
-        if (found == paid.end()) return std::nullopt;
-        return plan.earlier.emplace(*found->second).amount;
-    };
-    const PublicKeyHash payer = read_address(sale.payer).owner;
-    const auto next = refund_of(
-        payer, {read_address(sale.address).topic, sale.ids.empty() ? OrderId{} : sale.ids.front()},
-        paid_under);
-    if (!next)
-        return unexpected{
-            input_error(phrase("this is a voucher or a refund, or names no order of its payer"),
-                        phrase("ask the payer for her address, and pay that"))};
-    if (total > sale.amount)
-        return unexpected{input_error(fmt::format("this payment has only {}", to_text(sale.amount)),
-                                      "refund at most that")};
-    if (plan.earlier && plan.earlier->is_stuck) return unexpected{error_of_stuck(*plan.earlier)};
-    if (const KnownMember* const person = members_.at(payer)) plan.payee = person->shown();
-    plan.earlier_sum = next->earlier;
-    const Amount rest =
-        checked_subtract(total.value_or(sale.amount), next->earlier).value_or(Amount{});
-    if (rest == Amount{}) return plan;
-    const auto owner = refund_owner(payer);
-    if (!owner) return unexpected{owner.error()};
-    if (*owner != payer && members_.at(payer) == nullptr)
-        plan.payee = "the payer's present wallet, " + text_of({*owner});
-    plan.payout = {.address = text_of({*owner, next->payee.topic}),
-                   .amount = rest,
-                   .note = refund_note(light::check_note(refund_note(sale.note)) ? sale.note : ""),
-                   .id = next->id};
-    return plan;
-}
-
-Result<SinglePayout> Treasury::pay_once(const KnownMember& member, Payout payout,
-                                        const PaymentTopic& topic,
-                                        const WalletStatement& history) const {
-    const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
-    const auto found = paid.find(payout.id.value());
-    if (found == paid.end() && !member.address)
-        return unexpected{
-            input_error(phrase("{name} has no wallet now", {{"name", member.shown()}}),
-                        phrase("give the member a new card first"))};
-    if (found == paid.end()) {
-        payout.address = text_of({*member.address, topic});
-        return SinglePayout{.payout = std::move(payout), .payee = member.shown()};
-    }
-    const StatementRow& row = *found->second;
-    if (row.is_stuck) return unexpected{error_of_stuck(row)};
-    if (row.amount != payout.amount || members_.at(read_address(row.address).owner) != &member)
-        return unexpected{input_error(phrase(to_text(SendError::key_of_another)))};
-    return SinglePayout{
-        .payout = {}, .payee = member.shown(), .earlier = row, .earlier_sum = row.amount};
-}
-
-Result<SinglePayout> Treasury::top_up(const KnownMember& member, Amount amount,
-                                      std::string_view key, const WalletStatement& history) const {
-    return pay_once(member,
-                    {.address = {}, .amount = amount, .note = "Top-up", .id = id_of_top_up(key)},
-                    topic_of(TopicKind::top_up, {}), history);
-}
-
-Result<SinglePayout> Treasury::pay_expense(const KnownMember& member, Amount amount,
-                                           const std::string& note, std::string_view key,
-                                           const WalletStatement& history) const {
-    return pay_once(member,
-                    {.address = {}, .amount = amount, .note = note, .id = id_of_key(key, 0)}, {},
-                    history);
 }
 
 }  // namespace bezant

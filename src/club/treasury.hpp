@@ -123,7 +123,7 @@ public:
                                                     const PublicKeyHash& owner,
                                                     bool is_misused) const;
 
-    // Accounts and payments (treasury.cpp).
+    // Accounts (treasury.cpp).
 
     /// Returns the device's requests and the register's charges, newest first. Each has its
     /// member's present name, has `received` what she has paid ahead, and a charge asks for payment
@@ -162,6 +162,8 @@ public:
     [[nodiscard]] std::string text_of(const BookingRecord& booking) const {
         return keys_.open(booking.id, booking.sealed_text).value_or("");
     }
+
+    // Payments (treasury_payments.cpp).
 
     /// Returns the wallet's statement after the rows of the other treasurers, if it is the
     /// treasurer's. Vouchers have their members' present names.

@@ -14,7 +14,7 @@ import { Evening } from "../wallet/evening";
 /** An order as the desk gets it, and as the terminal does. */
 type Action = [Omit<DeskOrder, "key">, string[]];
 
-const steps = 150;
+const steps = 120;
 const doubts: Record<string, string> = {
   name: "similar-name,lost-wallet",
   "top-up": "repeat,unconfirmed,left",

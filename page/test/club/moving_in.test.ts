@@ -100,7 +100,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     assert.ok(taps <= 15);
     await assertBooks(books(debts, 0));
     await scanNewCard(mia, { secretLink, pin, publicLink: "", code: "", words: "" });
-    await mia.sees(/Opening balance.*8\.30/s, "opening-debt");
+    await mia.sees(/You owe 8\.30 Pawn: Opening balance/, "opening-debt");
   });
 
   await context.test("a sheet that is pasted again counts once", async () => {
@@ -117,7 +117,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     await at.sees(/19 members owe 10\.00 Pawn each.*19 members owe 20\.00.*19 members owe 35\.00/s, "rates");
     await tap("Yes, do it", "Go on");
     await at.sees(/0 of 57 have paid/);
-    await mia.sees(/Dues, .*35\.00/s);
+    await mia.sees(/You owe 35\.00 Pawn: Dues, /);
     await tap(...members.slice(0, 57).map(({ name }) => name));
     await at.inspect("ticked");
     await tap("Book the ticked dues");

@@ -210,8 +210,10 @@ export class Evening {
     const sales = till.sales.filter(({ canRefund }) => canRefund);
     try {
       if (club?.former) this.move(phone);
-      else if (club?.role === "bar") deed < 5 ? this.handIn(phone) : this.refund(phone, sales.at(which % Math.max(1, sales.length)));
-      else deed < 5 ? phone.pay({ address: this.requests[which % this.requests.length], amount: "1" }) : this.buy(phone);
+      else if (club?.role === "bar" && deed < 5) this.handIn(phone);
+      else if (club?.role === "bar") this.refund(phone, sales.at(which % Math.max(1, sales.length)));
+      else if (deed < 5) phone.pay({ address: this.requests[which % this.requests.length], amount: "1" });
+      else this.buy(phone);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
     }

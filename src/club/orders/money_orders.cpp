@@ -160,6 +160,9 @@ private:
         std::map<Amount, std::uint64_t> counts;
         for (const RequestReport& each : requests) ++counts[each.request.amount];
         std::vector<Phrase> others = std::exchange(step_.says, {});
+        amount_ = {};
+        for (const RequestReport& each : requests) add(amount_, each.request.amount);
+        if (counts.size() > 1) say(phrase("The dues for {text} come to {amount} {unit}."));
         for (const auto& [rate, count] : counts) {
             amount_ = rate;
             say(plural_phrase("{count} member owes {amount} {unit} for {text}.",

@@ -36,7 +36,7 @@ function Done({ order: { kind, members, code }, said, desk }: { order: DeskOrder
     <Page title={t("Done")}>
       <section className="card receipt safe stack" role="status">
         <p className="when">{t("✓ It is final.")}</p>
-        {said.length > 0 ? <Sentences all={kind === "charge" ? said : said.slice(0, kind === "moveIn" ? 2 : 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
+        {said.length > 0 ? <Sentences all={said.slice(0, kind === "moveIn" ? 2 : 1)} /> : <p>{t("This was done already, and is not done again.")}</p>}
       </section>
       {kind === "topUp" && <p className="soft small">{t("To undo a wrong top-up, use “Cash out”.")}</p>}
       {added && (

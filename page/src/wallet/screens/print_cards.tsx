@@ -11,12 +11,12 @@ import { PocketMoney } from "./card";
 const cardsOnPage = 4;
 
 /** The right third folds over the middle one, which hides all secrets. */
-export function Card({ card: { publicLink, secretLink, pin, address, words }, club, name, mark }: { card: BlankCard; club: string; name?: string; mark?: string }): ReactNode {
+export function Card({ card: { publicLink, secretLink, pin, address, words }, club, name, mark = "" }: { card: BlankCard; club: string; name?: string; mark?: string }): ReactNode {
   return (
     <section className="printed-card">
       <div>
         <strong><Note text={club} /></strong>
-        <p className="write">{name ? <b><Note text={name} /></b> : t("Name:")}</p>
+        <p className="write">{name ? <><b><Note text={name} /></b> · <Note text={mark} /></> : t("Name:")}</p>
         <QrCode text={publicLink} name={t("the public code")} />
         <p><b>{t("Public code")}</b> · {t("for the treasurer")}</p>
         <code translate="no">{grouped(address)}</code>
@@ -29,7 +29,6 @@ export function Card({ card: { publicLink, secretLink, pin, address, words }, cl
           ))}
         </ol>
         <p>{t("A card is pocket money. Whoever holds it can spend its money, and so could whoever printed it.")}</p>
-        {mark && <p translate="no">{mark}</p>}
       </div>
       <div>
         <strong>{t("Secret code")}</strong>
