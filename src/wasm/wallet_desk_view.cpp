@@ -55,6 +55,13 @@ json::array members_json(const Call& call, const Treasury& treasury) {
     return all;
 }
 
+json::array used_cards_json(const Call& call, const Register& book) {
+    json::array all;
+    for (const auto& [owner, member] : book.member_at) all.emplace_back(call.text_of({owner}));
+    for (const BarRecord& each : book.bars) all.emplace_back(call.text_of({each.owner}));
+    return all;
+}
+
 /// Returns the runs of dues, newest first.
 json::array runs_json(const Treasury& treasury) {
     struct Run {
@@ -229,6 +236,7 @@ Answer desk_view(const Call& call) {
         {"formerHave", text_unless_zero(amount_of(sums[Account::former_treasurers]))},
         {"members", members_json(call, *treasury)},
         {"runs", runs_json(*treasury)},
+        {"usedCards", used_cards_json(call, book)},
         {"bar", std::move(bar)},
         {"signs", *std::move(signs)},
         {"needsZone", !book.entries.empty() && book.zone.empty()},

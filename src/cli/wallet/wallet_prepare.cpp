@@ -44,7 +44,8 @@ Command add_wallet_prepare(CLI::App& wallet) {
     const auto options = std::make_shared<PrepareOptions>();
     add_payment_flags(*app, options->payment);
     options->payment.location.doubts.add_flag(
-        *app, {Doubt::unconfirmed, Doubt::left, Doubt::other_signers, Doubt::unread_books});
+        *app, {Doubt::unconfirmed, Doubt::left, Doubt::lost_wallet, Doubt::other_signers,
+               Doubt::unread_books});
     app->get_option("amount")->required();
     app->add_option("out", options->out, "File to write (.bzu); must not exist")->required();
     app->footer(

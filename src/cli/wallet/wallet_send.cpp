@@ -197,7 +197,7 @@ Command add_wallet_send(CLI::App& wallet) {
     add_idempotency_flag(*app, options->idempotency_key);
     options->payment.location.doubts.add_flag(
         *app, {Doubt::repeat, Doubt::old_run, Doubt::sum_row, Doubt::unconfirmed, Doubt::left,
-               Doubt::other_signers, Doubt::unread_books});
+               Doubt::lost_wallet, Doubt::other_signers, Doubt::unread_books});
     app->add_option("--note", options->comment,
                     "What the payment is for; only your wallet keeps it, or a club's books for its "
                     "treasurers (default: the link's note)")

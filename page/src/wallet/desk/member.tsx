@@ -63,6 +63,7 @@ export function Scanned({ address, opened: { others, network }, desk, view }: De
   const payIt = others.some(({ slot }) => !isDeskSlot(slot)) && <Link press={() => openLink(`#network=${network}&to=${address}`)}>{t("Pay this card from my own wallet")}</Link>;
   if (holder) return <MemberPage id={holder.id} desk={desk} view={view}>{payIt}</MemberPage>;
   if (address === desk.bar?.address) return <Page title={t("The bar's card")}><Go to={{ name: "bar" }}>{t("Bar and prices")}</Go></Page>;
+  if (desk.usedCards.includes(address)) return <Page title={t("Former card")}><p>{t("This card is lost or replaced, so it is no blank one.")}</p></Page>;
   const members = byName(desk.members.filter(({ hasLeft }) => !hasLeft));
   return (
     <Page title={t("Who gets this card?")}>

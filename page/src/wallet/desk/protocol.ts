@@ -57,6 +57,8 @@ export interface Desk {
   members: Member[];
   /** The runs of dues, newest first. */
   runs: { name: string; sum: string; charged: number; debtors: { member: string; amount: string }[] }[];
+  /** The addresses that members or the bar have or have had. */
+  usedCards: string[];
   bar: { name: string; address: string; balance: string } | null;
   signs: { note: string; price: string; link: string }[];
   /** The club is older than time zones, and has not chosen one. */

@@ -72,7 +72,6 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     const bool is_request =
         payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
     const bool is_sign = is_kind(address->topic, TopicKind::standing);
-    if (!is_request && !is_sign && payee.amount != "all" && key.empty()) return {};
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::board);
     if (!club)
         return is_request ? doubt_unread_books(wallet, payee, location.doubts, club.error())
@@ -86,6 +85,11 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
+    if (!is_sign &&
+        present_card_of(treasury.book(), address->owner).value_or(address->owner) != address->owner)
+        return location.doubts.settle(Doubt::lost_wallet,
+                                      "the payee's wallet was reported as lost, or was replaced",
+                                      "Pay anyway?");
     if (is_request && treasury.book().needs_later_version)
         return doubt_unread_books(wallet, payee, location.doubts,
                                   input_error("they need a later version of this program", {}));
