@@ -144,7 +144,8 @@ std::vector<Warning> doubts_about(std::span<const Newcomer> people,
     for (std::size_t i = 0; i < people.size(); ++i) {
         const auto& [name, balance, rate, card] = people[i];
         const Arrival& arrival = arrivals[i];
-        const std::vector<Phrase::Named> values{{"name", name}, {"balance", cents_text(balance)}};
+        std::vector<Phrase::Named> values{{"name", name}, {"balance", amount_of(balance)}};
+        if (balance < 0) values.back().value = cents_text(balance);
         listed.insert(arrival.member);
         if (arrival.member == nullptr) {
             std::ranges::copy(treasury.doubts_about(MemberName::of(name).value(), nullptr),

@@ -52,6 +52,7 @@ class Doubts(MembersTest):
         self.ada("register", "--yes")
         self.settled("similar-name", "name", "YILDIZ", self.join("other"))
         self.ada("name", "Mia", "--lost")
+        self.settled("lost-wallet", "send", self.addresses["Mia"], 1)
         self.settled("lost-wallet", "name", "Mia Roth", self.addresses["Mia"])
         self.write("name,amount", "Mia Roth,2")
         repeats = [("top-up", "Mia Roth", 5, "--idempotency-key", "cash"), ("send", "Mia Roth", 6, "--idempotency-key", "prize"),
@@ -71,6 +72,7 @@ class Doubts(MembersTest):
         self.ada("cash-box", "add", 3)
         self.settled("repeat", "cash-box", "add", 3)
         self.settled("cash-box", "cash-box", "take", 500)
+        self.settled("paid-ahead", "cash-box", "add", 1, "--dues-of", "Cy", "--bank")
         self.write("name,amount", "Ben,12")
         for _ in range(2):
             self.ada(*TABLE, "Mayıs")

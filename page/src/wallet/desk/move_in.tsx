@@ -24,7 +24,7 @@ function Columns({ reading: { columns, samples, headingRows, preview }, change }
     rate: t("Rate of dues"),
   };
   return (
-    <details open={wasUnclear} className="columns">
+    <details open={wasUnclear}>
       <summary>{t("What the columns have")}</summary>
       <div className="stack">
         {columns.map((meaning, at) => samples[at].length > 0 && (
