@@ -218,6 +218,11 @@ void Treasury::settle_accounts() {
         dues[debtor_of(request)].push_back(&request);
     for (const KnownMember& each : members_.all())
         accounts_[&each] = settled(dues[&each], books_.paid_ahead_by(each.id.value_or(MemberId{})));
+    // A write-off settles a request, but nobody has received it.
+    for (RequestReport& request : requests_)
+        if (const auto charge = book().charges.find(request.topic);
+            is_treasurer() && charge != book().charges.end())
+            request.received = amount_of(cents_of(request.received) - charge->second.written_off);
 }
 
 MemberAccount Treasury::account_of(const MemberId& member) const {

@@ -123,6 +123,8 @@ Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasu
         if (sheet.heading_rows + people->size() < sheet.rows.size() && !cell.empty())
             total += (total.empty() ? "" : " · ") + cell;
     json::array warnings;
+    if (const auto doubt = sheet.doubt_about_total(*people))
+        warnings.push_back(phrase_json(doubt->text));
     for (const Warning& each : doubts_about(*people, *arrivals, treasury))
         warnings.push_back(phrase_json(each.text));
     return json::object{{"people", std::move(rows)},

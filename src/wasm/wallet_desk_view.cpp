@@ -100,6 +100,9 @@ json::value cancellation_json(const Call& call, const Register& book, const Jour
     if (!is_booking(row.kind) || !book.bookings.contains(id) ||
         book.bookings.contains(id_of_cancellation(id)))
         return {};
+    if (row.kind == RowKind::write_off &&
+        (row.is_reversal || book.charges.at(book.bookings.at(id).record.dues).withdrawn_at))
+        return {};
     const auto charge = book.charges.find(topic_of_booking(id));
     if (charge == book.charges.end()) return {{"kind", "cancel"}, {"cancelled", to_hex(id.view())}};
     if (charge->second.withdrawn_at) return {};

@@ -65,7 +65,7 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     await at.sees(/not clear what each column has/, "unclear");
     await at.page.getByLabel(/^Deckel/).selectOption("balance");
     await at.page.getByLabel(/^Betrag/).selectOption("rate");
-    await at.sees(/Björn Adler\s+12\.50\s+20\.00/);
+    await at.sees(/Björn Adler\s+12\.50\s+20\.00.*add up to 12\.50, and not to/s);
     await at.press("Make 2 cards");
     await at.sees(/Print the cards/);
     await at.press("Close");
@@ -146,8 +146,8 @@ void test("60 members move in, and pay a month by bank", { timeout: 1_200_000 },
     await treasurer.agree(/has paid 100\.00.*It counts for/);
     await at.press("Go on");
     await at.sees(/Paid too much\s+91\.70.*A year.*entered:.*Dues by bank.*Dues charged.*Opening debt/s, "member");
-    await treasurer.order(["This was a mistake"], {}, /91\.70 is reversed/);
-    await assertBooks(books(debts - 830, dues + 830));
+    await treasurer.order(["This was a mistake"], {}, /100\.00 for Zoë Adler is reversed/);
+    await assertBooks(books(debts, dues));
     await at.type("Find a member", "bjorn h");
     await at.sees(/Members\s+Find[^\n]*\s+Björn Holm\s+\S+\s+(owes \S+\s+)?Payments/, "found");
   });

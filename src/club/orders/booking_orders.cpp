@@ -27,6 +27,10 @@ Phrase sentence_on(RowKind kind, bool is_reversal) {
     if (kind == other_charge || kind == opening_debt || (kind == write_off && is_reversal))
         return phrase("{name} owes {amount} more. The money on the card stays as it is.");
     if (kind == write_off) return phrase("{name} owes {amount} less, and the club bears that.");
+    if (kind == opening_cash && !is_reversal)
+        return phrase("The cash box held {amount} before these books.");
+    if (kind == opening_bank && !is_reversal)
+        return phrase("The bank account held {amount} before these books.");
     const RowRule& rule = rule_of(kind);
     const Account gains = is_reversal ? rule.credit : rule.debit;
     if (gains == Account::cash_box) return phrase("{amount} in cash goes into the cash box.");
@@ -139,6 +143,29 @@ private:
         return parts;
     }
 
+    /// Returns the bookings of a kind without a member, less their reversals; with a day, of that.
+    [[nodiscard]] Cents sum_of(RowKind kind, std::optional<std::uint16_t> day = {}) const {
+        Cents sum = 0;
+        for (const JournalRow& row : treasury_.books().journal)
+            if (row.kind == kind && row.day == day.value_or(row.day)) sum += row.signed_amount();
+        return sum;
+    }
+
+    /// Whether a record, if it is a reversal, takes back what is still booked. Cash goes either way
+    /// between the box and the bank, and an opening sum may be below 0.
+    [[nodiscard]] bool can_reverse(const BookingRecord& reversal) const {
+        const RowRule& rule = rule_of(reversal.kind);
+        if (!reversal.is_reversal || reversal.kind == RowKind::deposit ||
+            rule.has(Account::opening))
+            return true;
+        if (reversal.member.is_zero())
+            return sum_of(reversal.kind, reversal.day) >= cents_of(reversal.amount);
+        return std::ranges::any_of(
+            booked_for(reversal.member, reversal.kind), [&](const Part& each) {
+                return each.dues == reversal.dues && each.amount >= cents_of(reversal.amount);
+            });
+    }
+
     /// Whether the register has got such a booking for its day, or else within `retyped_time`.
     [[nodiscard]] bool has_twin() const {
         const BookingRecord wanted = blank();
@@ -178,7 +205,18 @@ private:
                                ? parts_for_member()
                                : std::vector<Part>{{{}, cents_of(amount_)}};
         if (!parts) return unexpected{parts.error()};
+        BookingRecord whole = blank();
+        whole.amount = amount_;
+        if (member_ == nullptr && !can_reverse(whole))
+            return refusal(phrase("the books have no such booking for that day"),
+                           phrase("check the day"));
         say(sentence_on(order_.booking, order_.amount < 0));
+        if (const Cents before = sum_of(order_.booking);
+            member_ == nullptr && rule.has(Account::opening) && before != 0) {
+            warn(phrase("An opening sum of {before} is booked already, and this is added to it.",
+                        {{"before", cents_text(before)}}),
+                 Doubt::repeat);
+        }
         if (may_be_retyped() && has_twin()) {
             warn(phrase("You have booked the same amount for that day. Go on only if this is other "
                         "money."),
@@ -223,26 +261,33 @@ private:
         return enter(change_);
     }
 
+    /// It reverses all records of one order for one member, because they are one payment of hers.
     Step cancel() {
         const auto found = book_.bookings.find(order_.cancelled);
         if (found == book_.bookings.end() ||
             rule_of(found->second.record.kind).debit == Account::dues_owed)
             return refusal(phrase("this cannot be booked"), phrase("cancel the charge instead"));
-        BookingRecord reversal = found->second.record;
-        const std::string text = treasury_.text_of(reversal);
-        reversal.id = id_of_cancellation(order_.cancelled);
-        reversal.is_reversal = !reversal.is_reversal;
-        if (book_.bookings.contains(reversal.id)) return OrderStep{};
-        amount_ = reversal.amount;
-        const auto is_there = [&](const Part& each) {
-            return each.dues == reversal.dues && each.amount >= cents_of(amount_);
-        };
-        const bool is_void = reversal.kind == RowKind::write_off && !reversal.is_reversal;
-        if (is_void || (!reversal.member.is_zero() && reversal.is_reversal &&
-                        std::ranges::none_of(booked_for(reversal.member, reversal.kind), is_there)))
-            return refusal(phrase("this booking was taken back in another way"));
-        say(phrase("This booking of {amount} is reversed. The journal keeps both rows."));
-        return enter(treasury_.booking(std::move(reversal), text));
+        if (book_.bookings.contains(id_of_cancellation(order_.cancelled))) return OrderStep{};
+        for (const auto& [id, booking] : book_.bookings) {
+            if (booking.place != found->second.place ||
+                !is_alike(booking.record, found->second.record) ||
+                book_.bookings.contains(id_of_cancellation(id)))
+                continue;
+            BookingRecord reversal = booking.record;
+            reversal.id = id_of_cancellation(id);
+            reversal.is_reversal = !reversal.is_reversal;
+            if ((reversal.kind == RowKind::write_off && !reversal.is_reversal) ||
+                !can_reverse(reversal))
+                return refusal(phrase("this booking was taken back in another way"));
+            add(amount_, reversal.amount);
+            change_.add(treasury_.booking(std::move(reversal), treasury_.text_of(booking.record)));
+        }
+        member_ = treasury_.members().with_id(found->second.record.member);
+        say(member_ != nullptr
+                ? phrase("The booking of {amount} for {name} is reversed. The journal keeps both "
+                         "rows.")
+                : phrase("This booking of {amount} is reversed. The journal keeps both rows."));
+        return enter(change_);
     }
 
     RegisterChange change_;

@@ -24,7 +24,8 @@ constexpr auto sheet_headings = std::to_array<std::pair<SheetColumn, std::string
     {SheetColumn::balance, "|balance|credit|saldo|guthaben|kontostand|solde|余额|"},
     {SheetColumn::debt, "|debt|debts|owes|schulden|rückstand|deuda|dette|欠款|"},
     {SheetColumn::rate,
-     "|rate|dues|fee|beitrag|monatsbeitrag|jahresbeitrag|mitgliedsbeitrag|cuota|cotisation|会费|"},
+     "|rate|dues|fee|monthly fee|annual fee|monthly dues|annual "
+     "dues|beitrag|monatsbeitrag|jahresbeitrag|mitgliedsbeitrag|cuota|cotisation|会费|"},
     {SheetColumn::unused, "|no|no.|nr|nr.|id|number|nummer|zip|plz|phone|telefon|age|alter|编号|"},
 });
 
@@ -239,7 +240,10 @@ Result<std::vector<Newcomer>> MemberSheet::people() const {
                 row, input_error(phrase("this row has the sum of all others"),
                                  phrase("leave a total out, or move a member's row up")))};
         sum += person->balance;
-        const auto valid = MemberName::of(is_total ? "" : person->name);
+        if (is_total && !person->name.empty())
+            return unexpected{error_in_row(
+                row, input_error(phrase("this row looks like a total"), phrase("leave it out")))};
+        const auto valid = MemberName::of(person->name);
         if (!valid)
             return unexpected{error_in_row(
                 row, input_error(phrase("this row has no member's name"), phrase("change it")))};
@@ -247,6 +251,19 @@ Result<std::vector<Newcomer>> MemberSheet::people() const {
         all.push_back(*std::move(person));
     }
     return all;
+}
+
+std::optional<Warning> MemberSheet::doubt_about_total(std::span<const Newcomer> members) const {
+    const auto total = newcomer_in(rows.back(), *this);
+    Cents sum = 0;
+    for (const Newcomer& each : members) sum += each.balance;
+    if (heading_rows + members.size() == rows.size() || !total || total->balance == 0 ||
+        total->balance == sum)
+        return std::nullopt;
+    return Warning{
+        phrase("The balances add up to {sum}, and not to the sheet's total. Check that you have "
+               "copied all rows.",
+               {{"sum", cents_text(sum)}})};
 }
 
 }  // namespace bezant

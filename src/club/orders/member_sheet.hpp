@@ -23,6 +23,8 @@ struct MemberSheet {
     /// Returns the rows below the heading, without a last row of totals. It fails while a column
     /// is unclear, and for any row that it cannot read.
     [[nodiscard]] Result<std::vector<Newcomer>> people() const;
+    /// Warns if a last row of totals has another balance than those people together.
+    [[nodiscard]] std::optional<Warning> doubt_about_total(std::span<const Newcomer> members) const;
 
     std::string unit;
     std::vector<std::vector<std::string>> rows{};  ///< none is empty, and all have the same width

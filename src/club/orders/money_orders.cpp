@@ -239,15 +239,20 @@ private:
         for (RequestReport& each : dues) {
             if (const auto charge = book_.charges.find(each.topic);
                 charge != book_.charges.end() && charge->second.written_off > 0) {
-                each.received = amount_of(cents_of(each.received) - charge->second.written_off);
                 each.state = RequestState::paid_in_part;
+                warn(phrase("What was written off of it is cancelled, too."));
             }
             add(paid, each.received);
             if (std::exchange(each.state, RequestState::withdrawn) >= RequestState::paid &&
                 !each.member.empty())
                 ++payers;
         }
-        if (is_one) say(phrase("This request is withdrawn."));
+        if (is_one && !dues.empty())
+            std::tie(member_, amount_) =
+                std::pair{treasury_.debtor_of(dues[0]), dues[0].request.amount};
+        if (is_one)
+            say(member_ != nullptr ? phrase("The charge of {amount} {unit} to {name} is cancelled.")
+                                   : phrase("This request is withdrawn."));
         if (!is_one)
             say(member_ != nullptr ? phrase("{name} no longer owes the dues for {text}.")
                                    : phrase("Nobody owes the dues for {text} any more."));

@@ -139,6 +139,8 @@ private:
         if (kind == cash_spent || kind == deposit) booked_cash -= intent.amount;
         if (kind == dues_by_bank || kind == deposit) bank += intent.amount;
         if (kind == bank_spent) bank -= intent.amount;
+        if ((kind == cash_in || kind == bank_spent) && (others_[kind] += intent.amount) < 0)
+            breach = "more is taken back than was booked";
         if (kind == other_charge || kind == opening_debt)
             charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
         if (kind != dues_in_cash && kind != dues_by_bank && kind != write_off) return;
@@ -150,6 +152,7 @@ private:
     std::set<std::tuple<Intent::Kind, std::size_t, std::string>> done_;
     std::vector<Intent> late_;
     std::map<PaymentTopic, Cents> written_off_;
+    std::map<RowKind, Cents> others_;
 };
 
 }  // namespace bezant::test

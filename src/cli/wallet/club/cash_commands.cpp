@@ -214,6 +214,10 @@ Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
             flags.member.empty()
                 ? usage_error("this kind of booking needs a member", "add --member NAME")
                 : usage_error("this kind of booking has no member", "leave --member out")};
+    if (is_reversal && rule_of(kind).debit == Account::dues_owed)
+        return unexpected{
+            usage_error("a debt is withdrawn, not reversed",
+                        "give 'bezant wallet withdraw' its link from 'bezant wallet requests'")};
     const auto begun = open_with_amount(flags, WalletUse::pay);
     if (!begun) return unexpected{begun.error()};
     const auto& [opened, amount] = *begun;
