@@ -48,7 +48,7 @@ bool ClubReader::lacks(BooksScope scope) {
     ChainUpdate& update = update_.value();
     // A chain of only the genesis block has no payments to ask for.
     while ((query_ = update.next_query(scope)) && query_->last.height == Height{0})
-        (void)update.take(*query_, {});
+        std::ignore = update.take(*query_, {});
     read_books();
     return query_.has_value();
 }

@@ -79,11 +79,12 @@ json::array runs_json(const Treasury& treasury) {
         ++runs[place->second].charged;
         add(runs[place->second].sum, each.request.amount);
     }
-    for (const KnownMember& member : treasury.members().all())
+    for (const KnownMember& member : treasury.members().all()) {
         for (const auto& [request, amount] : treasury.account_of(member).debts)
             if (!request.run.empty())
                 runs.at(places.at(run_spelling(request.run)))
                     .debtors.push_back({{"member", id_text(&member)}, {"amount", to_text(amount)}});
+    }
     json::array all;
     for (Run& run : runs) {
         all.push_back({{"name", run.name},

@@ -199,7 +199,7 @@ void test("a club lives a year without a terminal", async (context) => {
     await treasurer.order([], {}, /You cannot take this back/, "hand-over");
     await treasurer.at.sees(/You have handed over/, "former");
     assert.doesNotMatch(await treasurer.at.text(), /Mia|Pass /);
-    await nora.at.sees(/The club's machine is well.*Cy <b>Ørsted\s+6\.50\s+Mia\s+8\.00\s+owes 5\.00/s, "home");
+    await nora.at.sees(/The club's machine is well.*Cy <b>Ørsted\s+6\.50\s+23\.50 on former cards\s+Mia\s+8\.00\s+owes 5\.00/s, "home");
     treasurer = nora;
     await payDues(mia, 5);
     await nora.order(["Mia", "Top up"], { "Cash that you get": "10" }, /Mia gets 10\.00/);

@@ -132,11 +132,12 @@ private:
         if (left == 0) return parts;
         const std::vector<Phrase::Named> values{{"most", amount_of(cents_of(amount_) - left)},
                                                 {"rest", amount_of(left)}};
-        if (is_reversal || order_.booking == RowKind::write_off)
+        if (is_reversal || order_.booking == RowKind::write_off) {
             return refusal(is_reversal
                                ? phrase("bookings have settled only {most} for {name}", values)
                                : phrase("{name} owes only {most}", values),
                            phrase("check the amount"));
+        }
         warn(phrase("{name} owes only {most}, so {rest} counts for the next dues.", values),
              Doubt::paid_ahead);
         parts.push_back({{}, left});
@@ -170,11 +171,12 @@ private:
     [[nodiscard]] bool has_twin() const {
         const BookingRecord wanted = blank();
         std::map<ChainPlace, Amount> sums;
-        for (const auto& [id, booking] : book_.bookings)
+        for (const auto& [id, booking] : book_.bookings) {
             if ((wanted.day > 0 || booking.time >= unix_seconds(facts_.run.now - retyped_time)) &&
                 is_alike(booking.record, wanted) &&
                 !book_.bookings.contains(id_of_cancellation(id)))
                 add(sums[booking.place], booking.record.amount);
+        }
         return std::ranges::any_of(sums, [&](const auto& each) { return each.second == amount_; });
     }
 

@@ -63,11 +63,12 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
     }
     const auto identity = peer_identity(stream);
     if (!identity) co_return unexpected{CloseReason{"it does not speak Bezant's protocol"}};
-    if (*identity == context.identity())
+    if (*identity == context.identity()) {
         co_return unexpected{
             context.is_own_connection(stream, outbound)
                 ? CloseReason{"it is this node", CloseReason::Kind::own_node}
                 : CloseReason{std::string{is_a_copy}, CloseReason::Kind::copied_key}};
+    }
     const std::uint64_t serial = peer_serial(stream);
     co_return OpenStream{.stream = std::move(stream), .identity = *identity, .serial = serial};
 }

@@ -139,14 +139,16 @@ private:
         if (kind == cash_spent || kind == deposit) booked_cash -= intent.amount;
         if (kind == dues_by_bank || kind == deposit) bank += intent.amount;
         if (kind == bank_spent) bank -= intent.amount;
-        if ((kind == cash_in || kind == bank_spent) && (others_[kind] += intent.amount) < 0)
+        others_[kind] += intent.amount;
+        if ((kind == cash_in || kind == bank_spent) && others_[kind] < 0)
             breach = "more is taken back than was booked";
         if (kind == other_charge || kind == opening_debt)
             charges[intent.topic] = {intent.person, intent.wallet, intent.amount};
         if (kind != dues_in_cash && kind != dues_by_bank && kind != write_off) return;
         if (kind == write_off) written_off_[intent.topic] += intent.amount;
         Cents& settled = intent.topic.is_zero() ? ahead[intent.person] : paid[intent.topic];
-        if ((settled += intent.amount) < 0) breach = "more is taken back than was booked";
+        settled += intent.amount;
+        if (settled < 0) breach = "more is taken back than was booked";
     }
 
     std::set<std::tuple<Intent::Kind, std::size_t, std::string>> done_;

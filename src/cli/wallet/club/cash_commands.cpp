@@ -209,11 +209,12 @@ std::map<std::string, RowKind> booking_words() {
 
 Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
     if (auto plain = light::check_note(flags.note); !plain) return plain;
-    if (rule_of(kind).has(Account::dues_owed) == flags.member.empty())
+    if (rule_of(kind).has(Account::dues_owed) == flags.member.empty()) {
         return unexpected{
             flags.member.empty()
                 ? usage_error("this kind of booking needs a member", "add --member NAME")
                 : usage_error("this kind of booking has no member", "leave --member out")};
+    }
     if (is_reversal && rule_of(kind).debit == Account::dues_owed)
         return unexpected{
             usage_error("a debt is withdrawn, not reversed",
