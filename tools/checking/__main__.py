@@ -36,9 +36,8 @@ def run(check: Check, word: str, chosen: list[Step]) -> bool:
     if word == "all":
         return all([check.run_unless_passed(step) for step in chosen])
     steps = [step for step in STEPS.values() if step.is_in(word)]
-    if word == "gate":
-        check.install_packages(steps)
-    has_passed = all(check.run(step) if step.always or word == "check" else check.run_unless_passed(step) for step in steps)
+    with check.building_ahead(steps):
+        has_passed = all(check.run(step) if step.always or word == "check" else check.run_unless_passed(step) for step in steps)
     if has_passed and word == "gate":
         if left := [step.name for step in STEPS.values() if step.level == "all" and not check.has_passed(step)]:
             print("== left to ./check all, and not yet passed with these inputs:", *left)

@@ -29,6 +29,7 @@ class Step:
     without: Sequence[str] = ()
     paths: Sequence[str] = ("*",)
     always: bool = False
+    ahead: bool = False
 
     def is_in(self, level: str) -> bool:
         return self.level in LEVELS[:LEVELS.index(level) + 1]

@@ -1,10 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs steps, remembers which have passed, and prints what they took."""
 import os
+import signal
 import subprocess
+import sys
 import textwrap
 import time
 from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -55,17 +59,35 @@ class Check:
         return ["bash", Path(__file__).with_name("steps.sh"), step.name, log, log.with_suffix(".xml"), self.cache,
                 step.packages, step.build, "|".join(step.tests), "|".join(step.without)]
 
-    def install_packages(self, steps: list[Step]) -> None:
-        """Installs the packages of all due steps at once, because a new package makes every build start again.
+    @contextmanager
+    def building_ahead(self, steps: list[Step]) -> Iterator[None]:
+        """Makes the build of the step that is `ahead`, if it is due, in the time that the other steps leave idle.
 
-        A failure is left to the step that it concerns.
+        A new package makes every build start again, so those of all due steps are installed first. A failure of either is
+        left to the step that it concerns.
         """
         due = [step for step in steps if step.always or not self.has_passed(step)]
-        groups = sorted({group for step in due for group in step.packages.split()})
+        build = next((step.build for step in due if step.ahead), None)
+        if build is None:
+            yield
+            return
+        log = LOGS / "ahead.log"
         LOGS.mkdir(parents=True, exist_ok=True)
+        log.write_text("")
         began = time.monotonic()
-        subprocess.run(self.command_of(Step("packages", "", packages=" ".join(groups)), LOGS / "packages.log"), check=False)
+        groups = sorted({group for step in due for group in step.packages.split()})
+        subprocess.run(self.command_of(Step("packages", "", packages=" ".join(groups)), log), check=False)
         self.timings.append(Timing("packages", "good", time.monotonic() - began, 0))
+        with subprocess.Popen(["nice", "-n", "19", *self.command_of(Step("build", "", build=build), log)], process_group=0,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as builder:
+            for number in (signal.SIGHUP, signal.SIGTERM):
+                if signal.getsignal(number) == signal.SIG_DFL:
+                    signal.signal(number, lambda number, _: sys.exit(128 + number))
+            try:
+                yield
+            finally:
+                with suppress(ProcessLookupError):
+                    os.killpg(builder.pid, signal.SIGTERM)
 
     def run(self, step: Step) -> bool:
         """Runs a step, and returns whether it has passed."""

@@ -119,8 +119,9 @@ run_sanitized_tests() {
     ASAN_OPTIONS="malloc_context_size=2:log_path='$reports'" UBSAN_OPTIONS="log_path='$reports'" with_seeds 20 run_tests || status=1
     ! grep -sE -A 20 'Sanitizer: |runtime error' "$reports".* && ((status == 0))
 }
+step_address() { build && run_sanitized_tests; }
 # The pages are WebAssembly, so those of the first build serve.
-step_address() {
+step_sanitized() {
     build check site && build && rm -rf build/asan/site_files && cp -r build/check/site_files build/asan && run_sanitized_tests
 }
 
