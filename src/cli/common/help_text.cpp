@@ -32,7 +32,7 @@ constexpr auto command_groups = std::to_array<CommandGroup>({
     {"wallet", "Receive", "address requests withdraw redeem"},
     {"wallet", "Pay", "refund bump abandon merge"},
     {"wallet", "Look after a club", "vouchers take-back members name bar register"},
-    {"wallet", "Handle a club's cash", "top-up cash-out cash-box"},
+    {"wallet", "Handle a club's cash", "top-up cash-out cash-box book"},
     {"wallet", "Change the treasurer", "take-over hand-over"},
     {"wallet", "Keep the books", "statement comment report journal zone"},
     {"wallet", "Back up and repair", "backup recover rescan"},
