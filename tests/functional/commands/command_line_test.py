@@ -200,6 +200,7 @@ class JsonTest(OwnMoneyTest, ScreenTest):
         self.wallet("ada/ada", "send", "Mia", 2)
         for line in (f"bar {self.join('bar')}", "register --yes --cash 5", "top-up Mia 1", "cash-box add 1", "report"):
             run("wallet " + line.split()[0], *ada, *line.split()[1:])
+        run("wallet book", *ada, "charge", 1, "--member", "Mia")
         run("wallet cash-out", *ada, 1, "--no-wait")
         run("wallet journal", *ada)
         run("wallet zone", *ada)
