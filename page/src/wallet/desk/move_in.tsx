@@ -130,7 +130,8 @@ function Check({ text, isFirst, back, done }: { text: string; isFirst: boolean; 
     <Page title={t("Is this your sheet?")}>
       {typeof answer === "string" && <Alert>{answer}</Alert>}
       {answer === null && <p className="soft">{t("One moment …")}</p>}
-      {reading && !progress && <Columns reading={reading} change={(said) => setSheet({ text, ...said })} />}
+      {/* A choice counts at once, because the next may come before the answer to it. */}
+      {reading && !progress && <Columns reading={{ ...reading, ...sheet }} change={(said) => setSheet({ text, ...said })} />}
       {problem && <Alert>{row && <><Note text={row} /> </>}{failureText(problem)}</Alert>}
       {reading && preview && (
         <Form action={count > 0 ? plural("Make {count} card", "Make {count} cards", count) : t("Continue")} submit={() => goOn(reading.of, preview)}>
