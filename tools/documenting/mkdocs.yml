@@ -9,7 +9,8 @@ nav:
   - install.md
   - changelog.md
   - Troubleshooting: troubleshooting.md
-  - Teach and learn:
+  # The next three titles are those of README.md and of `bezant --help`.
+  - Teach and learn:  # pupils and teachers
       - Teach in five minutes: start-teaching.md
       - tour.md
       - exercise.md
@@ -20,7 +21,7 @@ nav:
       - The lab's handout: handout.md
       - read-the-code.md
       - bitcoin.md
-  - Do research:
+  - Do research:  # researchers
       - Experiment in five minutes: start-research.md
       - scenarios.md
       - networks.md
@@ -29,32 +30,38 @@ nav:
       - method.md
       - python.md
       - extending.md
-  - Run a network:
+  - Run a network:  # members and treasurers
       - start-network.md
       - club.md
       - phone.md
+      - club-commands.md
       - light.md
+  - Operate nodes:
+      - node.md
       - wallet.md
       - signed.md
       - anywhere.md
-      - node.md
       - operations.md
+      - mining.md
+      - security.md
   - Reference:
       - commands.md
-      - club-commands.md
+      - keys.md
       - wallet-reference.md
       - node-reference.md
-      - mining.md
       - python-names.md
       - RPC and REST: api.md
       - Output and exit codes: output.md
-      - rules.md
-      - formats.md
       - glossary.md
       - stability.md
       - performance.md
-      - security.md
-  - Design:
+  - Specification:
+      - rules.md
+      - formats.md
+  - Design and contributing:
+      - contributing.md
+      - recipes.md
+      - checks.md
       - architecture.md
       - Promises and their tests: safety.md
       - Consensus: design/consensus.md
@@ -77,4 +84,3 @@ nav:
       - The class: design/class.md
       - The lab: design/lab.md
       - Libraries: design/libraries.md
-      - contributing.md
