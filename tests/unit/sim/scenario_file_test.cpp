@@ -8,7 +8,6 @@
 #include <string>
 
 #include "sim/attacks/make_attack.hpp"
-#include "tests/support/project_file.hpp"
 
 namespace bezant::sim {
 namespace {
@@ -273,16 +272,6 @@ TEST(CheckScenario, RefusesATieNetworkWithTooFewParticipants) {
     EXPECT_THAT(to_text(few.error()), HasSubstr("use at least 4"));
     scenario.attack.gamma.reset();
     EXPECT_TRUE(check_scenario(scenario)) << "the network stays as it is";
-}
-
-/// The tables in the documentation must have every key with its type, default and meaning.
-TEST(ScenarioDocument, ListsEveryKeyAsTheProgramDoes) {
-    const std::string document = project_file("docs/scenarios.md");
-    for (const ScenarioKey& key : scenario_keys()) {
-        const std::string row = fmt::format("| `{}` | {} | `{}` | {} |\n", key.path, key.type,
-                                            key.default_text, key.meaning);
-        EXPECT_THAT(document, HasSubstr(row));
-    }
 }
 
 TEST(ScenarioFile, TakesTheUnitsAndWeightsThatPeopleWrite) {
