@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Checks main and pull requests. For a tag vVERSION it checks everything, then publishes release and site; see CONTRIBUTING.md.
+# Checks main and pull requests. For a tag vVERSION it checks everything, then publishes release and site; see docs/recipes.md.
 name: check
 on:
   push:

@@ -163,7 +163,7 @@ private:
         return error_at(
             node, fmt::format("unknown key '{}'", path),
             meant.empty()
-                ? "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'"
+                ? "docs/keys.md lists all keys; so does 'bezant simulate --keys'"
                 : fmt::format("did you mean '{}'?{}", meant,
                               is_misplaced ? " In a file, it stands above the first [table]" : ""));
     }

@@ -81,7 +81,7 @@ lint_bash_and_python() {
         MYPYPATH=python logged mypy --strict --package bezant &&
         MYPYPATH=python:tests logged mypy --strict bench/*.py &&
         (cd tools && logged mypy --strict --scripts-are-modules tidy.py gcc_warnings.py mutate mutation checking manual \
-            ../tests/manual_test.py) &&
+            documenting/keys.py ../tests/manual_test.py) &&
         (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py terminal.py version_test.py)
 }
 # Each of the two halves uses one processor.

@@ -8,7 +8,7 @@ const resultsMax = 30;
 function weightOf({ location }) {
   if (location.startsWith("troubleshooting")) return 1.8;
   if (/^(api|commands)/.test(location)) return 0.8;
-  return /^(design\/|architecture|contributing|formats|safety)/.test(location) ? 0.5 : 1;
+  return /^(design\/|architecture|checks|contributing|recipes|formats|safety)/.test(location) ? 0.5 : 1;
 }
 
 // Flags, keys and dotted names are found by their parts.
