@@ -73,8 +73,10 @@ private:
         } else if (const PaymentFacts* const pending = books_.payment_with(next->id)) {
             sale.refund = payment_state(books_, *pending);
         } else {
-            if (!books_.graph().spenders(id_coin_of(lasting_key_of(keyring_), next->id)).empty())
-                sale.refund = PaymentState::failed;
+            const OutPoint id_coin = id_coin_of(lasting_key_of(keyring_), next->id);
+            for (const PaymentFacts* tried : books_.graph().spenders(id_coin))
+                if (sale.refund != PaymentState::abandoned)
+                    sale.refund = payment_state(books_, *tried);
             sale.can_refund = payment_state(books_, *sale.payment) == PaymentState::final;
         }
     }

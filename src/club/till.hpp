@@ -27,7 +27,7 @@ struct Sale {
     std::int64_t time = 0;
     Amount refunded{};  ///< by final payments
     /// The state of its refund; nothing if none was tried, or only a part was given back. It is
-    /// `final` only if all is refunded, and stays `failed` until another try is made.
+    /// `final` only if all is refunded, and `failed` only if all tries have failed.
     std::optional<PaymentState> refund{};
     bool can_refund = false;  ///< it is final, and a rest is neither refunded nor about to be
     /// This device or the register has standing codes of the wallet, and this is none of them. A

@@ -67,6 +67,17 @@ Result<CheckedOrder> order_of(const Call& call) {
                         *club};
 }
 
+/// Fails unless the register is read up to the wallet's tip, because the payee's card may have been
+/// lost since. The treasurer has no card. A sign risks only the price of a drink, and the bar would
+/// not tick it. So no server can stop these two by withholding the register.
+Result<void> await_payee(const Call& call, const Address& payee) {
+    if (!call.club) return {};
+    const Register& book = call.club->treasury().book();
+    const bool is_sign =
+        is_kind(payee.topic, TopicKind::standing) && !book.member_at.contains(payee.owner);
+    return is_sign || book.is_office(payee.owner) ? Result<void>{} : await_club(call, false);
+}
+
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
@@ -369,6 +380,7 @@ Answer quote(const Call& call) {
     order.fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
     const auto plan = call.decider().quote(order);
     if (!plan) return unexpected{error_of(plan.error(), call, order)};
+    if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
     const auto same =
         call.decider()
             .paid_to(order.payee_at(0),
@@ -394,6 +406,7 @@ Answer pay(const Call& call) {
     if (!checked) return unexpected{checked.error()};
     if (auto paid = paid_before(call, *checked)) return *std::move(paid);
     SendOrder& order = checked->order;
+    if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
     order.fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
                  .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
     Amount total = order.outputs.front().amount;

@@ -19,7 +19,7 @@ namespace {
 constexpr std::int64_t fresh_sale_seconds = 180;
 
 std::string_view name_of(PaymentState state) {
-    constexpr std::array names{"not_sent", "on_its_way", "final", "failed"};
+    constexpr std::array names{"not_sent", "on_its_way", "final", "failed", "abandoned"};
     return names.at(std::to_underlying(state));
 }
 
@@ -201,14 +201,28 @@ json::value handover_json(const Call& call) {
     return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
 }
 
-/// Returns the wallet's own lost payments, except for the request's `seenFailures`. The owner knows
-/// of those that she has abandoned.
+/// Whether final payments of any device have paid each order of this one in full, under its id.
+bool is_made_good(const WalletBooks& books, const Transaction& payment) {
+    bool has_id = false;
+    for (std::size_t i = 0; i < payment.outputs.size(); ++i) {
+        for (const OrderId& id : ids_after(payment, i)) {
+            has_id = true;
+            if (paid_under(books, id, true) < payment.outputs[i].amount) return false;
+        }
+    }
+    return has_id;
+}
+
+/// Returns the wallet's own lost payments whose payees are still unpaid, except for the request's
+/// `seenFailures`. The owner knows of those that she has abandoned.
 json::array failures_json(const Call& call) {
     const WalletBooks& books = call.light().books();
     const auto seen = items_of(member_of(call.request, "seenFailures"));
     json::array failures;
     for (const PaymentFacts* payment : books.failed()) {
         if (books.status_of(payment) == PaymentStatus::lost &&
+            payment_state(books, *payment) == PaymentState::failed &&
+            !is_made_good(books, payment->transaction) &&
             std::ranges::count(seen, json::value(to_hex_reversed(payment->id.view()))) == 0)
             failures.push_back(entry_of(call, *payment));
     }

@@ -5,7 +5,7 @@ import type { Failure } from "../protocol";
 import type { DeskRequests } from "./desk/protocol";
 
 /** As PaymentState in src/wallet/books/payment_state.hpp. */
-export type PaymentState = "not_sent" | "on_its_way" | "final" | "failed";
+export type PaymentState = "not_sent" | "on_its_way" | "final" | "failed" | "abandoned";
 export const isPending = ({ state }: Entry): boolean => state === "not_sent" || state === "on_its_way";
 
 /** A payment in the history. */

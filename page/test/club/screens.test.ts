@@ -108,6 +108,8 @@ void test("a club's screens", async (context) => {
     await shows(mia, /Other wallets.*To the new card\s+−10\.50\s+today/s, "moved");
     await mia.press("Card");
     await mia.sees(/10\.50 Pawn.*From the former card\s+\+10\.50/s);
+    await founder.run(["wallet", "send", cards[0].code.replace(/\s/g, ""), "1", "--despite", "lost-wallet", "--password-file", "password", "--data", "chess"]);
+    await mia.sees(/A former card on this phone still has 1\.00/);
   });
 
   await context.test("the bar moves its takings to its new card, and the wallets have different names", async () => {
@@ -115,7 +117,8 @@ void test("a club's screens", async (context) => {
     await mia.press("Pay 2.50");
     await mia.sees(/^Paid/);
     await treasurer.order(["Bar and prices", "Replace the bar's card"], { "The card's public code": cards[3].code }, /gets the takings/);
-    await bar.sees(/Move 2\.50 Pawn to the new card/);
+    await shows(bar, /Scan the new card to move 2\.50 Pawn/, "move-needs-scan");
+    assert.doesNotMatch(await bar.text(), /Move 2/);
     await scanNewCard(bar, cards[3]);
     await bar.press("Move 2.50");
     await bar.sees(/The bar has 2\.50/);

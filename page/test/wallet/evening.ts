@@ -33,20 +33,20 @@ export class Phone {
   readonly crash = (): void => this.module.load(this.stored);
 
   /** Sends what it wants to send now, and gives whether there was anything. */
-  async send(getsReplies: boolean): Promise<boolean> {
+  async send(getsReplies: boolean, server: (request: { number: number; url: string; body: string }) => Promise<Uint8Array | string> = post): Promise<boolean> {
     const requests = this.module.ask("turn").requests.filter(({ isWaiting }) => !isWaiting);
     for (const request of requests) {
-      const reply = await post(request);
+      const reply = await server(request);
       if (getsReplies && typeof reply === "string") this.module.ask("failed", { number: request.number, why: reply });
       else if (getsReplies) this.module.takeReply(request.number, reply as Uint8Array);
     }
     return requests.length > 0;
   }
 
-  sync(): Promise<void> {
+  sync(server?: Parameters<Phone["send"]>[1]): Promise<void> {
     return eventually(async () => {
       this.module.ask("wake");
-      while (await this.send(true));
+      while (await this.send(true, server));
       assert.equal(this.view().state, "up_to_date");
       this.stored = this.module.save();
     });
@@ -193,7 +193,8 @@ export class Evening {
       for (const made of phone.made) {
         const { state } = history.find(({ id }) => id === made) ?? assert.fail("a payment has left the history");
         assert.ok(state !== "failed" || !this.chain.has(made), "a payment is called failed, and is in a block");
-        assert.equal(failures.some(({ id }) => id === made), state === "failed" && !phone.seenFailures.includes(made));
+        const isMadeGood = till.sales.some(({ id, refund }) => refund === "final" && this.refunds.some((each) => each.id === made && each.sale === id));
+        assert.equal(failures.some(({ id }) => id === made), state === "failed" && !isMadeGood && !phone.seenFailures.includes(made));
       }
     }
   }

@@ -9,7 +9,8 @@ import { buffer } from "node:stream/consumers";
 export const kinds = ["network", "status", "headers", "payments", "submit", "refusal", "servers"] as const;
 export type Kind = (typeof kinds)[number];
 /** A question's kind and fields follow the version and the genesis hash. */
-const kindAt = 33;
+export const kindAt = 33;
+export const refusal = (rule: string): Buffer => Buffer.concat([Buffer.of(1, 5, 6, rule.length), Buffer.from(rule)]);
 const path = "/club";
 
 /** Gives the reply to a question: `honest` asks the node. With null it cuts the connection. */

@@ -32,7 +32,7 @@ function watchWorker(): void {
 function rareView(view: View): View {
   const waiting = { status: "waiting", state: "not_sent", canAbandon: true } as const;
   const changes: Partial<Entry>[] = [
-    { isReward: true, time: 1e9, confirmations: 3, weighedConfirmations: 1 }, { address: "" }, { status: "lost", state: "failed" }, { status: "abandoned", state: "failed" },
+    { isReward: true, time: 1e9, confirmations: 3, weighedConfirmations: 1 }, { address: "" }, { status: "lost", state: "failed" }, { status: "abandoned", state: "abandoned" },
     waiting, { ...waiting, isUndone: true }, { ...waiting, canAbandon: false }, { ...waiting, state: "on_its_way", canAbandon: false },
   ];
   const plain = { ...view.history[0], name: "", note: "", isFinal: false };

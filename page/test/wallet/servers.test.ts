@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
-import { Front, honestly, silence } from "./front";
+import { Front, honestly, refusal, silence } from "./front";
 import { less } from "./phone";
 import { setUp } from "./setting";
 
@@ -17,8 +17,6 @@ function amountBytes(bezants: number): Buffer {
 const feeRateAt = 2 + 36 + 32 + 1;
 
 /** Version 1, a refusal, of a payment, and the rule that it breaks. */
-const refusal = (rule: string): Buffer => Buffer.concat([Buffer.of(1, 5, 6, rule.length), Buffer.from(rule)]);
-
 void test("a server that changes an amount is no longer believed, and a second server helps", async (context) => {
   const { founder, front, member } = await setUp(context);
   const mia = await member("lie");
@@ -98,7 +96,7 @@ void test("a refused payment can be given up", async (context) => {
   await mia.press("Pay 5.00");
   await mia.sees(/^Not sent yet.*refuses a payment \(fee_too_low\).*not sent yet.*Do not pay again/s, "signed");
   await mia.press("Abandon it");
-  await mia.sees(/^Failed.*abandoned/s, "given-up");
+  await mia.sees(/^Abandoned, but it may still count/, "given-up");
   await mia.press("Done");
   await mia.seesBalance("25.00", "home");
 });

@@ -6,12 +6,14 @@
 namespace bezant {
 
 /// What a screen may say of a payment. Only a final one is called paid or refunded, counts in a
-/// total, or has a tick. The first two may still become final, so nobody must pay in their place.
+/// total, or has a tick. All but a failed one may still become final, so nobody must pay cash in
+/// their place.
 enum class PaymentState : std::uint8_t {
     not_sent,    ///< no server says that it has it. One that does not answer may have it
     on_its_way,  ///< a mempool holds it, or its blocks took too little work to count
     final,       ///< it has a weighed confirmation. With miners, that may still be undone
-    failed,      ///< see `has_failed`
+    failed,      ///< it or an ancestor has a rival in the chain, or is a stale reward
+    abandoned,   ///< the wallet no longer offers it, but a server that has it can still confirm it
 };
 
 /// The payment must be in the graph of the books.
@@ -22,7 +24,12 @@ enum class PaymentState : std::uint8_t {
                    ? PaymentState::final
                    : PaymentState::on_its_way;
     }
-    if (has_failed(books.status_of(&payment))) return PaymentState::failed;
+    if (has_failed(books.status_of(&payment))) {
+        // Without a rival, only the owner has given up this payment or one that it depends on.
+        const auto item = books.item_of(&payment);
+        const bool may_count = item && item->rivals.empty() && !payment.transaction.is_coinbase();
+        return may_count ? PaymentState::abandoned : PaymentState::failed;
+    }
     return books.ledger().holds(payment.id) ? PaymentState::on_its_way : PaymentState::not_sent;
 }
 

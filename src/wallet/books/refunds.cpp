@@ -15,23 +15,24 @@ PublicKeyHash payer_of(const PaymentFacts& payment) {
 
 }  // namespace
 
+std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id, bool only_final) {
+    const PaymentFacts* const payment = books.payment_with(id);
+    if (payment == nullptr || (only_final && payment_state(books, *payment) != PaymentState::final))
+        return std::nullopt;
+    const Transaction& paying = payment->transaction;
+    for (std::size_t i = 0; i < paying.outputs.size(); ++i)
+        if (std::ranges::count(ids_after(paying, i), id) > 0) return paying.outputs[i].amount;
+    return Amount{};
+}
+
 std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                  const WalletBooks& books, bool only_final) {
     const Transaction& sale = payment.transaction;
     if (output + 1 >= sale.outputs.size() || is_reference(sale, output) ||
         !is_reference(sale, output + 1))
         return std::nullopt;
-    const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
-        const PaymentFacts* const refund = books.payment_with(id);
-        if (refund == nullptr ||
-            (only_final && payment_state(books, *refund) != PaymentState::final))
-            return std::nullopt;
-        const Transaction& paying = refund->transaction;
-        for (std::size_t i = 0; i < paying.outputs.size(); ++i)
-            if (std::ranges::count(ids_after(paying, i), id) > 0) return paying.outputs[i].amount;
-        return Amount{};
-    };
-    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]), paid_under);
+    return refund_of(payer_of(payment), reference_in(sale.outputs[output + 1]),
+                     [&](const OrderId& id) { return paid_under(books, id, only_final); });
 }
 
 // The topic lacks the first byte of the id, so all 256 are tried.

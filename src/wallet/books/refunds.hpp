@@ -8,6 +8,11 @@
 
 namespace bezant {
 
+/// Returns what the wallet has paid under an id; nothing if no payment that may count uses it, or,
+/// with `only_final`, no final one.
+[[nodiscard]] std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id,
+                                               bool only_final);
+
 /// Returns the next refund of an output that another wallet has paid; see `refund_of`. Refunds that
 /// are not final yet count as made, so that none is made twice. With `only_final` they do not: the
 /// result is then the first refund that is not final, and must not be paid.

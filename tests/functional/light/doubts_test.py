@@ -110,6 +110,7 @@ class Doubts(MembersTest):
         self.ada("top-up", "Ben", 1)  # the books that the wallet has kept are now out of date
         self.settled("unread-books", "send", unpaid, wallet="Ben")
         self.assertTrue(self.listed("Ben", "send", unpaid)["repeated"])
+        self.settled("unread-books", "send", self.join("Cy"), 1, wallet="Ben")
 
     def test_the_wallet_of_a_member_cannot_become_the_bar(self):
         self.admit("Dee")

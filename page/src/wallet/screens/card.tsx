@@ -5,16 +5,19 @@ import { localAmount, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
-import { home, openLink, orderOf, replace } from "../navigation";
-import { Alert, Code, errorText, Field, Form, grouped, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
+import { go, home, openLink, orderOf, replace } from "../navigation";
+import { Alert, errorText, Field, Form, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
 import { isDeskSlot, isPending, type AnswerOf, type FormerCard, type Opened, type OtherCard, type View } from "../protocol";
 import { ask } from "../wallet";
 import { When } from "./entry";
+import { hasScanner } from "./scan";
 import { Problems } from "./state";
 
 export const PocketMoney = (): ReactNode => (
   <p className="soft small">{t("A card is pocket money. Whoever holds it can spend its money, and so could whoever printed it.")}</p>
 );
+
+const noPayee = { address: "", amount: "", note: "", kind: "", claimedName: "", epoch: "" } as const;
 
 async function openCard(link: string, isChosen: boolean): Promise<void> {
   openLink(link.slice(link.indexOf("#")), await ask("chooseCard", { link, isChosen }));
@@ -36,7 +39,7 @@ export function CardPin({ link, title, corner, unlocked }: { link: string; title
 function Move({ former: { successor, movable }, view, isCard, moved }: { former: FormerCard; view: View; isCard: boolean; moved?: () => void }): ReactNode {
   const { unit } = useUnit();
   const move = async (typed: Typed): Promise<void> => {
-    const order = orderOf({ address: successor, amount: movable, note: "", kind: "", claimedName: "", epoch: "" }, true);
+    const order = orderOf({ ...noPayee, address: successor, amount: movable }, true);
     await ask("pay", { ...order, fee: "", total: movable, feeRate: 0, password: typed("password") });
     moved?.();
   };
@@ -49,22 +52,37 @@ function Move({ former: { successor, movable }, view, isCard, moved }: { former:
   );
 }
 
-/** Nothing shows here that the owner holds the new card, and the treasurer may have entered it for the wrong member. */
+/** The treasurer may have entered the new card for the wrong member. So money moves only to a card whose secret this browser has seen. */
 export function Replaced({ former, view, opened, isCard }: { former: FormerCard; view: View; opened: Opened; isCard: boolean }): ReactNode {
+  const { unit } = useUnit();
+  const clubs = useOtherWallets();
+  const needsScan = former.movable && former.successor && !Object.values(clubs).some((club) => club?.address === former.successor);
+  const advice = t("Scan the new card to move {amount} {unit}", { amount: localAmount(former.movable), unit });
   return (
     <>
       <Alert>{t("The club no longer pays into this wallet. If you have a new card, scan its secret code. If not, ask the treasurer.")}</Alert>
-      <Move former={former} view={view} isCard={isCard} />
-      {former.movable && former.successor && <p className="small">{rich("Move it only if the new card has this public code: {code}", { code: <Code text={grouped(former.successor)} /> })}</p>}
-      {!former.holds && <OtherWallets opened={opened} />}
+      {!needsScan && <Move former={former} view={view} isCard={isCard} />}
+      {needsScan && (hasScanner ? <button type="button" className="primary" onClick={() => go({ name: "scan" })}>{advice}</button> : <p>{advice}</p>)}
+      {needsScan && <Link press={() => go({ name: "pay", payee: { ...noPayee, amount: former.movable } })}>{t("My new wallet has no card")}</Link>}
+      {!former.holds && opened.others.length > 0 && <WalletList opened={opened} clubs={clubs} />}
     </>
   );
 }
 
-/** Gives nothing until the servers were heard. */
+const otherWalletsPauseMs = 15_000;
+
+/** Gives nothing until the servers were heard. It asks again and again, because money can reach a former card at any time. */
 function useOtherWallets(): AnswerOf<"otherWallets"> {
   const [clubs, setClubs] = useState({});
-  useEffect(() => void ask("otherWallets", {}).then(setClubs, () => undefined), []);
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    let timer: number | undefined;
+    let isWanted = true;
+    const wait = (): void => void (isWanted && (timer = window.setTimeout(() => setRound(round + 1), otherWalletsPauseMs)));
+    if (document.hidden) wait();
+    else ask("otherWallets", {}).then(setClubs).then(wait, wait);
+    return () => ((isWanted = false), clearTimeout(timer));
+  }, [round]);
   return clubs;
 }
 
@@ -136,11 +154,11 @@ export function AnotherCard({ link, view, isCard = false, isChosen = true, hasDe
 }
 
 export function OtherWallets({ opened }: { opened: Opened }): ReactNode {
-  return opened.others.length > 0 && <WalletList opened={opened} />;
+  const clubs = useOtherWallets();
+  return opened.others.length > 0 && <WalletList opened={opened} clubs={clubs} />;
 }
 
-function WalletList({ opened }: { opened: Opened }): ReactNode {
-  const clubs = useOtherWallets();
+function WalletList({ opened, clubs }: { opened: Opened; clubs: AnswerOf<"otherWallets"> }): ReactNode {
   const kindOf = (slot: string): string => {
     if (isDeskSlot(slot)) return t("Treasurer's desk");
     if (slot === "own") return t("Wallet with a seed phrase");

@@ -26,13 +26,12 @@ function confirmationsText(count: number, weight: number): string {
 }
 
 /** All screens call a state by these words. */
-export const wordsOf = (state: PaymentState): string => ({ not_sent: t("not sent yet"), on_its_way: t("on its way"), final: t("final"), failed: t("failed") })[state];
+export const wordsOf = (state: PaymentState): string => ({ not_sent: t("not sent yet"), on_its_way: t("on its way"), final: t("final"), failed: t("failed"), abandoned: t("abandoned, but it may still count") })[state];
 
 /** With miners no payment is final for good, so it has its confirmations instead. */
 export function stateText({ state, status, isUndone, isFinal, confirmations, weighedConfirmations }: Entry): string {
   if (status === "confirmed" && !isFinal) return confirmationsText(confirmations, weighedConfirmations);
-  if (status === "abandoned") return t("failed: abandoned");
-  return isUndone ? t("undone, but it may come back") : wordsOf(state);
+  return isUndone && status !== "abandoned" ? t("undone, but it may come back") : wordsOf(state);
 }
 
 /** "Dues, May". The desk calls all dues so in English. */
@@ -78,10 +77,10 @@ function Checks({ height, isFinal, view }: { height: number; isFinal: boolean; v
   );
 }
 
-function Unconfirmed({ entry: { id, state, status, isOutgoing, canAbandon } }: { entry: Entry }): ReactNode {
-  if (status === "lost") return <p>{t("Another payment has spent its coins, or the chain has taken them back.")}</p>;
-  if (status === "abandoned" && !isOutgoing) return <p>{t("The wallet no longer offers it. It still counts if it is confirmed.")}</p>;
-  if (status === "abandoned") {
+function Unconfirmed({ entry: { id, state, isOutgoing, canAbandon } }: { entry: Entry }): ReactNode {
+  if (state === "failed") return <p>{t("Another payment has spent its coins, or the chain has taken them back.")}</p>;
+  if (state === "abandoned" && !isOutgoing) return <p>{t("The wallet no longer offers it. It still counts if it is confirmed.")}</p>;
+  if (state === "abandoned") {
     return (
       <p>
         {t("A server that has got it could still have it confirmed. If you pay the same amount to the same address again, only one of the two can count, unless this one spent money that the chain has taken back from you.")}

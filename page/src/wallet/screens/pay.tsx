@@ -120,7 +120,7 @@ function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view:
 
 function Done({ order, outcome: { paid, by }, view, warning, isOfClub }: { order: Order; outcome: Paid; view: View; warning: string; isOfClub: boolean }): ReactNode {
   const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
-  const hasFailed = entry.state === "failed";
+  const hasFailed = entry.state === "failed" || entry.state === "abandoned";
   const titleIfFinal = by === "call" ? t("Paid") : t("Already paid");
   // The advice about a silent server would distract from the only one that counts here.
   const problems = view.problems.filter(({ kind }) => kind !== "silent");
@@ -172,6 +172,12 @@ function useQuote(order: Order, view: View): { quote: Quote | Paid | string | nu
       );
   // eslint-disable-next-line react-hooks/exhaustive-deps -- each order has a component of its own
   useEffect(() => request(false), [news]);
+  // The club's register may become readable again without any news.
+  useEffect(() => {
+    const timer = view.club && typeof shown.quote === "string" ? setTimeout(() => request(false), 3000) : undefined;
+    return () => clearTimeout(timer);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
+  }, [shown]);
   return { ...shown, renew: () => request(true) };
 }
 

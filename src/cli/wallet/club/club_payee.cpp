@@ -41,6 +41,17 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
         "Pay anyway?");
 }
 
+/// Only the register knows whether the payee's card is lost. A wallet that is not up to date has no
+/// doubt here, because its payment fails with a better message.
+Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, const Error& why) {
+    if (why.kind != ErrorKind::environment || !wallet.statement()) return {};
+    return doubts.settle(
+        Doubt::unread_books,
+        fmt::format("the club's register cannot be read, so the payee's card may be lost: {}",
+                    why.what),
+        "Pay anyway?");
+}
+
 /// Pays no more of dues than the books say is left.
 Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                         const Address& address) {
@@ -73,9 +84,10 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
         payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
     const bool is_sign = is_kind(address->topic, TopicKind::standing);
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::board);
-    if (!club)
-        return is_request ? doubt_unread_books(wallet, payee, location.doubts, club.error())
-                          : Result<void>{};
+    if (!club && is_request)
+        return doubt_unread_books(wallet, payee, location.doubts, club.error());
+    if (!club && is_sign) return {};
+    if (!club) return doubt_unread_register(wallet, location.doubts, club.error());
     const Treasury& treasury = (*club)->treasury();
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
