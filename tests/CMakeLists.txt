@@ -48,7 +48,11 @@ function(bezant_unit_tests folder)
     # These cases test a generator, not the product, and take minutes under a sanitizer.
     string(APPEND left_out :*.TheGeneratorFinds*)
   endif()
-  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_filter=-${left_out})
+  if(BEZANT_SANITIZE AND layer STREQUAL participant)
+    # In one process, these would take longer than all other sanitized tests together.
+    set(in_shards sh -c [[seq 0 3 | xargs -P 4 -I {} env GTEST_TOTAL_SHARDS=4 GTEST_SHARD_INDEX={} "$@"]] sh)
+  endif()
+  add_test(NAME unit.${layer} COMMAND ${in_shards} $<TARGET_FILE:test_${layer}> --gtest_filter=-${left_out})
   if(statistics)
     add_test(NAME statistics.${layer} COMMAND test_${layer} --gtest_filter=${statistics})
   endif()

@@ -111,18 +111,19 @@ step_linted() {
 }
 step_tidyall() { tidy; }
 
-# run_sanitized_tests: fails for any report, also from a child process, or from a program that its test expects to fail.
-# Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
+# run_sanitized_tests PERCENT: tries this share of the seeds. It fails for any report, also from a child process, or from a program that
+# its test expects to fail. Recording the stack of each allocation takes a quarter of the time; a test that is run by hand shows them.
 run_sanitized_tests() {
     local reports=$root/build/logs/$step.report status=0
     rm -f "$reports".*
-    ASAN_OPTIONS="malloc_context_size=2:log_path='$reports'" UBSAN_OPTIONS="log_path='$reports'" with_seeds 20 run_tests || status=1
+    ASAN_OPTIONS="malloc_context_size=2:log_path='$reports'" UBSAN_OPTIONS="log_path='$reports'" with_seeds "$1" run_tests || status=1
     ! grep -sE -A 20 'Sanitizer: |runtime error' "$reports".* && ((status == 0))
 }
-step_address() { build && run_sanitized_tests; }
-# The pages are WebAssembly, so those of the first build serve.
+step_address() { build && run_sanitized_tests 5; }
+# The pages are WebAssembly, so those of the first build serve. The tests of `address` run again, with more seeds.
 step_sanitized() {
-    build check site && build && rm -rf build/asan/site_files && cp -r build/check/site_files build/asan && run_sanitized_tests
+    build check site && build && rm -rf build/asan/site_files && cp -r build/check/site_files build/asan && run_sanitized_tests 20 &&
+        tests='unit\.(base|ledger|participant|rules|text)' left_out='' run_sanitized_tests 20
 }
 
 # Some tests serve the pages. `main` and `views` test what these show, so a page is no input of this step.
@@ -132,9 +133,12 @@ step_functional() {
     install_clients && build check site && build && rm -rf "$keys" && mkdir "$keys" &&
         BEZANT_KEY_CACHE=$keys LD_PRELOAD=$root/build/check/tests/libbezant_key_cache.so run_tests
 }
+step_long() { step_functional; }
 step_release() { install_clients && build_and_test; }
-step_torture() { build && logged "build/$preset/tests/torture/torture" --seconds 60 && tail -n 3 "$log" && run_tests; }
-step_optimised() { install_clients && step_torture && same_digest release check; }
+# torture_and_test SECONDS
+torture_and_test() { build && logged "build/$preset/tests/torture/torture" --seconds "$1" && tail -n 3 "$log" && run_tests; }
+step_torture() { torture_and_test 20; }
+step_optimised() { install_clients && torture_and_test 60 && same_digest release check; }
 # Each of the two tests keeps two processors busy.
 step_lab() {
     BEZANT_LAB_LONG=1 build_and_test -j "$(((jobs + 1) / 2))" && grep -o 'The solution in Python on .*' "$junit" | sed 's/^/   /'
