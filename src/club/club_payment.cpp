@@ -47,15 +47,14 @@ ClubPayment payment_of_dues(const Treasury& treasury, const Address& payee,
     std::set<TransactionId> booked;
     for (const JournalRow* row : treasury.books().paid_for(payee.topic))
         booked.insert(row->coin.transaction);
-    const std::string address = address_of(payee, club.prefix);
     Cents paid = 0;
     Cents pending = 0;
-    std::set<std::string> refunds;
+    std::set<Address> refunds;
     for (const StatementRow& row : statement) {
-        if (row.is_outgoing && row.address == address && !has_failed(row.status) &&
+        if (row.is_outgoing && row.address == payee && !has_failed(row.status) &&
             !row.ids.empty()) {
             (booked.contains(row.payment) ? paid : pending) += cents_of(row.amount);
-            refunds.insert(address_of({club.own, refund_topic(row.ids.front())}, club.prefix));
+            refunds.insert(Address{club.own, refund_topic(row.ids.front())});
         }
         if (!row.is_outgoing && row.status == PaymentStatus::confirmed &&
             refunds.contains(row.address))

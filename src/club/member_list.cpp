@@ -13,25 +13,16 @@ namespace bezant {
 
 namespace {
 
-/// The label of a voucher's own address once its use has been looked at.
-constexpr const char* used_voucher_label = "#used voucher";
-/// The label of a wallet that has used the vouchers of two members.
-constexpr const char* unclear_label = "#has used two vouchers";
 /// So many vouchers of 0.3.0 are looked for under each name.
 constexpr std::uint32_t released_vouchers_max = 8;
-
-bool is_mark(std::string_view label) {
-    return label == used_voucher_label || label == unclear_label || label == replaced_label;
-}
 
 }  // namespace
 
 std::map<OutPoint, std::string> voucher_names_in(const WalletStatement& statement) {
     std::map<OutPoint, std::string> names;
     for (const StatementRow& row : statement)
-        if (row.is_outgoing && row.output && !row.ids.empty() &&
-            funds_voucher(row.note, row.ids.front()))
-            names[{row.payment, *row.output}] = row.note.substr(voucher_note.size());
+        if (row.output && !row.voucher_name.empty())
+            names[{row.payment, *row.output}] = row.voucher_name;
     return names;
 }
 
@@ -42,15 +33,15 @@ std::string KnownMember::shown() const {
 
 MemberList::MemberList(const ClubBooks& books, const RegisterKeys& keys,
                        const DeviceRecords& device)
-    : uses_register_(books.book.treasurer() == books.club.own), labels_(device.labels) {
+    : uses_register_(books.book.treasurer() == books.club.own), payees_(device.payees) {
     const Register& book = books.book;
     if (uses_register_)
         for (const auto& [id, member] : book.members) read_member(id, member, keys);
     const std::map<OutPoint, std::string> vouchers = names_of_vouchers(books, device);
     learn_from_vouchers(books, vouchers);
-    for (const auto& [owner, name] : labels_)
-        if (!name.empty() && !is_mark(name) && (!uses_register_ || book.is_free(owner)))
-            read_label(owner, name);
+    for (const auto& [owner, entry] : payees_)
+        if (!entry.name.empty() && (!uses_register_ || book.is_free(owner)))
+            read_label(owner, entry.name);
     for (const ClubBooks::Funding& voucher : books.vouchers) {
         const auto name = vouchers.find(voucher.coin);
         if (name == vouchers.end()) continue;
@@ -100,13 +91,13 @@ std::optional<std::size_t> MemberList::index_of(std::string_view name, bool may_
     return best;
 }
 
-std::string MemberList::label(const PublicKeyHash& owner) const {
-    const auto found = labels_.find(owner);
-    return found == labels_.end() ? "" : found->second;
+AddressEntry MemberList::entry_of(const PublicKeyHash& owner) const {
+    const auto found = payees_.find(owner);
+    return found == payees_.end() ? AddressEntry{} : found->second;
 }
 
-void MemberList::relabel(const PublicKeyHash& owner, const std::string& text) {
-    if (std::exchange(labels_[owner], text) != text) new_labels_.emplace_back(owner, text);
+void MemberList::set_entry(const PublicKeyHash& owner, const AddressEntry& entry) {
+    if (std::exchange(payees_[owner], entry) != entry) new_entries_.emplace_back(owner, entry);
 }
 
 /// The labels repeat the register, so that histories and statements show names. A name on a former
@@ -122,12 +113,12 @@ void MemberList::read_member(const MemberId& id, const Register::Member& member,
     bool has_changed = false;
     for (const PublicKeyHash& owner : member.addresses) {
         by_address_[owner] = people_.size();
-        const bool is_named = !label(owner).empty() && !is_mark(label(owner));
-        if (is_named && person.name.empty()) person.name = label(owner);
-        has_changed = has_changed || (is_named && owner != member.address);
+        const std::string label = entry_of(owner).name;
+        if (person.name.empty()) person.name = label;
+        has_changed = has_changed || (!label.empty() && owner != member.address);
     }
-    const std::string present = member.address ? label(*member.address) : "";
-    if (present == replaced_label && !has_changed) {
+    const AddressEntry present = member.address ? entry_of(*member.address) : AddressEntry{};
+    if (present.mark == AddressMark::replaced && !has_changed) {
         person.obstacle = "has an address that this device knows as replaced";
     } else if (!member.addresses.empty()) {
         settled_.insert(people_.size());
@@ -135,13 +126,13 @@ void MemberList::read_member(const MemberId& id, const Register::Member& member,
         person.is_confirmed = member.address.has_value();
         person.obstacle = "has lost her wallet";
     }
-    if (person.address && !is_mark(present) && present != person.name &&
-        std::ranges::count(person.former_names, present) == 0)
-        person.alias = present;
+    if (person.address && present.name != person.name &&
+        std::ranges::count(person.former_names, present.name) == 0)
+        person.alias = present.name;
     if (person.address && person.alias.empty() && !person.name.empty())
-        relabel(*person.address, person.name);
+        set_entry(*person.address, {person.name});
     for (const PublicKeyHash& owner : member.addresses)
-        if (owner != member.address) relabel(owner, replaced_label);
+        if (owner != member.address) set_entry(owner, {.mark = AddressMark::replaced});
     by_id_[id] = add(std::move(person));
 }
 
@@ -183,27 +174,29 @@ void MemberList::learn_from_vouchers(const ClubBooks& books,
     std::set<std::string> of_vouchers;
     for (const auto& [coin, name] : names) of_vouchers.insert(folded(name));
     std::set<std::string> given;
-    for (const auto& [owner, name] : labels_) given.insert(folded(name));
+    for (const auto& [owner, entry] : payees_) given.insert(folded(entry.name));
     for (const ClubBooks::Funding& voucher : books.vouchers) {
         const auto name = names.find(voucher.coin);
         if (!voucher.user || name == names.end() || name->second.empty()) continue;
         const std::string key = folded(name->second);
-        const std::string known = folded(label(*voucher.user));
+        const AddressEntry user = entry_of(*voucher.user);
+        const std::string known = folded(user.name);
         const bool is_free = !uses_register_ || books.book.is_free(*voucher.user);
         const auto member = index_of(name->second, true);
         if (member && people_[*member].id &&
             !books.book.members.at(*people_[*member].id).addresses.empty()) {
             // A backup may have the name there that the voucher proposed before she got her
             // address.
-            if (is_free && index_of(known, true) == member) relabel(*voucher.user, "");
+            if (is_free && index_of(known, true) == member) set_entry(*voucher.user, {});
             continue;
         }
-        if (label(voucher.output.owner) == used_voucher_label) continue;
-        if (is_free && known.empty() && given.insert(key).second)
-            relabel(*voucher.user, name->second);
-        if (is_free && known != key && of_vouchers.contains(known))
-            relabel(*voucher.user, unclear_label);
-        relabel(voucher.output.owner, used_voucher_label);
+        if (entry_of(voucher.output.owner).mark == AddressMark::used_voucher) continue;
+        if (is_free && known.empty() && user.mark == AddressMark::none && given.insert(key).second)
+            set_entry(*voucher.user, {name->second});
+        if (is_free && user.mark == AddressMark::none && known != key &&
+            of_vouchers.contains(known))
+            set_entry(*voucher.user, {.mark = AddressMark::two_vouchers});
+        set_entry(voucher.output.owner, {.mark = AddressMark::used_voucher});
     }
 }
 

@@ -12,17 +12,17 @@ namespace bezant {
 /// What only one device knows of a club's members. That is all of it in a club without a register,
 /// and in a wallet that is not the treasurer's.
 struct DeviceRecords {
-    std::map<PublicKeyHash, std::string> labels{};    ///< of others' addresses
-    std::map<OutPoint, std::string> voucher_names{};  ///< from the notes of its payments
+    std::map<PublicKeyHash, AddressEntry> payees{};   ///< the names and marks of others' addresses
+    std::map<OutPoint, std::string> voucher_names{};  ///< of the vouchers that it has funded
     std::vector<RequestReport> requests{};            ///< newest first
     std::string zone{};  ///< the IANA name of its time zone, if it has one
 };
 
-/// Returns the names in the notes of a statement's vouchers.
-[[nodiscard]] std::map<OutPoint, std::string> voucher_names_in(const WalletStatement& statement);
+/// Names and marks that a device is to store, in this order. It may stop after any.
+using PayeeChanges = std::vector<std::pair<PublicKeyHash, AddressEntry>>;
 
-/// The label of a member's address that another one has replaced. No name begins with #.
-inline constexpr const char* replaced_label = "#replaced";
+/// Returns the names of a statement's vouchers.
+[[nodiscard]] std::map<OutPoint, std::string> voucher_names_in(const WalletStatement& statement);
 
 /// Somebody whom a wallet knows by name.
 struct KnownMember {
@@ -77,17 +77,15 @@ public:
 
     /// Whether the register has names that the keys do not open.
     [[nodiscard]] bool has_unread_names() const { return has_unread_names_; }
-    /// The labels that the device should store, in this order. It may stop after any.
-    [[nodiscard]] const std::vector<std::pair<PublicKeyHash, std::string>>& new_labels() const {
-        return new_labels_;
-    }
+    /// Returns what the device should store, because the books have told it.
+    [[nodiscard]] const PayeeChanges& new_entries() const { return new_entries_; }
 
 private:
     std::size_t add(KnownMember person);
     [[nodiscard]] std::optional<std::size_t> index_of(std::string_view name,
                                                       bool may_be_former) const;
-    [[nodiscard]] std::string label(const PublicKeyHash& owner) const;
-    void relabel(const PublicKeyHash& owner, const std::string& text);
+    [[nodiscard]] AddressEntry entry_of(const PublicKeyHash& owner) const;
+    void set_entry(const PublicKeyHash& owner, const AddressEntry& entry);
     void read_member(const MemberId& id, const Register::Member& member, const RegisterKeys& keys);
     [[nodiscard]] std::map<OutPoint, std::string> names_of_vouchers(
         const ClubBooks& books, const DeviceRecords& device) const;
@@ -102,8 +100,8 @@ private:
     std::map<PublicKeyHash, std::size_t> by_address_;
     std::map<OutPoint, std::size_t> by_voucher_;
     std::set<std::size_t> settled_;  ///< members for whom no label may propose an address
-    std::map<PublicKeyHash, std::string> labels_;
-    std::vector<std::pair<PublicKeyHash, std::string>> new_labels_;
+    std::map<PublicKeyHash, AddressEntry> payees_;
+    PayeeChanges new_entries_;
 };
 
 }  // namespace bezant

@@ -20,14 +20,13 @@ namespace bezant {
 namespace {
 
 /// Rows of the statement, by address, amount and the likeness of the note.
-using EarlierPayouts =
-    std::multimap<std::tuple<std::string, Amount, std::string>, const StatementRow*>;
+using EarlierPayouts = std::multimap<std::tuple<Address, Amount, std::string>, const StatementRow*>;
 
 constexpr std::string_view naming_advice =
     "if these are new payments, name their run, such as --run June, which pays all rows";
 
 /// Returns what identifies a payout. No chain has its note.
-EarlierPayouts::key_type key_of(const std::string& address, Amount amount, const std::string& note,
+EarlierPayouts::key_type key_of(const Address& address, Amount amount, const std::string& note,
                                 const RunFacts& facts) {
     return {address, amount, facts.currency ? "" : likeness_of(note)};
 }
@@ -56,7 +55,7 @@ EarlierPayouts earlier_payouts(const WalletStatement& statement, const std::stri
 EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPayouts& earlier,
                                            const RunFacts& facts) {
     const auto [first, end] =
-        earlier.equal_range(key_of(payout.address, payout.amount, payout.note, facts));
+        earlier.equal_range(key_of(payout.payee(), payout.amount, payout.note, facts));
     // With a currency, a payout whose note this device lacks may be that of any row.
     for (const std::string& note : {likeness_of(payout.note), std::string{}}) {
         const auto found = std::find_if(first, end, [&](const auto& each) {
@@ -72,11 +71,7 @@ EarlierPayouts::const_iterator newest_like(const Payout& payout, const EarlierPa
 
 std::string text_of_payout(const StatementRow& paid, const RunFacts& facts) {
     return fmt::format("{} on {}, with the note {}", money_text(paid.amount, facts.currency),
-                       paid.time, json_text(json::value(paid.note)));
-}
-
-PublicKeyHash owner_of(const Payout& payout) {
-    return address_from_text(payout.address, prefix_of_address(payout.address)).value().owner;
+                       statement_time(paid.time), json_text(json::value(paid.note)));
 }
 
 /// Returns the ids of the unpaid rows: the first ones of their payees that no payout has.
@@ -85,7 +80,7 @@ std::vector<OrderId> ids_of_unpaid(std::span<const ListedPayout> table, const Ta
     std::vector<Output> rows;
     for (const std::size_t position : plan.rows) {
         const Payout& payout = table[position].payout;
-        rows.push_back({payout.amount, owner_of(payout)});
+        rows.push_back({payout.amount, payout.payee().owner});
     }
     return ids_of_rows(run_spelling(run), rows, used_ids(statement));
 }
@@ -105,9 +100,10 @@ Result<void> check_novelty(std::span<const ListedPayout> table, const TablePlan&
     for (const std::size_t position : plan.rows) {
         const auto& [where, payout] = table[position];
         const bool is_single = payout.is_single_request;
-        auto like = alike.find({payout.address, is_single ? Amount{} : payout.amount, ""});
+        const Address payee = payout.payee();
+        auto like = alike.find({payee, is_single ? Amount{} : payout.amount, ""});
         if (like == alike.end() && !payout.note.empty())
-            like = alike.find({payout.address, {}, likeness_of(payout.note)});
+            like = alike.find({payee, {}, likeness_of(payout.note)});
         if (like == alike.end() || (may_repeat && !is_single)) continue;
         return unexpected{Error{
             .where = where,
@@ -124,7 +120,7 @@ Error error_of_old_match(const std::string& where, const StatementRow& paid) {
     return {.where = where,
             .what = fmt::format("this row was paid on {}, so the wallet cannot tell a repeat from "
                                 "a new month",
-                                paid.time),
+                                statement_time(paid.time)),
             .advice = fmt::format("{}; otherwise remove the rows that were paid", naming_advice)};
 }
 
@@ -133,8 +129,8 @@ Error error_of_old_match(const std::string& where, const StatementRow& paid) {
 /// misdated, so there all payouts since the last named one count, too.
 Result<void> check_nameless_payouts(std::span<const ListedPayout> table, const TablePlan& plan,
                                     const EarlierPayouts& all, const RunFacts& facts) {
-    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
-    std::map<std::pair<std::string, Amount>, const StatementRow*> nameless;
+    const std::int64_t recent = unix_seconds(RunTerms{}.earliest(facts.now));
+    std::map<std::pair<Address, Amount>, const StatementRow*> nameless;
     const StatementRow* last_named = nullptr;  // the rows are in one statement, oldest first
     for (const auto& [key, each] : all)
         if (!each->run.empty()) last_named = std::max(last_named, each, std::less{});
@@ -144,7 +140,7 @@ Result<void> check_nameless_payouts(std::span<const ListedPayout> table, const T
             nameless.insert({{each->address, each->amount}, each});
     for (const std::size_t position : plan.rows) {
         const auto& [where, payout] = table[position];
-        const auto like = nameless.find({payout.address, payout.amount});
+        const auto like = nameless.find({payout.payee(), payout.amount});
         if (like == nameless.end()) continue;
         return unexpected{Error{
             .where = where,
@@ -161,9 +157,11 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
                          const TablePlan& plan) {
     if (!unmatched.empty()) {
         const StatementRow& paid = *unmatched.begin()->second;
+        const std::string address =
+            address_of(paid.address, prefix_of_address(table.front().payout.address));
         return unexpected{input_error(
             fmt::format("this run has paid {} {}, which the table lacks",
-                        paid.name.empty() ? paid.address : paid.name + " at " + paid.address,
+                        paid.name.empty() ? address : paid.name + " at " + address,
                         text_of_payout(paid, facts)),
             "if it is the same table, put that row back as it was paid, with that address, and "
             "give a correction a "
@@ -181,9 +179,9 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
 std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, const TablePlan& plan,
                                         const WalletStatement& statement, const RunFacts& facts) {
     constexpr std::size_t run_id_bytes = 8;
-    using Rows = std::multiset<std::pair<std::string, Amount>>;
+    using Rows = std::multiset<std::pair<Address, Amount>>;
     if (plan.rows.size() < table.size()) return std::nullopt;
-    const std::string recent = statement_time(unix_seconds(RunTerms{}.earliest(facts.now)));
+    const std::int64_t recent = unix_seconds(RunTerms{}.earliest(facts.now));
     std::map<std::string, std::pair<Rows, const StatementRow*>> runs;
     for (const StatementRow& row : statement) {
         if (!row.is_outgoing || has_failed(row.status) || row.time < recent) continue;
@@ -193,7 +191,7 @@ std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, con
         newest = &row;
     }
     Rows wanted;
-    for (const ListedPayout& each : table) wanted.emplace(each.payout.address, each.payout.amount);
+    for (const ListedPayout& each : table) wanted.emplace(each.payout.payee(), each.payout.amount);
     for (const auto& [name, run] : runs)
         if (!name.empty() && (run.first == wanted ||
                               (run.first.size() > 1 && std::ranges::includes(wanted, run.first))))
@@ -216,7 +214,7 @@ void sort_for_paying(TablePlan& plan, std::span<const ListedPayout> table, const
     std::vector<std::tuple<Amount, PublicKeyHash, Amount, std::string, std::size_t>> sorted;
     for (std::size_t i = 0; i < plan.rows.size(); ++i) {
         const Payout& payout = table[plan.rows[i]].payout;
-        sorted.emplace_back(facts.currency ? Amount{} : payout.amount, owner_of(payout),
+        sorted.emplace_back(facts.currency ? Amount{} : payout.amount, payout.payee().owner,
                             payout.amount, std::move(plan.identities[i]), plan.rows[i]);
     }
     std::ranges::sort(sorted);
@@ -243,6 +241,7 @@ SendOrder order_for(std::span<const Payout> payouts, std::string_view prefix) {
         order.add_payee(address_from_text(each.address, prefix).value(), each.amount);
         order.purposes.back().id = each.id;
         order.purposes.back().is_single_request = each.is_single_request;
+        order.purposes.back().voucher_name = each.voucher_name;
         order.notes.push_back(each.note);
     }
     return order;
@@ -262,8 +261,8 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
         return unexpected{usage_error("on this network, each table needs the name of a run",
                                       "add one, such as --run June")};
     EarlierPayouts earlier = earlier_payouts(statement, run.name, facts);
-    const std::string earliest = statement_time(unix_seconds(run.earliest(facts.now)));
-    const std::string yesterday = statement_time(unix_seconds(facts.now - seconds(86'400)));
+    const std::int64_t earliest = unix_seconds(run.earliest(facts.now));
+    const std::int64_t yesterday = unix_seconds(facts.now - seconds(86'400));
     const std::string of_run = run.name.empty() ? "" : likeness_of(run.name) + '\n';
     TablePlan plan;
     std::map<std::string, std::size_t> times;
@@ -278,11 +277,12 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
             if (paid.is_stuck) return unexpected{error_of_stuck(paid)};
             if (paid.time < earliest && run.name.empty())
                 return unexpected{error_of_old_match(where, paid)};
-            if (paid.time < (run.name.empty() ? yesterday : earliest)) plan.old_time = paid.time;
+            if (paid.time < (run.name.empty() ? yesterday : earliest))
+                plan.old_time = statement_time(paid.time);
             const bool is_blind = paid.note.empty() && !payout.note.empty();
-            plan.remarks +=
-                fmt::format("{}: paid on {}, {}{}\n", where, paid.time, status_text(paid),
-                            is_blind ? "; this device cannot see with which note" : "");
+            plan.remarks += fmt::format("{}: paid on {}, {}{}\n", where, statement_time(paid.time),
+                                        status_text(paid),
+                                        is_blind ? "; this device cannot see with which note" : "");
             earlier.erase(found);
             continue;
         }

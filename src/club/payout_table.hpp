@@ -20,6 +20,12 @@ struct Payout {
     std::string note{};              ///< is kept as the label of the output
     bool is_single_request = false;  ///< its link asks for one payment, so it is never paid again
     std::optional<OrderId> id{};     ///< of its row, on a network with a currency
+    std::string voucher_name{};      ///< see Purpose::voucher_name
+
+    /// Returns the address, which must be valid.
+    [[nodiscard]] Address payee() const {
+        return address_from_text(address, prefix_of_address(address)).value();
+    }
 };
 
 /// Returns the order that pays these payees at once. `prefix` is that of their addresses.

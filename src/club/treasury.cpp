@@ -66,10 +66,6 @@ bool Treasury::may_enter() const {
              std::ranges::none_of(device_.requests, is_due)));
 }
 
-Address Treasury::read_address(const std::string& text) const {
-    return address_from_text(text, books_.club.prefix).value_or(Address{});
-}
-
 std::string Treasury::text_of(const Address& address) const {
     return address_of(address, books_.club.prefix);
 }
@@ -81,7 +77,7 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
                         phrase("update it"))};
     std::set<TransactionId> known{transaction_id(books_.club.first_coins)};
     for (const ChainPayment& payment : books_.payments) known.insert(payment.id);
-    const std::string board = text_of({book().board});
+    const Address board{book().board};
     const StatementRow* pending = nullptr;
     bool has_gap = books_.has_gap;
     for (const StatementRow& row : statement) {

@@ -84,9 +84,9 @@ public:
     [[nodiscard]] Result<RegisterChange> name_address(const MemberName& name,
                                                       const PublicKeyHash& owner,
                                                       bool is_misused = false) const;
-    /// Returns the labels that do the same on this device alone, in their order.
-    [[nodiscard]] Result<std::vector<std::pair<PublicKeyHash, std::string>>> label_address(
-        const MemberName& name, const PublicKeyHash& owner) const;
+    /// Returns the names and marks that do the same on this device alone.
+    [[nodiscard]] Result<PayeeChanges> label_address(const MemberName& name,
+                                                     const PublicKeyHash& owner) const;
     [[nodiscard]] Result<RegisterChange> rename(const KnownMember& person,
                                                 const MemberName& name) const;
     /// Stops all payments to a member's name until she has a new address.
@@ -179,7 +179,7 @@ public:
                                               const WalletStatement& statement, const RunTerms& run,
                                               const RunFacts& facts) const;
     /// Returns what is missing so that `total`, or else all, of a confirmed sale has gone back. The
-    /// treasurer and the bar pay a member at her present address.
+    /// treasurer and the bar pay a member at her present address. The sale must have a payer.
     [[nodiscard]] Result<SinglePayout> refund(const StatementRow& sale, std::optional<Amount> total,
                                               const WalletStatement& history) const;
     /// Pays a member for her cash, once for each idempotency key.
@@ -192,9 +192,8 @@ public:
                                                    const WalletStatement& history) const;
 
 private:
-    [[nodiscard]] Address read_address(const std::string& text) const;
     [[nodiscard]] std::string text_of(const Address& address) const;
-    [[nodiscard]] std::string first_address_of(const std::string& address) const;
+    [[nodiscard]] Address first_address_of(const Address& address) const;
     [[nodiscard]] RequestReport report_on(const Register::Charge& charge) const;
     void list_requests();
     void settle_accounts();

@@ -116,8 +116,8 @@ std::vector<Warning> Treasury::doubts_about(const MemberName& name, const Public
     return doubts;
 }
 
-Result<std::vector<std::pair<PublicKeyHash, std::string>>> Treasury::label_address(
-    const MemberName& name, const PublicKeyHash& owner) const {
+Result<PayeeChanges> Treasury::label_address(const MemberName& name,
+                                             const PublicKeyHash& owner) const {
     const KnownMember* const person = members_.called(name.text());
     const auto member = book().member_at.find(owner);
     const bool is_present =
@@ -127,15 +127,16 @@ Result<std::vector<std::pair<PublicKeyHash, std::string>>> Treasury::label_addre
         return unexpected{
             input_error("the register has this address for somebody else, or has replaced it",
                         "check it, and repeat this command with the password")};
-    std::vector<std::pair<PublicKeyHash, std::string>> labels;
+    PayeeChanges changes;
     if (person != nullptr && person->is_confirmed && person->address != owner)
-        labels.emplace_back(person->address.value(), replaced_label);
-    for (const auto& [other, label] : device_.labels)
+        changes.emplace_back(person->address.value(), AddressEntry{.mark = AddressMark::replaced});
+    for (const auto& [other, entry] : device_.payees)
         if (other != owner && (!is_treasurer() || book().is_free(other)) &&
-            (folded(label) == name.key() || (person != nullptr && members_.at(other) == person)))
-            labels.emplace_back(other, "");
-    labels.emplace_back(owner, name.text());
-    return labels;
+            (folded(entry.name) == name.key() ||
+             (person != nullptr && members_.at(other) == person)))
+            changes.emplace_back(other, AddressEntry{});
+    changes.emplace_back(owner, AddressEntry{name.text()});
+    return changes;
 }
 
 Result<RegisterChange> Treasury::rename(const KnownMember& person, const MemberName& name) const {
@@ -287,7 +288,7 @@ RegisterChange Treasury::explain(std::span<const StatementRow> rows) const {
     for (const StatementRow& row : rows) {
         if (!row.is_outgoing || has_failed(row.status) || row.ids.empty() || row.note.empty())
             continue;
-        const auto [owner, topic] = read_address(row.address);
+        const auto& [owner, topic] = row.address;
         if (!book().is_club(owner) &&
             kind_of_spending({topic, row.ids.front()}) == RowKind::expense)
             notes[row.ids.front()] = row.note;

@@ -33,15 +33,16 @@ WalletStatement rows_of_other_treasurers(const ClubBooks& books) {
                 owner == books.book.board || (!is_outgoing && !books.book.is_office(owner)))
                 continue;
             rows.push_back({.payment = payment.id,
-                            .time = statement_time(payment.time),
+                            .time = payment.time,
                             .status = PaymentStatus::confirmed,
                             .is_outgoing = is_outgoing,
                             .amount = amount,
                             .output = at,
-                            .address = address_of(address_paid_by(paying, at), club.prefix),
-                            .payer = is_outgoing ? "" : address_of(payment.payer, club.prefix),
-                            .ids = ids_after(paying, at),
-                            .coin = is_outgoing ? "" : coin_text(paying.inputs.front().previous)});
+                            .address = address_paid_by(paying, at),
+                            .ids = ids_after(paying, at)});
+            if (is_outgoing) continue;
+            rows.back().payer = payment.payer;
+            rows.back().coin = paying.inputs.front().previous;
         }
     }
     return rows;
@@ -53,10 +54,12 @@ WalletStatement Treasury::with_history(const WalletStatement& statement) const {
     WalletStatement rows = is_treasurer() ? rows_of_other_treasurers(books_) : WalletStatement{};
     rows.insert(rows.end(), statement.begin(), statement.end());
     for (StatementRow& row : rows) {
-        if (const KnownMember* const holder = row.is_outgoing && row.output
-                                                  ? members_.holder_of({row.payment, *row.output})
-                                                  : nullptr)
-            row.note = std::string{voucher_note} + holder->shown();
+        const KnownMember* const holder = row.is_outgoing && row.output
+                                              ? members_.holder_of({row.payment, *row.output})
+                                              : nullptr;
+        if (holder == nullptr) continue;
+        row.voucher_name = holder->shown();
+        row.note = std::string{voucher_note} + row.voucher_name;
     }
     return rows;
 }
@@ -69,12 +72,10 @@ Result<void> Treasury::read_vouchers(VoucherBook& vouchers,
     return vouchers.read(with_history(statement), used);
 }
 
-std::string Treasury::first_address_of(const std::string& address) const {
-    if (!is_treasurer()) return address;
-    const Address read = read_address(address);
-    const auto member = book().member_at.find(read.owner);
-    if (member == book().member_at.end()) return address;
-    return text_of({book().members.at(member->second).addresses.front(), read.topic});
+Address Treasury::first_address_of(const Address& address) const {
+    const auto member = book().member_at.find(address.owner);
+    if (!is_treasurer() || member == book().member_at.end()) return address;
+    return {book().members.at(member->second).addresses.front(), address.topic};
 }
 
 Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
@@ -85,8 +86,9 @@ Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
         if (row.is_outgoing) row.address = first_address_of(row.address);
     std::vector<PublicKeyHash> owners;
     for (ListedPayout& row : table) {
-        owners.push_back(read_address(row.payout.address).owner);
-        row.payout.address = first_address_of(row.payout.address);
+        const Address payee = row.payout.payee();
+        owners.push_back(payee.owner);
+        row.payout.address = text_of(first_address_of(payee));
     }
     auto plan = plan_table(table, history, run, facts);
     for (const std::size_t at : plan ? plan->rows : std::vector<std::size_t>{}) {
@@ -133,16 +135,15 @@ Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
 Result<SinglePayout> Treasury::refund(const StatementRow& sale, std::optional<Amount> total,
                                       const WalletStatement& history) const {
     const std::map<OrderId, const StatementRow*> paid = rows_by_id(history);
-    SinglePayout plan{.payout = {}, .payee = sale.name.empty() ? sale.payer : sale.name};
+    const PublicKeyHash payer = sale.payer.value();
+    SinglePayout plan{.payout = {}, .payee = sale.name.empty() ? text_of({payer}) : sale.name};
     const auto paid_under = [&](const OrderId& id) -> std::optional<Amount> {
         const auto found = paid.find(id);
         if (found == paid.end()) return std::nullopt;
         return plan.earlier.emplace(*found->second).amount;
     };
-    const PublicKeyHash payer = read_address(sale.payer).owner;
     const auto next = refund_of(
-        payer, {read_address(sale.address).topic, sale.ids.empty() ? OrderId{} : sale.ids.front()},
-        paid_under);
+        payer, {sale.address.topic, sale.ids.empty() ? OrderId{} : sale.ids.front()}, paid_under);
     if (!next)
         return unexpected{
             input_error(phrase("this is a voucher or a refund, or names no order of its payer"),
@@ -182,7 +183,7 @@ Result<SinglePayout> Treasury::pay_once(const KnownMember& member, Payout payout
     }
     const StatementRow& row = *found->second;
     if (row.is_stuck) return unexpected{error_of_stuck(row)};
-    if (row.amount != payout.amount || members_.at(read_address(row.address).owner) != &member)
+    if (row.amount != payout.amount || members_.at(row.address.owner) != &member)
         return unexpected{input_error(phrase(to_text(SendError::key_of_another)))};
     return SinglePayout{
         .payout = {}, .payee = member.shown(), .earlier = row, .earlier_sum = row.amount};

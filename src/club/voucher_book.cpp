@@ -20,18 +20,18 @@ namespace {
 
 constexpr Amount voucher_amount_min{units_per_bezant / 100};
 
-using IncomeByPayer = std::multimap<std::string_view, const StatementRow*>;
+using IncomeByPayer = std::multimap<PublicKeyHash, const StatementRow*>;
 
 /// Returns the row by which a voucher's money has come back, or null. A small return does not
 /// count, because the holder could send a little back, and keep the rest. Neither does other money
 /// that was sent to its address; a released node does not tell that apart.
-const StatementRow* return_of(const IssuedVoucher& issued, std::string_view address,
+const StatementRow* return_of(const IssuedVoucher& issued, const PublicKeyHash& owner,
                               const IncomeByPayer& income) {
     const Amount least{issued.amount.value / 100 * 99};
-    for (auto [each, end] = income.equal_range(address); each != end; ++each) {
+    for (auto [each, end] = income.equal_range(owner); each != end; ++each) {
         const StatementRow& row = *each->second;
         if ((row.is_counted || row.status == PaymentStatus::confirmed) && row.amount >= least &&
-            (row.coin.empty() || row.coin == coin_text(issued.voucher.coin)))
+            (!row.coin || row.coin == issued.voucher.coin))
             return &row;
     }
     return nullptr;
@@ -46,7 +46,7 @@ PublicKeyHash salt_in(const PaymentTopic& topic) { return Address{{}, topic}.key
 Result<void> VoucherBook::read(const WalletStatement& statement, const std::set<OutPoint>& used) {
     IncomeByPayer income;
     for (const StatementRow& row : statement)
-        if (!row.payer.empty()) income.emplace(row.payer, &row);
+        if (row.payer) income.emplace(*row.payer, &row);
     all_.clear();
     issued_.clear();
     payments_ = 0;
@@ -56,7 +56,7 @@ Result<void> VoucherBook::read(const WalletStatement& statement, const std::set<
     std::uint32_t index = 0;
     std::uint32_t number = 0;
     for (const StatementRow& row : statement) {
-        const Address paid = address_from_text(row.address, prefix_).value_or(Address{});
+        const Address& paid = row.address;
         if (std::exchange(payment, row.payment) != row.payment) {
             salt = currency_ ? salt_in(paid.topic) : paid.owner;
             index = 0;
@@ -73,17 +73,15 @@ Result<void> VoucherBook::read(const WalletStatement& statement, const std::set<
         if (row.is_stuck) return unexpected{error_of_stuck(row)};
         if (row.status == PaymentStatus::waiting) has_pending_ = true;
         if (row.status != PaymentStatus::confirmed) continue;
-        const bool has_name = row.note.starts_with(voucher_note);
         all_.push_back({.number = ++number,
                         .voucher = {secret, {row.payment, *row.output}},
                         .amount = Amount{row.amount.value - reserve().value},
-                        .name = has_name ? row.note.substr(voucher_note.size()) : "",
+                        .name = row.voucher_name,
                         .time = row.time,
                         .id = row.ids.empty() ? OrderId{} : row.ids.front()});
-        const auto* const back =
-            used.contains(all_.back().voucher.coin)
-                ? nullptr
-                : return_of(all_.back(), address_of(paid.owner, prefix_), income);
+        const auto* const back = used.contains(all_.back().voucher.coin)
+                                     ? nullptr
+                                     : return_of(all_.back(), paid.owner, income);
         if (back == nullptr) issued_.push_back(all_.back());
         if (back != nullptr && back->status != PaymentStatus::confirmed) has_pending_ = true;
     }
@@ -175,6 +173,7 @@ std::vector<Payout> VoucherBook::payouts_for(std::span<const VoucherOrder> order
         const auto secret = voucher_secret(seed_, currency_ ? salt_in(topic) : salt, index++);
         payouts.push_back({address_of(Address{voucher_owner(secret), topic}, prefix_), amount,
                            std::string{voucher_note} + order->name});
+        payouts.back().voucher_name = order->name;
         std::optional<OrderId>& id = payouts.back().id;
         for (std::uint16_t number = 0; currency_ && (!id || used_ids_.contains(*id)); ++number)
             id = id_of_voucher(order->member, number);

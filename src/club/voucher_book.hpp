@@ -17,8 +17,8 @@ struct IssuedVoucher {
     Voucher voucher;
     Amount amount;     ///< what its holder gets
     std::string name;  ///< of the member; empty after the wallet was restored from its seed phrase
-    std::string time;  ///< of its block, as in a StatementRow
-    OrderId id{};      ///< of its funding, on a network with a currency
+    std::int64_t time = 0;  ///< of its block, in seconds since 1970
+    OrderId id{};           ///< of its funding, on a network with a currency
 
     /// A treasurer lacks the secrets of the vouchers that were used before her term.
     [[nodiscard]] bool has_secret() const { return !voucher.secret.is_zero(); }

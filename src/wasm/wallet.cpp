@@ -108,7 +108,8 @@ Answer statement(const Call& call) {
     if (own.source().state(call.now) != WalletState::up_to_date)
         return unexpected{environment_error(phrase("the wallet is not up to date"),
                                             phrase("try again when it is"))};
-    return json::value(statement_csv(call.statement()));
+    return json::value(
+        statement_csv(statement_json(call.statement(), call.parameters().address_prefix)));
 }
 
 constexpr auto routes = std::to_array<Route>({

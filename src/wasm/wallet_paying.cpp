@@ -131,7 +131,8 @@ std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
             names.emplace(likeness_of(name), address.owner);
     }
     for (const PaymentFacts* payment : light.books().own_payments()) {
-        const std::string name = light.stored().records.label(further_name_subject_of(payment->id));
+        const std::string name =
+            light.stored().records.fact(FactKind::further_name, payment->id.bytes);
         const auto item = name.empty() ? std::nullopt : light.books().item_of(payment);
         if (item && item->payment.counterparts.size() == 1)
             names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
@@ -172,17 +173,14 @@ Result<Address> address_for_vouchers(const Call& call) {
         return call.decider().address_for(topic_of(TopicKind::redemption, {}));
     light::LightWallet& own = call.light();
     const WalletRecords& records = own.stored().records;
-    for (const auto& [subject, text] : records.labels) {
-        if (const PublicKeyHash owner{subject.second}; text == voucher_label &&
-                                                       own.keyring().path_of(owner) &&
-                                                       !records.requests.contains(owner))
-            return Address{owner};
-    }
+    for (const PublicKeyHash& owner : records.redeeming_owners())
+        if (own.keyring().path_of(owner)) return Address{owner};
     const auto path = call.decider().next_address(UserWallet::AddressUse::one_payer);
     if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const PublicKeyHash owner = public_key_hash(own.keyring().public_key(*path));
-    own.apply(ChangeSet{.records = {.labels = {{{LabelKind::address, owner.bytes}, voucher_label}}},
-                        .issued = *path});
+    WalletRecords changes = records.changes_for(owner, {voucher_label});
+    changes.add(changes.changes_for(owner, {.mark = AddressMark::redeems}));
+    own.apply(ChangeSet{.records = std::move(changes), .issued = *path});
     return Address{owner};
 }
 
@@ -191,11 +189,16 @@ void keep_name(const Call& call, const Output& paid, const TransactionId& paymen
     light::LightWallet& own = call.light();
     if (likeness_of(name).empty() || !light::check_note(name) || is_ours(paid, own.keyring()))
         return;
-    LabelSubject subject{LabelKind::address, paid.owner.bytes};
-    const std::string first = own.stored().records.label(subject);
+    const WalletRecords& records = own.stored().records;
+    const std::string first = records.label({LabelKind::address, paid.owner.bytes});
     if (likeness_of(first) == likeness_of(name)) return;
-    if (!first.empty()) subject = further_name_subject_of(payment);
-    own.apply(ChangeSet{.records = {.labels = {{subject, name}}}});
+    ChangeSet changes;
+    if (first.empty() && records.mark_of(paid.owner) == AddressMark::none) {
+        changes.records = records.changes_for(paid.owner, {name});
+    } else {
+        changes.records.set_fact(FactKind::further_name, payment.bytes, name);
+    }
+    own.apply(std::move(changes));
 }
 
 }  // namespace
@@ -433,8 +436,8 @@ Answer refund(const Call& call) {
     // The phone keeps offering a refund that no server has yet, so a second tap is no error.
     for (StatementRow& row : rows) row.is_stuck = false;
     const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
-        return row.payment == id && row.output == number_in(call.request, "output") &&
-               !row.payer.empty() && row.status == PaymentStatus::confirmed;
+        return row.payment == id && row.output == number_in(call.request, "output") && row.payer &&
+               row.status == PaymentStatus::confirmed;
     });
     if (!call.club || sale == rows.end())
         return unexpected{input_error(phrase("this payment cannot be refunded now"))};

@@ -94,6 +94,17 @@ std::string note_of(const light::LightWallet& light, const PaymentFacts& payment
     return note;
 }
 
+/// Returns whether a payment pays an address to which the wallet redeems vouchers.
+bool redeems_voucher(const light::LightWallet& light, const PaymentFacts& payment) {
+    for (std::size_t i = 0; i < payment.transaction.outputs.size(); ++i) {
+        const auto address = light.books().income_at(&payment, i);
+        if (address && (is_kind(address->topic, TopicKind::redemption) ||
+                        light.stored().records.mark_of(address->key()) == AddressMark::redeems))
+            return true;
+    }
+    return false;
+}
+
 /// Returns 1 unless the amount is a multiple of the price.
 std::uint64_t quantity_of(Amount amount, Amount price) {
     return price > Amount{} && amount.value % price.value == 0 ? amount.value / price.value : 1;
@@ -184,7 +195,7 @@ std::string payee_name_of(const light::LightWallet& light, const PaymentFacts& p
     const WalletPayment meaning = light.books().item_of(&payment).value().payment;
     if (meaning.sent <= meaning.received || meaning.counterparts.size() != 1) return {};
     const WalletRecords& records = light.stored().records;
-    const std::string claimed = records.label(further_name_subject_of(payment.id));
+    const std::string claimed = records.fact(FactKind::further_name, payment.id.bytes);
     return claimed.empty()
                ? records.label({LabelKind::address, meaning.counterparts[0].owner.bytes})
                : claimed;
@@ -327,7 +338,7 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
         {"fee", text_unless_zero(meaning.fee)},
         {"address", paid_address(light, payment, is_outgoing)},
         {"note", note},
-        {"isVoucher", !is_outgoing && note == voucher_label},
+        {"isVoucher", !is_outgoing && redeems_voucher(light, payment)},
         {"isRefund", is_refund},
         {"name", payee_name_of(light, named)},
         {"purpose", ""},

@@ -76,6 +76,11 @@ async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
   const order = { address: await founder.address(), amount: "2", fee: "0.01", limit: "2", seed: module.ask("seed", { password }) };
   assert.throws(() => module.ask("pay", order), /above your limit/);
   for (const name of ["amount", "payable", "picture", "statement"] as const) module.ask(name, { ...order, text: "1,000" });
+
+  // A note makes no payment a voucher.
+  await founder.pay(module.ask("receive", { amount: "1", note: "Voucher", key: "1" }).fragment);
+  await syncUntil(module, ({ history }) => history.length === 2 && history.every(({ isFinal }) => isFinal));
+  assert.deepEqual(module.ask("view", { entries: 2 }).history.map(({ isVoucher }) => isVoucher), [false, true]);
 }
 
 /** A server forces a handover, and the owner of a new wallet accepts it. */

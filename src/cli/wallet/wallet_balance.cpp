@@ -44,10 +44,9 @@ Result<void> show_balance(const WalletLocation& location) {
 Result<void> print_statement(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::read);
     if (!wallet) return unexpected{wallet.error()};
-    const auto rows = (*wallet)->statement();
+    const auto rows = (*wallet)->printed_statement();
     if (!rows) return unexpected{rows.error()};
-    fmt::print("{}",
-               location.is_json ? json_text(statement_json(*rows)) + '\n' : statement_csv(*rows));
+    fmt::print("{}", location.is_json ? json_text(*rows) + '\n' : statement_csv(*rows));
     return {};
 }
 

@@ -40,9 +40,10 @@ private:
         const Payout& payout = plan->payout;
         if (payout.amount == Amount{}) return OrderStep{.single = *plan};
         if (member_ != nullptr) warn(treasury_.doubts_about({&member_, 1}));
-        const std::string recent = statement_time(unix_seconds(facts_.run.now - retyped_time));
+        const std::int64_t recent = unix_seconds(facts_.run.now - retyped_time);
+        const Address payee = payout.payee();
         if (may_be_retyped() && std::ranges::any_of(history, [&](const StatementRow& row) {
-                return row.address == payout.address && row.amount == payout.amount &&
+                return row.address == payee && row.amount == payout.amount &&
                        !has_failed(row.status) &&
                        (row.time >= recent || row.status == PaymentStatus::waiting);
             })) {
@@ -80,7 +81,7 @@ private:
         const WalletStatement history = treasury_.with_history(facts_.statement);
         const auto sale = std::ranges::find_if(history, [&](const StatementRow& row) {
             return row.payment == order_.sale.transaction && row.output == order_.sale.index &&
-                   !row.payer.empty() && row.status == PaymentStatus::confirmed;
+                   row.payer && row.status == PaymentStatus::confirmed;
         });
         if (sale == history.end()) return refusal(phrase("this payment cannot be refunded now"));
         const auto plan = treasury_.refund(

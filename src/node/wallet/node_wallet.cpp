@@ -327,9 +327,18 @@ std::optional<Address> NodeWallet::address_with(std::string_view label) const {
 }
 
 Result<void> NodeWallet::set_label(const LabelSubject& subject, std::string text) {
+    if (subject.first == LabelKind::address) return set_entry({subject.second}, {std::move(text)});
     if (label(subject) == text) return {};
     has_new_changes_ = true;
     return live_->add({.records = {.labels = {{subject, std::move(text)}}}});
+}
+
+Result<void> NodeWallet::set_entry(const PublicKeyHash& key, const AddressEntry& entry) {
+    WalletRecords changes = records().changes_for(key, entry);
+    const auto is_stored = [&](const auto& each) { return label(each.first) == each.second; };
+    if (std::ranges::all_of(changes.labels, is_stored)) return {};
+    has_new_changes_ = true;
+    return live_->add({.records = std::move(changes)});
 }
 
 }  // namespace bezant::node

@@ -115,6 +115,8 @@ public:
     /// Returns the first address of the wallet that has this label.
     [[nodiscard]] std::optional<Address> address_with(std::string_view label) const;
     [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
+    /// Gives an address a name or a mark; see WalletRecords::changes_for.
+    [[nodiscard]] Result<void> set_entry(const PublicKeyHash& key, const AddressEntry& entry);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the
     // node's pool, and the wallet submits it again for `pool_time_max`. After an error it was not

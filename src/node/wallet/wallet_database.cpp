@@ -27,6 +27,7 @@ Result<WalletContent> WalletDatabase::read() {
         read_payments(content.graph) && read_records(content) && read_progress(content);
     database_.run("COMMIT");
     if (!is_valid || database_.failed()) return failure();
+    content.records.migrate_released_labels();
     return content;
 }
 

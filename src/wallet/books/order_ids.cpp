@@ -9,7 +9,6 @@
 #include "core/crypto/hash.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/text/table.hpp"
-#include "wallet/books/vouchers/voucher.hpp"
 
 namespace bezant {
 
@@ -96,15 +95,6 @@ OrderId id_of_entry_after(const Hash256& head) {
 
 OrderId released_id_of_voucher(std::string_view member, std::uint32_t number) {
     return numbered_id("bezant/id/voucher", number, member);
-}
-
-bool funds_voucher(std::string_view note, const OrderId& id) {
-    constexpr std::uint32_t vouchers_of_name_max = 1000;
-    if (!note.starts_with(voucher_note)) return false;
-    if (member_in(id)) return true;
-    for (std::uint32_t number = 0; number < vouchers_of_name_max; ++number)
-        if (id == released_id_of_voucher(note.substr(voucher_note.size()), number)) return true;
-    return false;
 }
 
 OrderId id_of_misdirected(const OutPoint& coin) {

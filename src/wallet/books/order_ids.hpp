@@ -53,10 +53,6 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 /// Returns the first id of the register's entry that follows this one.
 [[nodiscard]] OrderId id_of_entry_after(const Hash256& head);
 
-/// Whether a row with this note and id funds a member's voucher. A payee's link can choose the note
-/// and the topic of a row, but not its id.
-[[nodiscard]] bool funds_voucher(std::string_view note, const OrderId& id);
-
 /// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The id of
 /// zeros stays free for the voucher's own coin.
 [[nodiscard]] OrderId id_of_misdirected(const OutPoint& coin);

@@ -30,12 +30,13 @@ inline constexpr std::size_t coins_of_payment_max = 500;
 /// An idempotency key that begins so was drawn at random, so no older payment can have had it.
 inline constexpr std::string_view random_key_prefix = "random-";
 
-/// What an order says of one payee on a network with a currency.
+/// What an order says of one payee. All but `voucher_name` need a network with a currency.
 struct Purpose {
     PaymentTopic topic{};
     std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
     bool is_single_request = false;  ///< it is refused if its address has got anything
     std::uint32_t instalment = 0;    ///< of the order's request; only UserWallet sets it
+    std::string voucher_name{};      ///< of the member whose voucher this output funds
 };
 
 /// An order to pay.

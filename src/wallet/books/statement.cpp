@@ -4,19 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "wallet/books/refunds.hpp"
 
 namespace bezant {
-
-std::string statement_time(std::int64_t time) {
-    const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{time / 86'400}}};
-    return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", int{date.year()}, unsigned{date.month()},
-                       unsigned{date.day()}, time / 3'600 % 24, time / 60 % 60, time % 60);
-}
 
 namespace {
 
@@ -37,11 +30,10 @@ void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t outpu
     const Parameters& rules = books.ledger().parameters();
     const Input& first = payment.transaction.inputs.front();
     const PublicKeyHash payer = public_key_hash(first.public_key);
-    row.payer = address_of(payer, rules.address_prefix);
-    row.coin = coin_text(first.previous);
+    row.payer = payer;
+    row.coin = first.previous;
     if (!rules.currency) return;
     row.name = records.label({LabelKind::address, payer.bytes});
-    if (row.name.starts_with('#')) row.name.clear();
     if (row.note.empty())
         row.note = note_of_topic(address_paid_by(payment.transaction, output).topic);
     if (const PaymentFacts* const purchase = purchase_refunded_by(payment, output, books);
@@ -55,23 +47,18 @@ std::string refund_note(const std::string& purchase) {
     return purchase.empty() ? "refund" : "refund of " + purchase;
 }
 
-std::string coin_text(const OutPoint& coin) {
-    return fmt::format("{}:{}", to_hex_reversed(coin.transaction.view()), coin.index);
-}
-
 WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
                              const keys::Keyring& keyring, const WalletRecords& records) {
     const HistoryItem item = books.item_of(&payment).value();
-    const std::string& prefix = books.ledger().parameters().address_prefix;
     const bool is_outgoing = item.payment.kind == PaymentKind::ours;
     const StatementRow common{
         .payment = payment.id,
-        .time = statement_time(item.time),
+        .time = item.time,
         .status = item.status,
         .is_stuck = item.status == PaymentStatus::waiting && !books.ledger().holds(payment.id),
         .is_counted = books.counts(&payment),
         .note = comment_on(payment, records),
-        .run = is_outgoing ? records.label(run_subject_of(payment.id)) : ""};
+        .run = is_outgoing ? records.fact(FactKind::run_of_payment, payment.id.bytes) : ""};
     WalletStatement rows;
     const auto add_row = [&](Amount amount, bool leaves_wallet) -> StatementRow& {
         StatementRow& row = rows.emplace_back(common);
@@ -96,14 +83,13 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         }
         StatementRow& row = add_row(outputs[i].amount, is_outgoing);
         row.output = payment.coin_at(i).index;
-        row.address = address_of(is_entry ? Address{address.owner} : address, prefix);
+        row.address = is_entry ? Address{address.owner} : address;
         row.ids = ids_after(payment.transaction, i);
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
-        // A label that begins with # is a mark of the wallet's own.
-        if (is_outgoing)
-            row.name = label.empty() || label.starts_with('#')
-                           ? records.label({LabelKind::payee, payment.id.bytes})
-                           : label;
+        if (is_outgoing) {
+            row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
+            row.voucher_name = records.voucher_name({payment.id, i});
+        }
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
         if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;
         if (is_outgoing && row.note.empty())

@@ -19,7 +19,7 @@ namespace bezant {
 /// has no row.
 struct StatementRow {
     TransactionId payment;
-    std::string time;  ///< in UTC, such as "2026-12-31 18:30:00"
+    std::int64_t time = 0;  ///< in seconds since 1970
     PaymentStatus status{};
     bool is_stuck = false;     ///< the payment is pending, but no mempool holds it
     bool is_counted = false;   ///< the balance includes it (WalletBooks::counts)
@@ -31,11 +31,12 @@ struct StatementRow {
     /// The index of the output. A row without one has what the wallet put into a payment that it
     /// made together with others, or stands for a payment to itself. It has none of the rest.
     std::optional<std::uint32_t> output{};
-    std::string address{};       ///< that the output pays
-    std::string name{};          ///< of the payee, or of the payer
-    std::string payer{};         ///< the address of the first input, if others have paid
-    std::vector<OrderId> ids{};  ///< of its references
-    std::string coin{};  ///< that the first input spends, as TXID:OUTPUT, if others have paid
+    Address address{};                     ///< that the output pays
+    std::string name{};                    ///< of the payee, or of the payer
+    std::optional<PublicKeyHash> payer{};  ///< the owner of the first input, if others have paid
+    std::vector<OrderId> ids{};            ///< of its references
+    std::optional<OutPoint> coin{};        ///< that the first input spends, if others have paid
+    std::string voucher_name{};            ///< see WalletRecords::voucher_name
 
     friend bool operator==(const StatementRow&, const StatementRow&) = default;
 };
@@ -44,14 +45,11 @@ struct StatementRow {
 /// outputs.
 using WalletStatement = std::vector<StatementRow>;
 
-/// Returns a time in seconds since 1970 as a row has it. Such texts compare as their times do.
+/// Returns a time in seconds since 1970 as a statement prints it, such as "2026-12-31 18:30:00".
 [[nodiscard]] std::string statement_time(std::int64_t time);
 
 /// Returns the note of a refund, from that of its sale or purchase.
 [[nodiscard]] std::string refund_note(const std::string& purchase);
-
-/// Returns a coin as StatementRow::coin has it.
-[[nodiscard]] std::string coin_text(const OutPoint& coin);
 
 /// Returns the rows of one payment of the history.
 [[nodiscard]] WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& books,
@@ -77,11 +75,12 @@ using WalletStatement = std::vector<StatementRow>;
 
 // The formats (statement_formats.cpp) have the columns of docs/wallet-reference.md, all as texts.
 
-/// Returns the result of the method getstatement.
-[[nodiscard]] json::array statement_json(const WalletStatement& statement);
-/// Reads what `statement_json` returns; nothing if a row lacks its id, status or amount.
+/// Returns the result of the method getstatement. `prefix` is that of the network's addresses.
+[[nodiscard]] json::array statement_json(const WalletStatement& statement, std::string_view prefix);
+/// Reads what `statement_json` returns; nothing if a row lacks its id, time, status or amount.
 [[nodiscard]] std::optional<WalletStatement> statement_from_json(const json::value& rows);
-/// Returns a CSV file, with the byte order mark by which Excel knows UTF-8.
-[[nodiscard]] std::string statement_csv(const WalletStatement& statement);
+/// Turns what `statement_json` returns into a CSV file, with the byte order mark by which Excel
+/// knows UTF-8.
+[[nodiscard]] std::string statement_csv(const json::value& rows);
 
 }  // namespace bezant

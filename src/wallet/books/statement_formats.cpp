@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <chrono>
 
 #include "core/base/hex.hpp"
 #include "core/text/csv.hpp"
@@ -12,8 +13,8 @@ namespace bezant {
 
 namespace {
 
-json::object statement_row_json(const StatementRow& row) {
-    json::object cells{{"time", row.time},
+json::object statement_row_json(const StatementRow& row, std::string_view prefix) {
+    json::object cells{{"time", statement_time(row.time)},
                        {"status", status_text(row)},
                        {row.is_counted ? "amount" : "unpaid",
                         fmt::format("{}{}", row.is_outgoing ? "-" : "", to_text(row.amount))},
@@ -22,11 +23,14 @@ json::object statement_row_json(const StatementRow& row) {
                        {"txid", to_hex_reversed(row.payment.view())}};
     if (!row.run.empty()) cells["run"] = row.run;
     if (!row.output) return cells;
-    cells["address"] = row.address;
+    cells["address"] = address_of(row.address, prefix);
     cells["output"] = std::to_string(*row.output);
     if (row.is_outgoing || !row.name.empty()) cells["name"] = row.name;
-    if (!row.payer.empty()) cells["from"] = row.payer;
-    if (!row.coin.empty()) cells["coin"] = row.coin;
+    if (row.payer) cells["from"] = address_of(*row.payer, prefix);
+    if (row.coin)
+        cells["coin"] =
+            fmt::format("{}:{}", to_hex_reversed(row.coin->transaction.view()), row.coin->index);
+    if (!row.voucher_name.empty()) cells["voucher"] = row.voucher_name;
     std::string ids;
     for (const OrderId& id : row.ids) ids.append(ids.empty() ? "" : " ").append(to_hex(id.view()));
     if (!ids.empty()) cells["ids"] = ids;
@@ -40,10 +44,30 @@ std::optional<PaymentStatus> status_from_text(std::string_view text) {
     return text == "stuck" ? std::optional{waiting} : std::nullopt;
 }
 
-std::optional<std::uint32_t> output_from_text(const std::string& text) {
-    std::uint32_t index = 0;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), index);
-    return read.ec == std::errc{} ? std::optional{index} : std::nullopt;
+std::optional<std::uint32_t> number_from_text(std::string_view text) {
+    std::uint32_t number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    return read.ec == std::errc{} ? std::optional{number} : std::nullopt;
+}
+
+/// Reads what `statement_time` returns.
+std::optional<std::int64_t> time_from_text(std::string_view text) {
+    namespace chrono = std::chrono;
+    if (text.size() != statement_time(0).size()) return std::nullopt;
+    const auto part = [&](std::size_t at) { return number_from_text(text.substr(at)).value_or(0); };
+    const chrono::sys_days day{chrono::year{static_cast<int>(part(0))} / chrono::month{part(5)} /
+                               chrono::day{part(8)}};
+    const std::int64_t time = std::int64_t{day.time_since_epoch().count()} * 86'400 +
+                              std::int64_t{part(11)} * 3'600 + std::int64_t{part(14)} * 60 +
+                              part(17);
+    return statement_time(time) == text ? std::optional{time} : std::nullopt;
+}
+
+std::optional<OutPoint> coin_from_text(std::string_view text) {
+    const std::size_t colon = text.find(':');
+    const auto id = fixed_from_hex_reversed<TransactionId>(text.substr(0, colon));
+    const auto index = number_from_text(text.substr(colon + 1));
+    return id && index ? std::optional{OutPoint{*id, *index}} : std::nullopt;
 }
 
 std::vector<OrderId> ids_from_text(std::string_view text) {
@@ -60,9 +84,15 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
     const auto amount = amount_from_text(signed_amount.substr(is_outgoing ? 1 : 0));
     const auto id = fixed_from_hex_reversed<TransactionId>(text_in(cells, "txid"));
     const auto status = status_from_text(text_in(cells, "status"));
-    if (!amount || !id || !status) return std::nullopt;
+    const auto time = time_from_text(text_in(cells, "time"));
+    if (!amount || !id || !status || !time) return std::nullopt;
+    const std::string address = text_in(cells, "address");
+    const std::string_view prefix = prefix_of_address(address);
+    const auto paid = address_from_text(address, prefix);
+    if (!paid && !address.empty()) return std::nullopt;
+    const auto payer = owner_of_address(text_in(cells, "from"), prefix);
     return StatementRow{.payment = *id,
-                        .time = text_in(cells, "time"),
+                        .time = *time,
                         .status = *status,
                         .is_stuck = text_in(cells, "status") == "stuck",
                         .is_counted = text_in(cells, "unpaid").empty(),
@@ -71,19 +101,26 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
                         .fee = amount_from_text(text_in(cells, "fee")),
                         .note = text_in(cells, "note"),
                         .run = text_in(cells, "run"),
-                        .output = output_from_text(text_in(cells, "output")),
-                        .address = text_in(cells, "address"),
+                        .output = number_from_text(text_in(cells, "output")),
+                        .address = paid.value_or(Address{}),
                         .name = text_in(cells, "name"),
-                        .payer = text_in(cells, "from"),
+                        .payer = payer ? std::optional{*payer} : std::nullopt,
                         .ids = ids_from_text(text_in(cells, "ids")),
-                        .coin = text_in(cells, "coin")};
+                        .coin = coin_from_text(text_in(cells, "coin")),
+                        .voucher_name = text_in(cells, "voucher")};
 }
 
 }  // namespace
 
-json::array statement_json(const WalletStatement& statement) {
+std::string statement_time(std::int64_t time) {
+    const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{time / 86'400}}};
+    return fmt::format("{}-{:02}-{:02} {:02}:{:02}:{:02}", int{date.year()}, unsigned{date.month()},
+                       unsigned{date.day()}, time / 3'600 % 24, time / 60 % 60, time % 60);
+}
+
+json::array statement_json(const WalletStatement& statement, std::string_view prefix) {
     json::array rows;
-    for (const StatementRow& row : statement) rows.emplace_back(statement_row_json(row));
+    for (const StatementRow& row : statement) rows.emplace_back(statement_row_json(row, prefix));
     return rows;
 }
 
@@ -98,12 +135,11 @@ std::optional<WalletStatement> statement_from_json(const json::value& rows) {
     return statement;
 }
 
-std::string statement_csv(const WalletStatement& statement) {
+std::string statement_csv(const json::value& rows) {
     const std::vector<std::string> columns{"time", "status",  "amount", "fee",  "unpaid", "name",
                                            "note", "address", "from",   "txid", "output", "run"};
     std::string text = "\ufeff" + csv_line(columns);
-    for (const StatementRow& each : statement) {
-        const json::value row(statement_row_json(each));
+    for (const json::value& row : items_of(rows)) {
         std::vector<std::string> cells = columns;
         for (std::string& cell : cells)
             cell = cell == "name" || cell == "note" || cell == "run"

@@ -72,7 +72,7 @@ void add_confirmed(RequestReport& report, const WalletBooks& books,
 Decided<RequestReport> in_force(RequestReport report) {
     ChangeSet changes;
     if (report.state == RequestState::withdrawn) {
-        changes.records.labels[subject_of(report.address().key(), RequestFact::withdrawn)] = "";
+        changes.records.set_fact(FactKind::withdrawn, report.address().key().bytes, "");
         report.state = RequestState::open;
     }
     return {std::move(report), std::move(changes)};
@@ -80,8 +80,8 @@ Decided<RequestReport> in_force(RequestReport report) {
 
 void label_request(WalletRecords& records, const PublicKeyHash& key, const RequestTerms& terms) {
     if (!terms.note.empty()) records.labels[{LabelKind::address, key.bytes}] = terms.note;
-    if (!terms.run.empty()) records.labels[subject_of(key, RequestFact::run)] = terms.run;
-    if (!terms.member.empty()) records.labels[subject_of(key, RequestFact::member)] = terms.member;
+    if (!terms.run.empty()) records.set_fact(FactKind::run_of_request, key.bytes, terms.run);
+    if (!terms.member.empty()) records.set_fact(FactKind::debtor, key.bytes, terms.member);
 }
 
 }  // namespace
@@ -215,8 +215,8 @@ std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash>
                            .request = records_.requests.at(key),
                            .note = records_.label({LabelKind::address, key.bytes}),
                            .topic = address.topic,
-                           .run = records_.label(subject_of(key, RequestFact::run)),
-                           .member = records_.label(subject_of(key, RequestFact::member))});
+                           .run = records_.fact(FactKind::run_of_request, key.bytes),
+                           .member = records_.fact(FactKind::debtor, key.bytes)});
     }
     if (reports.empty()) return reports;
     add_waiting(reports, books_);
@@ -224,7 +224,7 @@ std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash>
     for (RequestReport& report : reports) {
         add_confirmed(report, books_, confirmations_min);
         if ((report.request.is_standing || report.state < RequestState::paid) &&
-            !records_.label(subject_of(report.address().key(), RequestFact::withdrawn)).empty())
+            !records_.fact(FactKind::withdrawn, report.address().key().bytes).empty())
             report.state = RequestState::withdrawn;
     }
     return reports;
@@ -238,7 +238,9 @@ Result<ChangeSet> UserWallet::withdraw(const Address& request) const {
     if (!report.request.is_standing &&
         (report.state == RequestState::paid || report.state == RequestState::paid_more_than_once))
         return unexpected{input_error(phrase("this request is paid, so it cannot be withdrawn"))};
-    return ChangeSet{.records = {.labels = {{subject_of(key, RequestFact::withdrawn), "yes"}}}};
+    ChangeSet changes;
+    changes.records.set_fact(FactKind::withdrawn, key.bytes, "yes");
+    return changes;
 }
 
 // Addresses are handed out in order. Topics have none, so there the time decides, and then the

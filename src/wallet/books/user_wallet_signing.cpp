@@ -23,12 +23,14 @@ UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
         changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
     if (!order.payee.empty())
         changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
-    if (!order.run.empty()) changes.records.labels[run_subject_of(receipt.payment)] = order.run;
+    if (!order.run.empty())
+        changes.records.set_fact(FactKind::run_of_payment, receipt.payment.bytes, order.run);
     // The outputs are those of the order, with change and references somewhere among them.
     for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
         if (changes.made->transaction.outputs.at(at) != order.outputs[row]) continue;
-        if (const std::string& note = order.notes[row++]; !note.empty())
-            changes.records.labels[subject_of({receipt.payment, at})] = note;
+        changes.records.describe({receipt.payment, at}, order.notes[row],
+                                 order.purpose_at(row).voucher_name);
+        ++row;
     }
     return Decided<Receipt>{receipt, std::move(changes)};
 }

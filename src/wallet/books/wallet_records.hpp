@@ -27,25 +27,37 @@ using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 /// Returns the subject of the note for one payee of a payment.
 [[nodiscard]] LabelSubject subject_of(const OutPoint& output);
 
-/// Returns the subject whose label is the run of a payment (SendOrder::run).
-[[nodiscard]] inline LabelSubject run_subject_of(const TransactionId& payment) {
-    return subject_of({payment, UINT32_MAX});
-}
+/// A text that the wallet records about a subject, and that no label, note or comment can change.
+/// The numbers are those of the files.
+enum class FactKind : std::uint8_t {
+    run_of_payment,      ///< by the payment's id; see SendOrder::run
+    run_of_request,      ///< by the key of the request's address (Address::key)
+    debtor,              ///< likewise; the member who is to pay the request
+    withdrawn,           ///< likewise; it is not empty while the request is withdrawn
+    voucher_name,        ///< by the subject of an output's note; see Purpose::voucher_name
+    further_name = 100,  ///< by the payment's id; its payee's name, if her address has another
+};
 
-/// What the records know of a request besides its terms and its note. Each is a label.
-enum class RequestFact : std::uint8_t { run, member, withdrawn };
+/// What the wallet has learnt about an address.
+enum class AddressMark : std::uint8_t {
+    none,
+    replaced,      ///< a member has had it, and must not be paid there by name
+    used_voucher,  ///< it is a voucher's own, and the voucher has given its name once
+    two_vouchers,  ///< it has used the vouchers of two members, so it has neither name
+    redeems,       ///< it is the wallet's own, and vouchers are redeemed to it
+};
 
-/// `request` is the key of its address (Address::key).
-[[nodiscard]] inline LabelSubject subject_of(const PublicKeyHash& request, RequestFact fact) {
-    return subject_of(
-        OutPoint{TransactionId{request.bytes}, UINT32_MAX - 1 - static_cast<std::uint32_t>(fact)});
-}
+/// Returns the name that the files and the API have for a mark.
+[[nodiscard]] std::string_view to_text(AddressMark mark);
+[[nodiscard]] std::optional<AddressMark> address_mark_from_text(std::string_view text);
 
-/// Returns the subject whose label is the name under which a payment's payee was paid, if her
-/// address has another one.
-[[nodiscard]] inline LabelSubject further_name_subject_of(const TransactionId& payment) {
-    return subject_of({payment, UINT32_MAX - 100});
-}
+/// What a wallet keeps with an address. Another's address has a name or a mark, but never both.
+struct AddressEntry {
+    std::string name{};
+    AddressMark mark{};
+
+    friend bool operator==(const AddressEntry&, const AddressEntry&) = default;
+};
 
 /// A request for money. It has an address of its own, whose label is its note.
 struct PaymentRequest {
@@ -64,6 +76,7 @@ struct PaymentRequest {
 /// What the owner has said, and no chain can tell again.
 struct WalletRecords {
     std::multimap<Hash256, IdempotencyRecord> orders{};  ///< by key
+    /// The user's texts. Facts and marks are stored here, too, under subjects that she cannot name.
     std::map<LabelSubject, std::string> labels{};
     std::map<PublicKeyHash, PaymentRequest> requests{};
 
@@ -75,6 +88,33 @@ struct WalletRecords {
     /// payment.
     [[nodiscard]] std::string label_in(const PaymentFacts& payment,
                                        const PublicKeyHash& owner) const;
+
+    /// Returns a fact; an empty text if there is none.
+    [[nodiscard]] std::string fact(FactKind kind, const std::array<Byte, 32>& subject) const;
+    /// Replaces a fact. An empty text removes it, and no older backup brings it back.
+    void set_fact(FactKind kind, const std::array<Byte, 32>& subject, std::string text);
+
+    /// Returns the name of the member whose voucher an output of the wallet funds; an empty one for
+    /// any other output, and in a wallet that was restored from its seed phrase.
+    [[nodiscard]] std::string voucher_name(const OutPoint& output) const;
+    /// Records the note and the voucher's name of a new output. Both may be empty.
+    void describe(const OutPoint& output, const std::string& note, const std::string& voucher_name);
+
+    /// `key` is that of the address (`record_key_of`).
+    [[nodiscard]] AddressMark mark_of(const PublicKeyHash& key) const;
+    /// Returns the owners that have the mark `redeems`. The caller must check that they are the
+    /// wallet's. It is linear in the labels.
+    [[nodiscard]] std::vector<PublicKeyHash> redeeming_owners() const;
+    /// Returns the records to add so that an address has this entry. They must be stored at once.
+    /// A name, even an empty one, removes a payee's mark, and that mark removes her name. The mark
+    /// `redeems` and the label of its address leave each other as they are.
+    [[nodiscard]] WalletRecords changes_for(const PublicKeyHash& key,
+                                            const AddressEntry& entry) const;
+
+    /// Turns the texts by which 0.4.0 and earlier marked addresses and vouchers into marks and
+    /// facts. Each reader of a wallet's files calls it on all records. It skips what `describe` and
+    /// `changes_for` have written, so a user's later text is never taken for a mark.
+    void migrate_released_labels();
 
     friend bool operator==(const WalletRecords&, const WalletRecords&) = default;
 };

@@ -320,14 +320,17 @@ void encode(Encoder& out, const StoredState& stored) { out.raw(light_file(stored
 
 Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes, ByteView base) {
     auto stored = read_file(bytes);
-    if (!stored || !stored->recent) return stored;
-    auto earlier = read_file(base);
-    if (!earlier || earlier->recent || checksum_of(base) != stored->recent->base) {
-        Decoder in{bytes};
-        in.fail(DecodeReason::bad_value, "base");
-        return unexpected{in.error().value()};
+    if (!stored) return stored;
+    if (stored->recent) {
+        auto earlier = read_file(base);
+        if (!earlier || earlier->recent || checksum_of(base) != stored->recent->base) {
+            Decoder in{bytes};
+            in.fail(DecodeReason::bad_value, "base");
+            return unexpected{in.error().value()};
+        }
+        add_base(*stored, *std::move(earlier));
     }
-    add_base(*stored, *std::move(earlier));
+    stored->records.migrate_released_labels();
     return stored;
 }
 

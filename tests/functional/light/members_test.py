@@ -79,6 +79,32 @@ class Members(MembersTest):
         self.ada("name", "Mia Berg", new)
         self.ada("send", "Mia", 5, code=INPUT)
 
+    def test_a_label_is_never_a_mark(self):
+        self.admit("Mia")
+        self.ada("name", "Mia", self.addresses["Mia"])
+        bakery = self.join("bakery")
+        self.rpc("setlabel", bakery, "#1 Bakery")
+        self.rpc("setlabel", self.addresses["Mia"], "#replaced")
+        self.node.stop()
+        self.start()
+        self.ada("send", "Mia", 1)
+        self.ada("send", bakery, 2)
+        self.assertIn("#1 Bakery", self.ada("statement").stdout)
+        self.assertIn(self.addresses["Mia"], [row["address"] for row in self.rpc("getstatement") if row["amount"] == "-1.00"])
+        self.assertCountEqual([each["label"] for each in self.rpc("listpayees")], ["#1 Bakery", "#replaced"])
+
+    def test_a_mark_stops_payments_to_a_name_until_a_label_clears_it(self):
+        self.admit("Mia")
+        address = self.addresses["Mia"]
+        self.ada("name", "Mia", address)
+        self.assert_refused(INPUT, "no such mark", "rpc", "--data", "ada/data", "markaddress", address, "redeems")
+        self.rpc("markaddress", address, "replaced")
+        self.assertIn({"address": address, "label": "", "mark": "replaced"}, self.rpc("listpayees", "true"))
+        self.assertEqual(self.rpc("listpayees"), [])
+        self.assertIn("knows as replaced", self.ada("send", "Mia", 1, code=INPUT).stderr)
+        self.rpc("setlabel", address, "")
+        self.ada("send", "Mia", 1)
+
     def test_a_link_cannot_pose_as_a_voucher(self):
         self.admit("Jon", absent=["Zoe"])
         funding = self.funding_of("Zoe")

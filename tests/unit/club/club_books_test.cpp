@@ -38,8 +38,8 @@ struct Treasurer {
         SendOrder order{
             .outputs = {}, .fee = {.units_per_byte = 2}, .idempotency_key = key, .run = run};
         for (const Payout& each : payouts) {
-            order.outputs.push_back(
-                {each.amount, owner_of_address(each.address, prefix()).value()});
+            order.add_payee(each.payee(), each.amount);
+            order.purposes.back().voucher_name = each.voucher_name;
             order.notes.push_back(each.note);
         }
         ASSERT_TRUE(world.wallet->pay(order, world.now));
@@ -59,7 +59,9 @@ void expect_consistent_statement(const Treasurer& treasurer) {
     EXPECT_EQ(balance_of(rows).value, balance.spendable.value + balance.immature.value +
                                           balance.waiting_change.value +
                                           balance.waiting_incoming.value);
-    EXPECT_EQ(statement_from_json(json_or_null(json_text(statement_json(rows)))), rows);
+    EXPECT_EQ(
+        statement_from_json(json_or_null(json_text(statement_json(rows, treasurer.prefix())))),
+        rows);
 }
 
 TEST(ClubBooks, ATableThatGrowsAndIsReorderedPaysEachRowOnce) {
@@ -141,7 +143,8 @@ TEST(ClubBooks, EachRunPaysEachRowOnceHoweverItsRepeatsAreMixed) {
             expected.insert(
                 {{row.payout.address, row.payout.amount}, {row.payout.address, row.payout.amount}});
         for (const StatementRow& row : treasurer.statement())
-            if (row.is_outgoing) paid.emplace(row.address, row.amount);
+            if (row.is_outgoing)
+                paid.emplace(address_of(row.address, treasurer.prefix()), row.amount);
         EXPECT_EQ(paid, expected);
         expect_consistent_statement(treasurer);
     }
@@ -241,6 +244,51 @@ TEST(ClubBooks, VouchersFollowFromTheStatementAndKeepTheirNumbers) {
     EXPECT_EQ(std::pair(book.issued()[0].number, book.issued()[0].name),
               std::pair(2U, std::string{"Ben"}));
     EXPECT_EQ(book.unfunded(orders, false).value().at(0).name, "Mia");
+}
+
+TEST(ClubBooks, ANoteMakesNoPayeeAVoucher) {
+    Treasurer treasurer;
+    const std::vector<Payout> rows{{treasurer.member(1), voucher_salt_amount},
+                                   {treasurer.member(2), bezants(1), "voucher for the cinema"}};
+    treasurer.pay(rows, "first");
+    treasurer.confirm();
+    treasurer.world.restart();
+    treasurer.world.settle();
+    treasurer.pay(std::span{rows}.last(1), "second");
+}
+
+TEST(ClubBooks, ACommentNamesNoVoucher) {
+    Treasurer treasurer;
+    VoucherBook book{test_seed(), treasurer.prefix()};
+    const std::vector<VoucherOrder> orders{{"1", "Mia", bezants(1)}, {"2", "Ben", bezants(2)}};
+    treasurer.pay(book.payouts_for(orders, PublicKeyHash{{1}}), "vouchers");
+    treasurer.confirm();
+    expect_consistent_statement(treasurer);
+    const TransactionId id = treasurer.statement().back().payment;
+    WalletRecords restored{.labels = {{{LabelKind::payment, id.bytes}, "voucher for Mia"}}};
+    restored.migrate_released_labels();
+    const LightWallet& own = *treasurer.world.wallet;
+    ASSERT_TRUE(book.read(wallet_statement(own.books(), own.keyring(), restored)));
+    EXPECT_EQ(book.issued().size(), 2U);
+    EXPECT_EQ(book.named("Mia"), nullptr);
+}
+
+TEST(ClubBooks, OnlyItsMarkMakesAnAddressOneForVouchers) {
+    Treasurer treasurer;
+    LightWorld& world = treasurer.world;
+    const Transaction all_of_a_coin = world.node().invent({{bezants(1), mine_at(1)}});
+    treasurer.confirm();
+    SendOrder order = order_of(bezants(1));
+    order.outputs.front().owner = public_key_hash(all_of_a_coin.inputs.front().public_key);
+    const auto is_refused_with = [&](const AddressEntry& entry) {
+        world.wallet->apply(
+            {.records = world.wallet->stored().records.changes_for(mine_at(1), entry)});
+        const auto plan = world.wallet->at(world.now).quote(order);
+        return !plan && plan.error() == SendError::voucher_address;
+    };
+    EXPECT_FALSE(is_refused_with({"Voucher"}));
+    EXPECT_TRUE(is_refused_with({.mark = AddressMark::redeems}));
+    EXPECT_TRUE(is_refused_with({"Gifts"}));
 }
 
 TEST(ClubBooks, EveryRefusalIsExplainedEverywhereWithAllItsValues) {

@@ -230,12 +230,13 @@ private:
                             .requests = wallet->requests()};
         for (const auto& [subject, label] : device.records.labels) {
             const PublicKeyHash owner = address_of_record({subject.second}, keys.keyring).owner;
-            if (subject.first == LabelKind::address && owner != keys.owner && !label.empty())
-                known.labels[owner] = label;
+            if (subject.first != LabelKind::address || owner == keys.owner) continue;
+            const AddressEntry entry{label, device.records.mark_of(owner)};
+            if (entry != AddressEntry{}) known.payees[owner] = entry;
         }
         treasury.emplace(books.emplace(club, cache.chain), cache.keys, known);
-        for (const auto& [owner, label] : treasury->members().new_labels())
-            device.records.labels[{LabelKind::address, owner.bytes}] = label;
+        for (const auto& [owner, entry] : treasury->members().new_entries())
+            device.records.add(device.records.changes_for(owner, entry));
     }
 
     const PlainClub& chain_;

@@ -111,8 +111,10 @@ public:
 
     Result<void> check_complete(std::string_view /*consequence*/) override { return {}; }
 
+    Result<json::value> printed_statement() override { return ask("getstatement"); }
+
     Result<WalletStatement> statement() override {
-        const auto answer = ask("getstatement");
+        const auto answer = printed_statement();
         if (!answer) return unexpected{answer.error()};
         if (auto rows = statement_from_json(*answer)) return *std::move(rows);
         return not_understood("getstatement");
@@ -176,21 +178,24 @@ public:
         return order("withdrawrequest", {address});
     }
 
-    Result<std::map<PublicKeyHash, std::string>> payees() override {
-        const auto list = ask("listpayees");
+    Result<std::map<PublicKeyHash, AddressEntry>> payees() override {
+        const auto list = ask("listpayees", {"marked=true"});
         if (!list) return unexpected{list.error()};
-        std::map<PublicKeyHash, std::string> labels;
+        std::map<PublicKeyHash, AddressEntry> entries;
         for (const json::value& each : items_of(*list)) {
             const std::string address = text_in(each, "address");
             const auto owner = owner_of_address(address, prefix_of_address(address));
-            if (!owner) return not_understood("listpayees");
-            labels.emplace(*owner, text_in(each, "label"));
+            const auto mark = address_mark_from_text(text_in(each, "mark"));
+            if (!owner || !mark) return not_understood("listpayees");
+            entries.emplace(*owner, AddressEntry{text_in(each, "label"), *mark});
         }
-        return labels;
+        return entries;
     }
 
-    Result<void> name_payee(const std::string& address, const std::string& name) override {
-        return order("setlabel", {address, json_text(json::value(name))});
+    Result<void> set_entry(const std::string& address, const AddressEntry& entry) override {
+        if (entry.mark != AddressMark::none)
+            return order("markaddress", {address, std::string{to_text(entry.mark)}});
+        return order("setlabel", {address, json_text(json::value(entry.name))});
     }
 
     Result<light::BlockName> known_block_from(Height height) override {
@@ -333,6 +338,7 @@ public:
         using enum light::Link::Kind;
         json::array links;
         json::array ids;
+        json::array vouchers;
         for (const Payout& each : payouts) {
             links.emplace_back(
                 to_text(light::Link{.server = {},
@@ -341,10 +347,14 @@ public:
                                     .note = each.note,
                                     .kind = each.is_single_request ? once : unknown}));
             if (each.id) ids.emplace_back(to_hex(each.id->view()));
+            vouchers.emplace_back(each.voucher_name);
         }
         Arguments arguments = arguments_of(fee);
         arguments.push_back("links=" + json_text(links));
         arguments.push_back(ids.empty() ? "idempotency_key=" + key : "ids=" + json_text(ids));
+        if (std::ranges::any_of(payouts,
+                                [](const Payout& each) { return !each.voucher_name.empty(); }))
+            arguments.push_back("vouchers=" + json_text(vouchers));
         if (!run.empty()) arguments.push_back(text_argument("run", run));
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
         const auto answer = pay("sendlinks", std::move(arguments));

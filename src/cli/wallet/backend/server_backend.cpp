@@ -118,6 +118,12 @@ public:
         return wallet_statement(wallet_.books(), wallet_.keyring(), wallet_.stored().records);
     }
 
+    Result<json::value> printed_statement() override {
+        const auto rows = statement();
+        if (!rows) return unexpected{rows.error()};
+        return json::value(statement_json(*rows, rules().address_prefix));
+    }
+
     Result<RunFacts> run_facts() override {
         const std::optional<light::Finality>& finality = wallet_.stored().finality;
         return RunFacts{.now = time_of_day(),
@@ -185,15 +191,15 @@ public:
         return driver_->save();
     }
 
-    Result<std::map<PublicKeyHash, std::string>> payees() override {
+    Result<std::map<PublicKeyHash, AddressEntry>> payees() override {
         return rpc::payees_of(wallet_.stored().records, wallet_.keyring());
     }
 
-    Result<void> name_payee(const std::string& address, const std::string& name) override {
+    Result<void> set_entry(const std::string& address, const AddressEntry& entry) override {
         const auto read = address_named(address);
         if (!read) return unexpected{read.error()};
-        if (auto plain = light::check_note(name); !plain) return plain;
-        wallet_.apply({.records = {.labels = {{{LabelKind::address, read->owner.bytes}, name}}}});
+        if (auto plain = light::check_note(entry.name); !plain) return plain;
+        wallet_.apply({.records = wallet_.stored().records.changes_for(read->owner, entry)});
         return driver_->save();
     }
 
@@ -349,7 +355,7 @@ private:
             changes.issued = *path;
         }
         if (!label.empty())
-            changes.records.labels[{LabelKind::address, address.key().bytes}] = label;
+            changes.records = wallet_.stored().records.changes_for(address.key(), {label});
         wallet_.apply(std::move(changes));
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
         if (const auto synced = driver_->check_synced("so this address may have been used");

@@ -80,6 +80,8 @@ public:
     [[nodiscard]] virtual Result<void> check_complete(std::string_view consequence) = 0;
     /// Returns the statement as of this call. It fails unless the wallet is up to date.
     [[nodiscard]] virtual Result<WalletStatement> statement() = 0;
+    /// Does the same, and returns it as `statement_json` does.
+    [[nodiscard]] virtual Result<json::value> printed_statement() = 0;
     /// Returns what a table or a list of dues depends on. A released node tells only its gap limit.
     [[nodiscard]] virtual Result<RunFacts> run_facts() = 0;
     /// Whether the wallet has the key of an address. It fails for an invalid address.
@@ -98,12 +100,13 @@ public:
     /// Withdraws the request with this address (UserWallet::withdraw).
     [[nodiscard]] virtual Result<void> withdraw(const std::string& address) = 0;
 
-    /// Returns the labels of others' addresses.
-    [[nodiscard]] virtual Result<std::map<PublicKeyHash, std::string>> payees() = 0;
+    /// Returns the addresses of others that have a name or a mark. It fails with a node of 0.4.0,
+    /// which tells no marks.
+    [[nodiscard]] virtual Result<std::map<PublicKeyHash, AddressEntry>> payees() = 0;
 
-    /// Replaces the label of a payee's address.
-    [[nodiscard]] virtual Result<void> name_payee(const std::string& address,
-                                                  const std::string& name) = 0;
+    /// Gives an address without a topic a name or a mark; see WalletRecords::changes_for.
+    [[nodiscard]] virtual Result<void> set_entry(const std::string& address,
+                                                 const AddressEntry& entry) = 0;
 
     /// Returns the first block of the wallet's chain from this height on whose hash it knows, or
     /// else its tip.

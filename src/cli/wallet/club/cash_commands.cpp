@@ -70,7 +70,7 @@ Result<OutPoint> sale_in(const ClubWallet& club, const CashFlags& flags) {
     const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
     std::vector<OutPoint> sales;
     for (const StatementRow& row : club.treasury().with_history(club.statement())) {
-        if (row.payment == id && !row.payer.empty() && row.status == PaymentStatus::confirmed &&
+        if (row.payment == id && row.payer && row.status == PaymentStatus::confirmed &&
             (!flags.output || row.output == flags.output))
             sales.push_back({id, row.output.value()});
     }

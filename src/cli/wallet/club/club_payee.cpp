@@ -29,9 +29,11 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
 /// A request that this wallet has paid is not paid again, so it has no doubt.
 Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const Doubts& doubts,
                                 const Error& why) {
+    const Address address =
+        address_from_text(payee.address, prefix_of_address(payee.address)).value_or(Address{});
     Amount paid;
     for (const StatementRow& row : wallet.statement().value_or(WalletStatement{})) {
-        if (row.is_outgoing && !has_failed(row.status) && row.address == payee.address)
+        if (row.is_outgoing && !has_failed(row.status) && row.address == address)
             add(paid, row.amount);
     }
     if (paid >= payee.requested) return {};

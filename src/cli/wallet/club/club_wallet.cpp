@@ -135,7 +135,7 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
     if (undone && (use_ == Use::report || use_ == Use::list ||
                    Register::of(club_, chain.payments).treasurer() == club_.own)) {
         std::set<PublicKeyHash> labelled;
-        for (const auto& [owner, label] : device.labels) labelled.insert(owner);
+        for (const auto& [owner, entry] : device.payees) labelled.insert(owner);
         undone = chain.follow(club_, source, *last, BooksScope::everybody, labelled);
     }
     if (before != std::pair{chain.tip, chain.owners.size()}) save();
@@ -144,10 +144,10 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
 }
 
 Result<void> ClubWallet::read() {
-    auto labels = wallet_.payees();
-    const auto requests = labels ? wallet_.requests() : unexpected{labels.error()};
+    auto payees = wallet_.payees();
+    const auto requests = payees ? wallet_.requests() : unexpected{payees.error()};
     if (!requests) return unexpected{requests.error()};
-    DeviceRecords device{.labels = *std::move(labels),
+    DeviceRecords device{.payees = *std::move(payees),
                          .voucher_names = voucher_names_in(statement_),
                          .zone = local_zone_name()};
     for (const ListedRequest& each : *requests) device.requests.push_back(each.report);
@@ -166,7 +166,7 @@ Result<void> ClubWallet::read() {
                                       treasury().name_of(row.member)));
     }
     if (!followed || use_ <= Use::report) return followed;
-    // A long statement takes its time, so a list asks for it only if its notes may name a voucher.
+    // A long statement takes its time, so a list asks for it only if it may name a voucher.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);
         return each.issuer == club_.own && !each.is_back &&
@@ -178,8 +178,8 @@ Result<void> ClubWallet::read() {
         device.voucher_names = voucher_names_in(*rows);
         treasury_.emplace(*books_, cache_.keys, device);
     }
-    for (const auto& [owner, label] : treasury().members().new_labels())
-        if (auto stored = wallet_.name_payee(address_of(owner, club_.prefix), label); !stored)
+    for (const auto& [owner, entry] : treasury().members().new_entries())
+        if (auto stored = wallet_.set_entry(address_of(owner, club_.prefix), entry); !stored)
             return stored;
     return {};
 }

@@ -132,10 +132,10 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
                                       club.treasury().doubts_about(name, given->owner, is_misused));
         !meant)
         return meant;
-    const auto labels = club.treasury().label_address(name, given->owner);
-    if (!labels) return unexpected{labels.error()};
-    for (const auto& [owner, label] : *labels)
-        if (auto stored = opened.wallet->name_payee(address_of(owner, prefix), label); !stored)
+    const auto entries = club.treasury().label_address(name, given->owner);
+    if (!entries) return unexpected{entries.error()};
+    for (const auto& [owner, entry] : *entries)
+        if (auto stored = opened.wallet->set_entry(address_of(owner, prefix), entry); !stored)
             return stored;
     if (!is_entered && club.treasury().may_enter())
         print_warning(

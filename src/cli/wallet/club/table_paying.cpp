@@ -121,7 +121,7 @@ Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signe
             Doubt::repeat,
             fmt::format("{} has {} on {} UTC", run,
                         plan.is_twin_by_name ? "a similar name, and has paid" : "paid these rows",
-                        plan.twin->time),
+                        statement_time(plan.twin->time)),
             "Is this a new run?");
     }
     if (settled && !other_signers.empty())

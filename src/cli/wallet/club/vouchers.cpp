@@ -136,7 +136,7 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
         const IssuedVoucher* const old = issuer.book.named(each.name);
         say_aside(fmt::format(
             "{:>12} {} for {}{}\n", to_text(each.amount), unit_of(issuer.currency), each.name,
-            old != nullptr ? ": issued on " + old->time + "; not paid again" : ""));
+            old != nullptr ? ": issued on " + statement_time(old->time) + "; not paid again" : ""));
         if (old == nullptr) add(sum, each.amount);
     }
     fmt::print(stderr, "vouchers to pay for: {}, with {}\n", unfunded.size(),
@@ -340,8 +340,10 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
 Result<Address> redeeming_address(WalletBackend& wallet) {
     const auto text = wallet.new_address(wallet.currency() ? "" : voucher_label);
     if (!text) return unexpected{text.error()};
-    Address address = address_from_text(*text, prefix_of_address(*text)).value();
-    if (address.has_topic()) address.topic = topic_of(TopicKind::redemption, {});
+    const Address address = address_from_text(*text, prefix_of_address(*text)).value();
+    if (address.has_topic()) return Address{address.owner, topic_of(TopicKind::redemption, {})};
+    if (auto marked = wallet.set_entry(*text, {.mark = AddressMark::redeems}); !marked)
+        return unexpected{marked.error()};
     return address;
 }
 

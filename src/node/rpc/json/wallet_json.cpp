@@ -106,23 +106,30 @@ json::object listed_in_json(const ListedRequest& listed) {
     return object;
 }
 
-std::map<PublicKeyHash, std::string> payees_of(const WalletRecords& records,
-                                               const keys::Keyring& keyring) {
-    std::map<PublicKeyHash, std::string> payees;
+std::map<PublicKeyHash, AddressEntry> payees_of(const WalletRecords& records,
+                                                const keys::Keyring& keyring) {
+    std::map<PublicKeyHash, AddressEntry> payees;
     for (const auto& [subject, label] : records.labels) {
         if (subject.first != LabelKind::address) break;
         const Address address = address_of_record({subject.second}, keyring);
-        if (!label.empty() && !keyring.path_of(address.owner)) payees.emplace(address.owner, label);
+        if (keyring.path_of(address.owner)) continue;
+        const AddressMark mark =
+            label.empty() ? records.mark_of({subject.second}) : AddressMark::none;
+        if (!label.empty() || (mark != AddressMark::none && mark != AddressMark::redeems))
+            payees.emplace(address.owner, AddressEntry{label, mark});
     }
     return payees;
 }
 
 json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
-                           const Parameters& parameters) {
+                           const Parameters& parameters, bool with_marked) {
     json::array payees;
-    for (const auto& [owner, label] : payees_of(records, keyring))
-        payees.push_back(
-            {{"address", bezant::address_of(owner, parameters.address_prefix)}, {"label", label}});
+    for (const auto& [owner, entry] : payees_of(records, keyring)) {
+        json::object payee{{"address", bezant::address_of(owner, parameters.address_prefix)},
+                           {"label", entry.name}};
+        if (with_marked) payee["mark"] = to_text(entry.mark);
+        if (with_marked || entry.mark == AddressMark::none) payees.emplace_back(std::move(payee));
+    }
     return payees;
 }
 

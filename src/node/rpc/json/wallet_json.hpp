@@ -57,12 +57,12 @@ struct ListedBalance {
 /// Returns the ids of a payment's rivals.
 [[nodiscard]] json::array conflicts_of(const HistoryItem& item);
 
-/// Returns the labels of others' addresses.
-[[nodiscard]] std::map<PublicKeyHash, std::string> payees_of(const WalletRecords& records,
-                                                             const keys::Keyring& keyring);
+/// Returns the addresses of others that have a name or a mark.
+[[nodiscard]] std::map<PublicKeyHash, AddressEntry> payees_of(const WalletRecords& records,
+                                                              const keys::Keyring& keyring);
 
 /// Returns the result of listpayees.
 [[nodiscard]] json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
-                                         const Parameters& parameters);
+                                         const Parameters& parameters, bool with_marked);
 
 }  // namespace bezant::rpc

@@ -73,6 +73,22 @@ Answer set_label(const Call& call) {
     return keep_label(**wallet, subject_of(**wallet, *address), call.arguments.text(1));
 }
 
+Answer mark_address(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto address = address_named(call.node, call.arguments.text(0));
+    if (!address) return unexpected{address.error()};
+    const auto mark = address_mark_from_text(call.arguments.text(1)).value_or(AddressMark::none);
+    const bool is_own = (*wallet)->keyring().path_of(address->owner).has_value();
+    if (mark == AddressMark::none || (mark == AddressMark::redeems) != is_own ||
+        address->has_topic())
+        return fail(ErrorCode::invalid_parameter,
+                    "parameter 'mark': this address can have no such mark");
+    const auto kept = (*wallet)->set_entry(address->owner, {.mark = mark});
+    if (kept) return json::value(nullptr);
+    return fail(ErrorCode::wallet_error, to_text(kept.error()));
+}
+
 Answer get_addresses_by_label(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
@@ -92,7 +108,7 @@ Answer list_payees(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
     return payees_in_json((*wallet)->records(), (*wallet)->keyring(),
-                          call.node.archive().parameters());
+                          call.node.archive().parameters(), call.arguments.flag(0));
 }
 
 Answer get_address_info(const Call& call) {
@@ -271,8 +287,9 @@ std::vector<Method> wallet_address_methods() {
         {"listpayees",
          group,
          "Lists the addresses of others that have a label, such as the members of a club",
-         {},
-         "A list of objects: `address`, `label`.",
+         {{"marked", boolean, "whether to list those with a mark, too; see markaddress", "false"}},
+         "A list of objects: `address`, `label`, and with `marked` also `mark`, which may be "
+         "`none`.",
          {no_wallet},
          "",
          list_payees},
@@ -325,6 +342,20 @@ std::vector<Method> wallet_label_methods() {
            "`address_filter` is not an address of this network"}},
          "0 true",
          list_received_by_address},
+        {"markaddress",
+         group,
+         "Records what a club's commands have learnt about an address",
+         {{"address", text, "the address, without a topic"},
+          {"mark", text,
+           "for a payee `replaced`, `used_voucher` or `two_vouchers`, which takes the place of her "
+           "label until setlabel; for an address of the wallet `redeems`, if vouchers are "
+           "redeemed to it"}},
+         "Null.",
+         {no_wallet,
+          no_address,
+          {ErrorCode::invalid_parameter, "the address can have no such mark"}},
+         "tbzt1example replaced",
+         mark_address},
         {"setlabel",
          group,
          "Keeps a label with an address, of the wallet or of a payee",

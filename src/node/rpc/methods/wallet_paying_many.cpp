@@ -122,6 +122,19 @@ Result<void, RpcError> add_ids_of_rows(SendOrder& order, const Call& call) {
     return {};
 }
 
+Result<void, RpcError> add_voucher_names(SendOrder& order, const Call& call) {
+    const std::vector<std::string> names = call.arguments.texts(8);
+    const auto is_plain = [](const std::string& name) {
+        return light::check_note(name).has_value();
+    };
+    if (!names.empty() &&
+        (names.size() != order.outputs.size() || !std::ranges::all_of(names, is_plain)))
+        return fail(ErrorCode::invalid_parameter,
+                    "parameter 'vouchers': there must be one short line for each link");
+    for (std::size_t i = 0; i < names.size(); ++i) order.purposes[i].voucher_name = names[i];
+    return {};
+}
+
 Result<SendOrder, RpcError> order_for_links(const Call& call) {
     const Parameters& rules = call.node.archive().parameters();
     SendOrder payees;
@@ -147,6 +160,7 @@ Result<SendOrder, RpcError> order_for_links(const Call& call) {
     if (const auto plain = light::check_note(order->run); !plain)
         return fail(ErrorCode::invalid_parameter, "parameter 'run': " + to_text(plain.error()));
     if (auto added = add_ids_of_rows(*order, call); !added) return unexpected{added.error()};
+    if (auto added = add_voucher_names(*order, call); !added) return unexpected{added.error()};
     return order;
 }
 
@@ -164,7 +178,8 @@ boost::asio::awaitable<std::optional<json::value>> statement_in_steps(const Call
     const node::NodeWallet& wallet = *call.node.wallet();
     const auto rows_of = [&](const PaymentFacts* payment) {
         return statement_json(
-            statement_of(*payment, wallet.books(), wallet.keyring(), wallet.records()));
+            statement_of(*payment, wallet.books(), wallet.keyring(), wallet.records()),
+            call.node.archive().parameters().address_prefix);
     };
     const auto is_confirmed = [&](const PaymentFacts* payment) {
         return wallet.books().status_of(payment) == PaymentStatus::confirmed;
@@ -226,7 +241,9 @@ std::vector<Method> wallet_paying_many_methods() {
           {"ids", ParameterType::texts,
            "on such a network, the [id](formats.md#ids-and-topics) of each link, as for a part of "
            "a run",
-           "[]"}},
+           "[]"},
+          {"vouchers", ParameterType::texts,
+           "for each link, the name of the member whose voucher it funds, or an empty text", "[]"}},
          "As sendmany returns it. It pays, and warns, where checklink has a warning.",
          errors_for_many(),
          R"('["#to=tbzt1example&amount=1.5&note=cake"]')",

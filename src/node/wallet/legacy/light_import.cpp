@@ -27,7 +27,9 @@ Result<void> import_light_records(const light::StoredState& stored, WalletDataba
     WalletRecords records{.orders = stored.records.orders, .requests = stored.records.requests};
     for (const auto& [subject, note] : stored.records.labels) {
         const std::string label = content->records.label(subject);
-        if (note.empty() || !is_new_import(subject.second, note, *content, database) ||
+        const bool is_marked =
+            label.empty() && content->records.mark_of({subject.second}) != AddressMark::none;
+        if (note.empty() || is_marked || !is_new_import(subject.second, note, *content, database) ||
             label == note)
             continue;
         records.labels[subject] = label.empty() ? note : fmt::format("{} / {}", label, note);

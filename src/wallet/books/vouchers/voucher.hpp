@@ -29,10 +29,11 @@ inline constexpr Amount voucher_reserve{1'000};
 /// the salt of their secrets.
 inline constexpr Amount voucher_salt_amount{10'000};
 
-/// The issuer's label of a voucher's output is this text and the member's name.
+/// The issuer's note of a voucher's output is this text and the member's name. It is only shown.
 inline constexpr std::string_view voucher_note = "voucher for ";
 
-/// The member's label of her address for vouchers, on a network without a currency.
+/// The member's label of her address for vouchers, on a network without a currency. It is only
+/// shown.
 inline constexpr const char* voucher_label = "Voucher";
 
 /// Derives the secret of the voucher with this number among those of one payment. It follows from

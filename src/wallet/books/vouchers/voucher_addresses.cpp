@@ -11,8 +11,8 @@ namespace bezant {
 
 namespace {
 
-/// A restored wallet has no labels. Without a currency it then goes by the voucher's reserve, which
-/// a round amount shows.
+/// A restored wallet has no records. Without a currency it then goes by the voucher's reserve,
+/// which a round amount shows.
 void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
                 const WalletRecords& records) {
     for (const PaymentFacts* payment : books.voucher_payments()) {
@@ -22,7 +22,7 @@ void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
             if (is_kind(address_paid_by(payment->transaction, i).topic, TopicKind::voucher) ||
                 (outputs[i].amount > hundredth &&
                  outputs[i].amount.value % hundredth.value == voucher_reserve.value) ||
-                records.label(subject_of({payment->id, i})).starts_with(voucher_note))
+                !records.voucher_name({payment->id, i}).empty())
                 owners.insert(outputs[i].owner);
         }
     }
@@ -34,12 +34,8 @@ std::vector<Address> redeeming_addresses(const WalletBooks& books, const keys::K
     if (books.ledger().parameters().currency)
         return {{public_key_hash(lasting_key_of(keyring)), topic_of(TopicKind::redemption, {})}};
     std::vector<Address> addresses;
-    for (const auto& [subject, text] : records.labels) {
-        if (subject.first != LabelKind::address) break;
-        const PublicKeyHash owner{subject.second};
-        if (text == voucher_label && keyring.path_of(owner) && !records.requests.contains(owner))
-            addresses.push_back({owner});
-    }
+    for (const PublicKeyHash& owner : records.redeeming_owners())
+        if (keyring.path_of(owner)) addresses.push_back({owner});
     return addresses;
 }
 
@@ -66,7 +62,7 @@ bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
         if (owners.contains(order.outputs[i].owner)) return true;
         if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
         const std::optional<OrderId> id = order.purpose_at(i).id;
-        if (order.notes.empty() || !id || !funds_voucher(order.notes[i], *id)) return true;
+        if (!id || !member_in(*id)) return true;
     }
     return false;
 }
