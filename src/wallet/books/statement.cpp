@@ -88,7 +88,9 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing) {
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
-            row.voucher_name = records.voucher_name({payment.id, i});
+            // A released wallet's own note may have become such a name.
+            if (!books.ledger().parameters().currency || is_kind(address.topic, TopicKind::voucher))
+                row.voucher_name = records.voucher_name({payment.id, i});
         }
         const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
         if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;

@@ -180,6 +180,10 @@ public:
 
     Result<std::map<PublicKeyHash, AddressEntry>> payees() override {
         const auto list = ask("listpayees", {"marked=true"});
+        if (!list && list.error().kind == ErrorKind::usage) {
+            return unexpected{usage_error("the node runs an earlier release than this command",
+                                          "upgrade the node, and restart it")};
+        }
         if (!list) return unexpected{list.error()};
         std::map<PublicKeyHash, AddressEntry> entries;
         for (const json::value& each : items_of(*list)) {

@@ -46,7 +46,7 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
 /// Only the register knows whether the payee's card is lost. A wallet that is not up to date has no
 /// doubt here, because its payment fails with a better message.
 Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, const Error& why) {
-    if (why.kind != ErrorKind::environment || !wallet.statement()) return {};
+    if (!wallet.statement()) return {};
     return doubts.settle(
         Doubt::unread_books,
         fmt::format("the club's register cannot be read, so the payee's card may be lost: {}",
@@ -88,7 +88,7 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::board);
     if (!club && is_request)
         return doubt_unread_books(wallet, payee, location.doubts, club.error());
-    if (!club && is_sign) return {};
+    if (!club && is_sign && club.error().kind == ErrorKind::environment) return {};
     if (!club) return doubt_unread_register(wallet, location.doubts, club.error());
     const Treasury& treasury = (*club)->treasury();
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
