@@ -13,7 +13,7 @@ file(MAKE_DIRECTORY ${page_folder})
 set(page_bundler ${CMAKE_COMMAND} -E env NODE_PATH=${BEZANT_NODE_PATH} ${ESBUILD} --bundle --minify --target=es2022
                  --jsx=automatic --charset=utf8 --log-level=warning "--define:process.env.NODE_ENV=\"production\"")
 
-# Each translated page begins with its catalogue (CONTRIBUTING.md).
+# Each translated page begins with its catalogue (docs/recipes.md).
 set(languages ${PROJECT_SOURCE_DIR}/page/languages)
 file(GLOB language_sources CONFIGURE_DEPENDS ${languages}/*.po ${languages}/*.ts)
 # A language that is removed changes only this list.

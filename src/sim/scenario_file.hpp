@@ -17,7 +17,7 @@ namespace bezant::sim {
 using ScenarioError = Error;
 using bezant::to_text;
 
-/// A key of a scenario, as docs/scenarios.md lists it.
+/// A key of a scenario, as docs/keys.md lists it.
 struct ScenarioKey {
     std::string_view path;     ///< "link.latency_min"
     std::string type;          ///< "duration", "amount in BZT", "whole number", …

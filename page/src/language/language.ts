@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Sentences, numbers and amounts in the page's language (CONTRIBUTING.md). Without a catalogue, as in a worker, that is English.
+// Sentences, numbers and amounts in the page's language (docs/recipes.md). Without a catalogue, as in a worker, that is English.
 import { type Catalogue, type Language, pseudoTag, pseudoText } from "./catalogue";
 import { takeLanguage } from "./choice";
 

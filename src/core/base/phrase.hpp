@@ -12,7 +12,7 @@
 
 namespace bezant {
 
-/// A message that a page can translate (CONTRIBUTING.md). Its id is its English text, in which
+/// A message that a page can translate (docs/recipes.md). Its id is its English text, in which
 /// {name} stands for a value.
 struct Phrase {
     using Value = std::variant<std::string, std::uint64_t, Amount, Duration>;
