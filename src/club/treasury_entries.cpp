@@ -130,11 +130,12 @@ Result<PayeeChanges> Treasury::label_address(const MemberName& name,
     PayeeChanges changes;
     if (person != nullptr && person->is_confirmed && person->address != owner)
         changes.emplace_back(person->address.value(), AddressEntry{.mark = AddressMark::replaced});
-    for (const auto& [other, entry] : device_.payees)
+    for (const auto& [other, entry] : device_.payees) {
         if (other != owner && (!is_treasurer() || book().is_free(other)) &&
             (folded(entry.name) == name.key() ||
              (person != nullptr && members_.at(other) == person)))
             changes.emplace_back(other, AddressEntry{});
+    }
     changes.emplace_back(owner, AddressEntry{name.text()});
     return changes;
 }

@@ -239,6 +239,24 @@ constexpr ErrorCase no_new_address{
 constexpr ErrorCase no_address{ErrorCode::invalid_address_or_key,
                                "`address` is not an address of this network"};
 
+Method mark_address_method() {
+    return {
+        "markaddress",
+        "Wallet",
+        "Records what a club's commands have learnt about an address",
+        {{"address", ParameterType::text, "the address, without a topic"},
+         {"mark", ParameterType::text,
+          "for a payee `replaced`, `used_voucher` or `two_vouchers`, which takes the place of her "
+          "label until setlabel; for an address of the wallet `redeems`, if vouchers are "
+          "redeemed to it"}},
+        "Null.",
+        {no_wallet,
+         no_address,
+         {ErrorCode::invalid_parameter, "the address can have no such mark"}},
+        "tbzt1example replaced",
+        mark_address};
+}
+
 }  // namespace
 
 std::vector<Method> wallet_address_methods() {
@@ -342,20 +360,7 @@ std::vector<Method> wallet_label_methods() {
            "`address_filter` is not an address of this network"}},
          "0 true",
          list_received_by_address},
-        {"markaddress",
-         group,
-         "Records what a club's commands have learnt about an address",
-         {{"address", text, "the address, without a topic"},
-          {"mark", text,
-           "for a payee `replaced`, `used_voucher` or `two_vouchers`, which takes the place of her "
-           "label until setlabel; for an address of the wallet `redeems`, if vouchers are "
-           "redeemed to it"}},
-         "Null.",
-         {no_wallet,
-          no_address,
-          {ErrorCode::invalid_parameter, "the address can have no such mark"}},
-         "tbzt1example replaced",
-         mark_address},
+        mark_address_method(),
         {"setlabel",
          group,
          "Keeps a label with an address, of the wallet or of a payee",

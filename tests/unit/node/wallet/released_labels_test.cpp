@@ -67,7 +67,7 @@ protected:
     ReleasedLabels() { store("my.db", released_records()); }
 
     [[nodiscard]] WalletDatabase opened(const std::string& name) const {
-        return WalletDatabase::open(folder.file(name), {}).value();
+        return WalletDatabase::open(folder_.file(name), {}).value();
     }
     [[nodiscard]] WalletRecords read() const { return opened("my.db").read().value().records; }
     void store(const std::string& name, const WalletRecords& records) const {
@@ -83,10 +83,11 @@ protected:
         store("backup.db", backup);
         WalletDatabase database = opened("my.db");
         keys::Keyring keyring = keys::keyring_of(1);
-        ASSERT_TRUE(merge_database(folder.file("backup.db"), database, keyring));
+        ASSERT_TRUE(merge_database(folder_.file("backup.db"), database, keyring));
     }
 
-    test::TemporaryFolder folder;
+private:
+    test::TemporaryFolder folder_;
 };
 
 TEST_F(ReleasedLabels, BecomeMarksAndFactsOnce) {
