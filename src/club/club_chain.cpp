@@ -55,6 +55,18 @@ void keep_rows(std::span<const JournalRow> journal, std::vector<JournalRow>& kep
     }
 }
 
+/// Returns a little more than the size of a books file, so that its buffer need not double.
+std::size_t room_for(const ClubChain& chain, const RegisterKeys& keys) {
+    constexpr std::size_t payment_bytes = 76;  // beside its transaction
+    constexpr std::size_t other_bytes = 256;
+    std::size_t bytes = other_bytes + keys.keys.size() * sizeof(SealKey) +
+                        chain.owners.size() * sizeof(PublicKeyHash) +
+                        chain.undone.size() * sizeof(JournalRow);
+    for (const ChainPayment& each : chain.payments)
+        bytes += encoded_size(each.transaction) + payment_bytes;
+    return bytes;
+}
+
 Hash256 checksum_of_cache(ByteView content, const ClubIdentity& club) {
     return tagged_hasher("bezant/books/1")
         .update(club.genesis.view())
@@ -136,8 +148,9 @@ void ChainUpdate::finish_replacement() {
     replacement_.reset();
 }
 
-Bytes BooksCache::bytes(const ClubIdentity& club) const {
+Bytes encoded_books(const ClubChain& chain, const RegisterKeys& keys, const ClubIdentity& club) {
     Bytes bytes;
+    bytes.reserve(room_for(chain, keys));
     Encoder out{bytes};
     out.fields(keys.term, chain.tip.height.value, chain.tip.hash,
                static_cast<Byte>(chain.has_all_owners));

@@ -95,12 +95,18 @@ private:
     std::size_t undone_entries_ = 0;
 };
 
+/// Returns the bytes of a BooksCache, without a copy of its chain.
+[[nodiscard]] Bytes encoded_books(const ClubChain& chain, const RegisterKeys& keys,
+                                  const ClubIdentity& club);
+
 /// What a device keeps between two commands (docs/formats.md, "Books file").
 struct BooksCache {
     ClubChain chain{};
     RegisterKeys keys{};  ///< without the secrets of vouchers
 
-    [[nodiscard]] Bytes bytes(const ClubIdentity& club) const;
+    [[nodiscard]] Bytes bytes(const ClubIdentity& club) const {
+        return encoded_books(chain, keys, club);
+    }
     /// Returns an empty cache for bytes that are damaged, or of another version, club or wallet.
     [[nodiscard]] static BooksCache from_bytes(ByteView bytes, const ClubIdentity& club);
 };

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <new>
 #include <string>
+#include <utility>
 
 #include "wasm/module.hpp"
 #include "web/api/reply.hpp"
@@ -14,7 +15,7 @@ extern "C" {
 char* request_buffer(std::size_t bytes);
 /// Answers that request, and returns the status. The reply is valid until the next request.
 unsigned answer(std::size_t target_bytes);
-const char* reply_data();
+const void* reply_data();
 std::size_t reply_bytes();
 /// The content type, which ends with a zero.
 const char* reply_type();
@@ -29,6 +30,10 @@ namespace {
 struct Instance {
     Instance() {
         std::set_new_handler([] { std::_Exit(host_out_of_memory); });
+    }
+
+    [[nodiscard]] ByteView content() const {
+        return reply.file.empty() ? as_bytes(reply.body) : ByteView{reply.file};
     }
 
     std::string request;
@@ -46,19 +51,22 @@ Instance& instance() {
 
 using bezant::web::instance;
 
+// A request or a reply may have a wallet's whole history, so each is freed as early as possible.
 char* request_buffer(std::size_t bytes) {
+    instance().reply = {};
     instance().request.resize(bytes);
     return instance().request.data();
 }
 
 unsigned answer(std::size_t target_bytes) {
-    const std::string_view request = instance().request;
+    const std::string owned = std::exchange(instance().request, {});
+    const std::string_view request = owned;
     instance().reply =
         bezant::web::module_reply(request.substr(0, target_bytes), request.substr(target_bytes));
     return instance().reply.status;
 }
 
-const char* reply_data() { return instance().reply.body.data(); }
-std::size_t reply_bytes() { return instance().reply.body.size(); }
+const void* reply_data() { return instance().content().data(); }
+std::size_t reply_bytes() { return instance().content().size(); }
 const char* reply_type() { return content_type_of(instance().reply.form); }
 int advance() { return bezant::web::advance_module() ? 1 : 0; }

@@ -182,11 +182,10 @@ Reply module_reply(std::string_view target, std::string_view body) {
         return reply_with({});
     }
     if (path == "/load") return reply_with(wallet::load(call, as_bytes(body)));
-    if (path == "/save" || path == "/saveBooks") {
-        const Bytes parts =
-            path == "/save" ? wallet::save(call) : BooksCache{club->chain()}.bytes(club->club());
-        return {.form = Reply::Form::ledger, .body = {parts.begin(), parts.end()}};
-    }
+    if (path == "/save") return {.form = Reply::Form::ledger, .file = wallet::save(call)};
+    if (path == "/saveBooks")
+        return {.form = Reply::Form::ledger,
+                .file = encoded_books(club->chain(), {}, club->club())};
     for (const auto routes :
          {std::span<const wallet::Route>{wallet::routes}, wallet::desk_routes()})
         for (const wallet::Route& route : routes)

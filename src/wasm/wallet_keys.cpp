@@ -278,16 +278,19 @@ Bytes save(const Call& call) {
     keys::WalletFile& file = call.wallet().file;
     file.keys = call.light().keyring().keys();
     file.gap_limit = call.light().keyring().gap_limit();
-    const light::SplitFile split =
-        call.light().split_file(fixed_from_hex<Hash256>(call.text("base")));
-    const Bytes keys = encoded(file);
-    Bytes parts;
-    Encoder out{parts};
-    for (const ByteView part : {ByteView{keys}, ByteView{split.file}, ByteView{split.new_base},
-                                split.base ? ByteView{split.base->view()} : ByteView{}}) {
-        out.u32(static_cast<std::uint32_t>(part.size()));
-        out.raw(part);
-    }
+    light::SplitFile split = call.light().split_file(fixed_from_hex<Hash256>(call.text("base")));
+    const auto append = [](Bytes& bytes, ByteView part) {
+        Encoder{bytes}.u32(static_cast<std::uint32_t>(part.size()));
+        Encoder{bytes}.raw(part);
+    };
+    Bytes front;
+    append(front, encoded(file));
+    append(front, split.file);
+    Encoder{front}.u32(static_cast<std::uint32_t>(split.new_base.size()));
+    // The base may have tens of megabytes, so the other parts go into its spare capacity.
+    Bytes parts = std::move(split.new_base);
+    parts.insert(parts.begin(), front.begin(), front.end());
+    append(parts, split.base ? ByteView{split.base->view()} : ByteView{});
     return parts;
 }
 

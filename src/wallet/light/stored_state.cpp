@@ -195,6 +195,23 @@ void read_club(Decoder& in, StoredState& stored) {
         stored.club.removed_keys.insert(in.fixed<PublicKey>("removed key"));
 }
 
+/// Returns a little more than the size of a whole light file. A buffer that doubles instead needs
+/// up to three times the file's size. A wrong estimate costs only memory.
+std::size_t room_for(const StoredState& stored, std::size_t heights) {
+    constexpr std::size_t payment_bytes = 10 + 44;  // beside its transaction, with one sighting
+    constexpr std::size_t record_bytes = 128;
+    constexpr std::size_t other_bytes = 262'144;
+    const WalletRecords& records = stored.records;
+    std::size_t bytes = heights * sizeof(BlockName);
+    bytes +=
+        (records.orders.size() + records.labels.size() + records.requests.size()) * record_bytes;
+    for (const KnownServer& server : stored.servers)
+        bytes += server.told.size() * sizeof(TransactionId);
+    for (const auto& [id, payment] : stored.payments)
+        bytes += encoded_size(payment.transaction) + payment_bytes;
+    return bytes + bytes / 32 + other_bytes;
+}
+
 /// Returns a whole light file, or one with `only` what has changed since a base.
 Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     Listed whole;
@@ -212,6 +229,7 @@ Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     for (const KnownServer& server : stored.servers) heights.insert(server.height);
 
     Bytes bytes;
+    if (only == nullptr) bytes.reserve(room_for(stored, heights.size()));
     Encoder out{bytes};
     begin_file(out, light_file_magic, light_file_version);
     encode(out, stored.parameters);

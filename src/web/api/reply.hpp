@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/bytes.hpp"
 #include "core/base/error.hpp"
 
 namespace bezant::web {
@@ -18,6 +19,8 @@ struct Reply {
     unsigned status = 200;  ///< as in HTTP
     Form form = Form::json;
     std::string body{};
+    /// A WebAssembly module may answer with these bytes instead of `body`, which saves a copy.
+    Bytes file{};
 };
 
 /// The content type of a reply, as in HTTP.
