@@ -40,6 +40,8 @@ ClubBooks::ClubBooks(ClubIdentity identity, const ClubChain& chain)
       book(Register::of(club, payments)),
       undone(chain.undone),
       revision_(chain.revision) {
+    // Most payments are one row. The rest is room for further outputs, and for news.
+    journal.reserve(payments.size() + payments.size() / 4 + book.charges.size());
     for (const auto& [owner, member] : book.member_at)
         wallets_[owner] =
             book.members.at(member).address == owner ? Account::members : Account::lost_wallets;
