@@ -70,6 +70,7 @@ void ClubBooks::follow(const ClubChain& chain) {
     if (chain.revision == revision_ && booked <= payments.size() &&
         read_entries(payments.subspan(booked)))
         return append(payments.subspan(booked));
+    journal = std::vector<JournalRow>{};  // makes room for the new one
     *this = ClubBooks{club, chain};
 }
 

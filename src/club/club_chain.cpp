@@ -187,7 +187,9 @@ BooksCache BooksCache::from_bytes(ByteView bytes, const ClubIdentity& club) {
         cache.keys.keys.emplace_back(in.fixed<Hash256>("key").bytes);
     for (std::size_t left = in.size("owners", PublicKeyHash::size_bytes); left > 0; --left)
         cache.chain.owners.insert(in.fixed<PublicKeyHash>("owner"));
-    cache.chain.payments.resize(in.size("payments", input_bytes));
+    const std::size_t count = in.size("payments", input_bytes);
+    cache.chain.payments.reserve(count + count / 16);  // or the first news would double it
+    cache.chain.payments.resize(count);
     for (ChainPayment& each : cache.chain.payments) {
         each = {in.fixed<TransactionId>("id"),
                 Height{in.u32("height")},
