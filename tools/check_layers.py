@@ -85,7 +85,7 @@ MAY_NAME_SYSTEM = re.compile(r"src/(system/os/(posix|windows)|node/(?!wallet/|rp
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
-    ("src/wallet/books/statement.cpp", "a clock"): "it takes only the calendar of <chrono>",
+    ("src/wallet/books/statement_formats.cpp", "a clock"): "it takes only the calendar of <chrono>",
     ("src/core/participant/addresses/network_address_text.cpp", "a socket"): "inet_pton and inet_ntop only convert",
     ("src/core/participant/addresses/network_address_text.cpp", "an operating system"): "Windows has them in another header",
     ("src/core/base/file_reader.cpp", "an operating system"): "a scenario names files relative to its own path",
