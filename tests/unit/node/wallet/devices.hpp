@@ -245,7 +245,8 @@ public:
         return shown;
     }
     void restart() override {
-        (void)web::module_reply(target("/load"), web::module_reply(target("/save"), "{}").body);
+        const Bytes saved = web::module_reply(target("/save"), "{}").file;
+        (void)web::module_reply(target("/load"), std::string(saved.begin(), saved.end()));
     }
 
 private:
