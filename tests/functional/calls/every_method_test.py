@@ -16,7 +16,8 @@ UNKNOWN = "ab" * 32
 NO_WALLET, NOT_FOUND, WRONG_VALUE, NO_BYTES, LOCKED, WRONG_PASSWORD = -18, -5, -8, -22, -13, -14
 ARGUMENTS = {"address": STRANGER, "amount": 1, "amounts": {STRANGER: 1}, "blockhash": UNKNOWN, "comment": "c", "hexstring": "00",
              "hexdata": "00", "label": "l", "nblocks": 1, "passphrase": "correct horse", "timeout": 60, "txid": UNKNOWN,
-             "txids": [UNKNOWN], "links": [f"#to={STRANGER}&amount=1"], "link": f"#to={STRANGER}"}
+             "txids": [UNKNOWN], "links": [f"#to={STRANGER}&amount=1"], "link": f"#to={STRANGER}",
+             "mark": "replaced"}
 
 
 def error_of(node, method, arguments):
