@@ -56,9 +56,10 @@ Result<std::string> call(rpc::HttpClient& /*node*/, std::string_view method,
     return only_on_linux(std::string{method});
 }
 
-Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
-                               std::span<const std::string> words) {
-    return call(node, method, words);
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the full program moves its copy
+Result<json::value> call_json(rpc::HttpClient& /*node*/, std::string_view method,
+                              json::value /*arguments*/) {
+    return only_on_linux(std::string{method});
 }
 
 }  // namespace bezant::cli

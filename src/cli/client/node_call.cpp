@@ -15,7 +15,6 @@
 #include "cli/network/chosen_network.hpp"
 #include "cli/network/club_folder.hpp"
 #include "cli/network/known_network.hpp"
-#include "core/base/check.hpp"
 #include "core/text/shell_word.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
@@ -135,6 +134,36 @@ void point_to_other_nodes(Error& failure, const ChosenNetwork& local) {
     failure.advice = fmt::format("to call another node, add {}", fmt::join(flags, " or "));
 }
 
+Result<rpc::ReadableAnswer> answer_to(rpc::HttpClient& node, const std::string& request,
+                                      ErrorCodes codes) {
+    const auto reply = node.post(request);
+    if (!reply) {
+        return environment(reply.error().what,
+                           "the node may have carried out the call: check before you repeat it");
+    }
+    if (reply->status == 401)
+        return environment("the node refused the cookie",
+                           "name the folder of this node with --data");
+    auto answer = rpc::readable(reply->body);
+    if (!answer)
+        return environment(
+            fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
+            "name the node's address with --host and --rpc-port");
+    static std::set<std::string> told;  // a command that polls gets the same ones again and again
+    if (!reply->warning.empty() && told.insert(reply->warning).second)
+        print_warning(reply->warning);
+    if (!answer->error) return *std::move(answer);
+    const auto& [code, message] = std::tie(answer->error->code, answer->error->message);
+    const bool shows_code = codes == ErrorCodes::shown;
+    return unexpected{Error{
+        .what = shows_code ? fmt::format("{} ({})", message, static_cast<int>(code)) : message,
+        .advice =
+            std::string{shows_code
+                            ? "'bezant rpc help METHOD' explains the arguments and the error codes"
+                            : advice_on(code)},
+        .kind = kind_of(code)}};
+}
+
 }  // namespace
 
 Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
@@ -154,32 +183,9 @@ Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
 
 Result<std::string> send_request(rpc::HttpClient& node, const std::string& request,
                                  ErrorCodes codes) {
-    const auto reply = node.post(request);
-    if (!reply) {
-        return environment(reply.error().what,
-                           "the node may have carried out the call: check before you repeat it");
-    }
-    if (reply->status == 401)
-        return environment("the node refused the cookie",
-                           "name the folder of this node with --data");
-    auto answer = rpc::readable(reply->body);
-    if (!answer)
-        return environment(
-            fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
-            "name the node's address with --host and --rpc-port");
-    static std::set<std::string> told;  // a command that polls gets the same ones again and again
-    if (!reply->warning.empty() && told.insert(reply->warning).second)
-        print_warning(reply->warning);
-    if (!answer->error) return std::move(answer->text);
-    const auto& [code, message] = std::tie(answer->error->code, answer->error->message);
-    const bool shows_code = codes == ErrorCodes::shown;
-    return unexpected{Error{
-        .what = shows_code ? fmt::format("{} ({})", message, static_cast<int>(code)) : message,
-        .advice =
-            std::string{shows_code
-                            ? "'bezant rpc help METHOD' explains the arguments and the error codes"
-                            : advice_on(code)},
-        .kind = kind_of(code)}};
+    const auto answer = answer_to(node, request, codes);
+    if (!answer) return unexpected{answer.error()};
+    return answer->text();
 }
 
 Result<std::string> call(rpc::HttpClient& node, std::string_view method,
@@ -187,11 +193,12 @@ Result<std::string> call(rpc::HttpClient& node, std::string_view method,
     return send_request(node, rpc::request_of_words(method, words), ErrorCodes::hidden);
 }
 
-Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
-                               std::span<const std::string> words) {
-    const auto request = rpc::request_of_named_words(method, words);
-    CHECK(request, "each word is of the form NAME=VALUE");
-    return send_request(node, *request, ErrorCodes::hidden);
+Result<json::value> call_json(rpc::HttpClient& node, std::string_view method,
+                              json::value arguments) {
+    auto answer =
+        answer_to(node, rpc::request_text(method, std::move(arguments)), ErrorCodes::hidden);
+    if (!answer) return unexpected{answer.error()};
+    return std::move(answer->result);
 }
 
 }  // namespace bezant::cli

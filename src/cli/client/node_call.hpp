@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "cli/common/failure.hpp"
+#include "core/text/json.hpp"
 #include "node/rpc/client/http_client.hpp"
 
 namespace bezant::cli {
@@ -43,8 +44,8 @@ enum class ErrorCodes : std::uint8_t { hidden, shown };
 /// Calls a method with arguments written as on a command line.
 [[nodiscard]] Result<std::string> call(rpc::HttpClient& node, std::string_view method,
                                        std::span<const std::string> words = {});
-/// Calls a method with arguments of the form NAME=VALUE.
-[[nodiscard]] Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
-                                             std::span<const std::string> words);
+/// Calls a method with arguments in an array or an object, and returns the result as it is.
+[[nodiscard]] Result<json::value> call_json(rpc::HttpClient& node, std::string_view method,
+                                            json::value arguments);
 
 }  // namespace bezant::cli

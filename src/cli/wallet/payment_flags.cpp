@@ -118,10 +118,10 @@ Error watch_only_error(const std::string& subject) {
                        "that has the keys");
 }
 
-std::string cost_text(const PaymentCost& cost, const Payee& payee,
+std::string cost_text(Amount amount, Amount fee, const Payee& payee,
                       const std::optional<Currency>& currency) {
-    return fmt::format("{}{} to {}{}", money_text(cost.amount, currency),
-                       currency ? "" : " (fee " + money_text(cost.fee, currency) + ")",
+    return fmt::format("{}{} to {}{}", money_text(amount, currency),
+                       currency ? "" : " (fee " + money_text(fee, currency) + ")",
                        payee.member.empty() ? "" : payee.member + " at ", payee.address);
 }
 

@@ -60,13 +60,8 @@ struct Payee {
 /// `subject` is the beginning of a sentence, such as "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);
 
-struct PaymentCost {
-    Amount amount;  ///< that the payee gets
-    Amount fee;
-};
-
 /// Returns "1.50 BZT (fee 0.00000364 BZT) to ADDRESS". A network with a currency has no fee.
-[[nodiscard]] std::string cost_text(const PaymentCost& cost, const Payee& payee,
+[[nodiscard]] std::string cost_text(Amount amount, Amount fee, const Payee& payee,
                                     const std::optional<Currency>& currency);
 
 /// Adds --idempotency-key.

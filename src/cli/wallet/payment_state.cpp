@@ -15,11 +15,11 @@ namespace {
 /// After this time a node, too, reports that payments wait for signers.
 constexpr std::chrono::seconds finality_wait_max{3};
 
-bool is_pending(const std::optional<HistoryItem>& item) {
+bool is_pending(const std::optional<rpc::PaymentProgress>& item) {
     return item && item->status == PaymentStatus::waiting;
 }
 
-std::string progress_text(const std::optional<HistoryItem>& item, bool is_signed) {
+std::string progress_text(const std::optional<rpc::PaymentProgress>& item, bool is_signed) {
     if (!item) return "The payment was sent. 'bezant wallet history' shows its state.\n";
     if (!is_pending(item)) return fmt::format("The payment is not final: {}.\n", state_text(*item));
     return is_signed ? "The payment is pending: the signers have not signed it yet. Do not pay "
@@ -29,15 +29,16 @@ std::string progress_text(const std::optional<HistoryItem>& item, bool is_signed
 
 }  // namespace
 
-std::string state_text(const HistoryItem& item) {
-    if (item.is_undone)
+std::string state_text(const rpc::PaymentProgress& item) {
+    if (item.undone.value_or(false))
         return "undone: its block has left the chain, but it may be confirmed again";
-    if (item.is_stuck) return "stuck: no mempool has it, but it may still be confirmed";
+    if (item.stuck.value_or(false))
+        return "stuck: no mempool has it, but it may still be confirmed";
     if (item.status == PaymentStatus::waiting) return "pending";
     if (item.status == PaymentStatus::lost) return "LOST: it cannot be confirmed on this chain";
     if (item.status == PaymentStatus::abandoned) return "abandoned";
-    if (item.is_final) return "final";
-    const std::uint32_t count = item.confirmations;
+    if (item.final) return "final";
+    const std::int64_t count = item.confirmations;
     const std::uint32_t weighed = item.weighed_confirmations;
     return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
                        weighed < count && weighed < safe_confirmations
@@ -45,8 +46,8 @@ std::string state_text(const HistoryItem& item) {
                            : "");
 }
 
-std::optional<HistoryItem> await_block(WalletBackend& wallet, const TransactionId& id,
-                                       std::chrono::steady_clock::time_point end) {
+std::optional<rpc::PaymentProgress> await_block(WalletBackend& wallet, const TransactionId& id,
+                                                std::chrono::steady_clock::time_point end) {
     auto item = wallet.payment(id);
     for (std::chrono::milliseconds pause{5};
          is_pending(item) && std::chrono::steady_clock::now() < end;
@@ -61,7 +62,7 @@ std::optional<HistoryItem> await_block(WalletBackend& wallet, const TransactionI
 Result<void> gather_coins(WalletBackend& wallet) {
     while (wallet.coin_count() > coins_of_payment_max) {
         TransactionId id;
-        if (auto merged = wallet.merge({}, {}, [&](const SignedPayment& made) { id = made.id; });
+        if (auto merged = wallet.pay_itself({}, [&](const MadePayment& made) { id = made.txid; });
             !merged)
             return merged;
         std::ignore = await_block(wallet, id, std::chrono::steady_clock::now() + finality_wait_max);
@@ -76,7 +77,7 @@ void say_finality(WalletBackend& wallet, std::span<const TransactionId> ids) {
     const auto end =
         std::chrono::steady_clock::now() + (is_signed ? finality_wait_max : std::chrono::seconds{});
     for (const TransactionId& id : ids)
-        if (const auto item = await_block(wallet, id, end); !item || !item->is_final)
+        if (const auto item = await_block(wallet, id, end); !item || !item->final)
             return say_aside(progress_text(item, is_signed));
     say_aside(ids.size() == 1 ? "The payment is final.\n" : "The payments are final.\n");
 }

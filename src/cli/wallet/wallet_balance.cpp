@@ -15,13 +15,13 @@ namespace bezant::cli {
 
 namespace {
 
-void print_balance(const ListedBalance& balance, const std::optional<Currency>& currency) {
-    const WalletBalance& money = balance.money;
-    const std::uint64_t usable = std::min(money.waiting_change, balance.spendable_change).value;
+void print_balance(const rpc::Balances& balance, const std::optional<Currency>& currency) {
+    const rpc::OwnMoney& money = balance.mine;
+    const std::uint64_t usable = std::min(money.change, balance.spendable_change).value;
     std::vector<std::pair<std::string_view, Amount>> rows{
-        {"can be spent", Amount{money.spendable.value + usable}},
-        {"change, not yet spendable", Amount{money.waiting_change.value - usable}},
-        {"received, still pending", money.waiting_incoming}};
+        {"can be spent", Amount{money.trusted.value + usable}},
+        {"change, not yet spendable", Amount{money.change.value - usable}},
+        {"received, still pending", money.untrusted_pending}};
     // Nobody mines a currency.
     if (!currency) rows.emplace_back("mined, not yet spendable", money.immature);
     report::AmountColumn column;
@@ -36,7 +36,7 @@ Result<void> show_balance(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     const auto answer = (*wallet)->balances();
     if (!answer) return unexpected{answer.error()};
-    if (location.is_json) print_result(true, listed_in_json(*answer), {});
+    if (location.is_json) print_result(true, message_json(*answer), {});
     if (!location.is_json) print_balance(*answer, (*wallet)->currency());
     return (*wallet)->check_complete("so it may have more or less than this");
 }

@@ -30,10 +30,10 @@ struct HistoryFlags {
     bool is_csv = false;
 };
 
-std::string time_text(const ListedPayment& listed) { return statement_time(listed.item.time); }
+std::string time_text(const ListedPayment& listed) { return statement_time(listed.time); }
 
 /// What the wallet gains by a payment, as "1.50" or "-0.25". `refund` is not counted as spent.
-std::string gain_text(const WalletPayment& payment, Amount refund) {
+std::string gain_text(const ListedPayment& payment, Amount refund) {
     const std::uint64_t in = payment.received.value + refund.value;
     const std::uint64_t out = payment.sent.value;
     return in >= out ? to_text(Amount{in - out}) : '-' + to_text(Amount{out - in});
@@ -45,31 +45,29 @@ std::string remark_of(const std::string& text) {
 }
 
 void print_for_people(const ListedPayment& listed, const std::string& unit) {
-    const HistoryItem& item = listed.item;
-    const std::string gain = gain_text(item.payment, {});
-    const char* const earned = item.is_final ? "fees, " : "mined, ";
-    const char* const source =
-        item.block && item.block->height == Height{0} ? "as a first owner, " : earned;
+    const std::string gain = gain_text(listed, {});
+    const char* const earned = listed.final ? "fees, " : "mined, ";
+    const char* const source = listed.blockheight.value_or(1) == 0 ? "as a first owner, " : earned;
     std::string text = fmt::format(
         "{}  {:>16} {}  {}{}{}{}\n", time_text(listed), gain.starts_with('-') ? gain : '+' + gain,
-        unit, item.payment.kind == PaymentKind::coinbase ? source : "", state_text(item),
-        remark_of(listed.comment), remark_of(listed.payee));
+        unit, listed.category == rpc::Category::generate ? source : "", state_text(listed),
+        remark_of(listed.comment), remark_of(listed.to));
     std::set<std::string> shown;  // a payer with several coins is listed for each
-    for (const ListedPayment::Party& other : listed.counterparts)
+    for (const rpc::Party& other : listed.counterparts)
         if (shown.insert(other.address).second)
-            text += fmt::format("    {} {}{}\n", item.payment.sent > Amount{} ? "to  " : "from",
+            text += fmt::format("    {} {}{}\n", listed.sent > Amount{} ? "to  " : "from",
                                 other.address, remark_of(other.label));
-    for (const ListedPayment::Party& own : listed.addresses)
+    for (const rpc::Party& own : listed.addresses)
         if (!own.label.empty()) text += "    for" + remark_of(own.label) + '\n';
-    say(text + "    payment " + to_hex_reversed(item.payment.id.view()) + '\n');
+    say(text + "    payment " + to_hex_reversed(listed.txid.view()) + '\n');
 }
 
 /// The addresses that a payment pays, or their labels, in one field.
-std::string payees_field(const ListedPayment& listed, std::string ListedPayment::Party::* member) {
+std::string payees_field(const ListedPayment& listed, std::string rpc::Party::* member) {
     std::string field;
     for (const auto* list : {&listed.counterparts, &listed.addresses}) {
-        if (list == &listed.counterparts && listed.item.payment.sent == Amount{}) continue;
-        for (const ListedPayment::Party& payee : *list)
+        if (list == &listed.counterparts && listed.sent == Amount{}) continue;
+        for (const rpc::Party& payee : *list)
             if (!(payee.*member).empty()) field += (field.empty() ? "" : " | ") + payee.*member;
     }
     return spreadsheet_text(field);
@@ -79,21 +77,20 @@ constexpr std::string_view csv_head =
     "time,txid,category,status,confirmations,height,amount,fee,addresses,labels,comment,to\n";
 
 void print_as_csv(const ListedPayment& listed) {
-    const HistoryItem& item = listed.item;
-    const WalletPayment& payment = item.payment;
-    fmt::print("{}", csv_line_of(time_text(listed), to_hex_reversed(payment.id.view()),
-                                 rpc::category_name(payment.kind), to_text(item.status),
-                                 item.confirmations,
-                                 item.block ? std::to_string(item.block->height.value) : "",
-                                 gain_text(payment, payment.fee), to_text(payment.fee),
-                                 payees_field(listed, &ListedPayment::Party::address),
-                                 payees_field(listed, &ListedPayment::Party::label),
-                                 spreadsheet_text(listed.comment), spreadsheet_text(listed.payee)));
+    const Amount fee = listed.fee.value_or(Amount{});
+    fmt::print("{}",
+               csv_line_of(time_text(listed), to_hex_reversed(listed.txid.view()),
+                           to_text(listed.category), to_text(listed.status), listed.confirmations,
+                           listed.blockheight ? std::to_string(*listed.blockheight) : "",
+                           gain_text(listed, fee), to_text(fee),
+                           payees_field(listed, &rpc::Party::address),
+                           payees_field(listed, &rpc::Party::label),
+                           spreadsheet_text(listed.comment), spreadsheet_text(listed.to)));
 }
 
 void print_as_json(const ListedPayment& listed, bool is_first) {
-    json::object item = listed_in_json(listed);
-    item["date"] = time_text(listed).replace(10, 1, "T") + 'Z';
+    json::value item = message_json(listed);
+    item.get_object()["date"] = time_text(listed).replace(10, 1, "T") + 'Z';
     fmt::print("{}\n{}", is_first ? "" : ",", json_text(item));
 }
 
@@ -117,7 +114,7 @@ Result<void> print_history(const HistoryFlags& flags, HistoryQuery query, Wallet
             } else {
                 print_for_people(item, unit_of(wallet.currency()));
             }
-            query.after = item.item.payment.id;
+            query.after = item.txid;
             ++shown;
         }
         if (page->size() < page_max) break;

@@ -3,9 +3,11 @@
 
 #include <memory>
 
+#include "cli/client/node_answer.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "cli/wallet/club/club_payee.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "wallet/keys/unsigned_payment.hpp"
 
 namespace bezant::cli {
 
@@ -24,15 +26,16 @@ Result<void> prepare(const PrepareOptions& options) {
     if (!wallet) return unexpected{wallet.error()};
     const auto made = (*wallet)->prepare(flags, *payee);
     if (!made) return unexpected{made.error()};
-    const auto& [payment, cost] = *made;
-    if (auto written = write_new_file(options.out, encoded(payment)); !written) return written;
+    const auto payment = keys::unsigned_payment_from_text(made->payment.value_or(""));
+    if (!payment) return not_understood("preparepayment");
+    if (auto written = write_new_file(options.out, encoded(*payment)); !written) return written;
     print_result(flags.location.is_json,
                  {{"address", payee->address},
-                  {"amount", in_json(cost.amount)},
-                  {"fee", in_json(cost.fee)},
+                  {"amount", in_json(made->amount)},
+                  {"fee", in_json(made->fee)},
                   {"unknown_epoch", payee->is_epoch_unknown}},
                  fmt::format("{}: {}; sign it with 'bezant wallet sign'\n", options.out,
-                             cost_text(cost, *payee, (*wallet)->currency())));
+                             cost_text(made->amount, made->fee, *payee, (*wallet)->currency())));
     return {};
 }
 

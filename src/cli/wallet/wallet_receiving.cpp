@@ -76,7 +76,6 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
     std::vector<light::Link> links;
     std::string text;
     std::optional<std::string> server;
-    json::array requests;
     for (ListedRequest& each : listed) {
         light::Link& link = each.link;
         if (link.server.empty()) {
@@ -84,8 +83,7 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
             link.server = *server;
         }
         link.name = flags.name;
-        link.member = each.report.member;
-        requests.emplace_back(listed_in_json(each));
+        link.member = each.member.value_or("");
         if (!link.member.empty() && system::is_terminal(system::standard_output))
             text += link.member + ": ";
         else if (!link.member.empty() && !flags.location.is_json)
@@ -94,7 +92,7 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
         links.push_back(link);
     }
     print_result(flags.location.is_json,
-                 flags.table.empty() ? requests.front() : json::value(requests), text);
+                 flags.table.empty() ? message_json(listed.front()) : message_json(listed), text);
     if (flags.table.empty() && flags.sheet.empty() && !flags.location.is_json &&
         !links.front().server.empty() && system::is_terminal(system::standard_output))
         fmt::print("{}", qr_code_text(to_text(links.front()), output_style(Colour::automatic)));
@@ -105,27 +103,22 @@ Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRe
 void print_requests(const std::vector<ListedRequest>& requests,
                     const std::optional<Currency>& currency, bool is_json) {
     std::string text;
-    json::array list;
     for (const ListedRequest& each : requests) {
-        const RequestReport& report = each.report;
-        const PaymentRequest& terms = report.request;
-        std::string state{to_text(terms.is_standing && report.state != RequestState::withdrawn
+        std::string state{to_text(each.kind == light::Link::Kind::standing &&
+                                          each.state != RequestState::withdrawn
                                       ? RequestState::open
-                                      : report.state)};
+                                      : each.state)};
         std::ranges::replace(state, '_', ' ');
-        text += fmt::format(
-            "{:%Y-%m-%d %H:%M}  {:>14}  {:<8}  {}",
-            fmt::gmtime(static_cast<std::time_t>(terms.time)),
-            terms.amount == Amount{} ? "any amount" : money_text(terms.amount, currency),
-            to_text(each.link.kind), state);
-        if (report.received > Amount{})
-            text += fmt::format(", {} received", to_text(report.received));
-        if (report.waiting > Amount{}) text += fmt::format(", {} pending", to_text(report.waiting));
-        if (!report.note.empty()) text += "  " + json_text(json::value(report.note));
+        text += fmt::format("{:%Y-%m-%d %H:%M}  {:>14}  {:<8}  {}",
+                            fmt::gmtime(static_cast<std::time_t>(each.time)),
+                            each.amount ? money_text(*each.amount, currency) : "any amount",
+                            to_text(each.kind), state);
+        if (each.received > Amount{}) text += fmt::format(", {} received", to_text(each.received));
+        if (each.waiting > Amount{}) text += fmt::format(", {} pending", to_text(each.waiting));
+        if (!each.note.empty()) text += "  " + json_text(json::value(each.note));
         text += fmt::format("\n    {}\n", to_text(each.link));
-        list.emplace_back(listed_in_json(each));
     }
-    print_result(is_json, list, text.empty() ? "no requests yet\n" : text);
+    print_result(is_json, message_json(requests), text.empty() ? "no requests yet\n" : text);
 }
 
 /// Shows the requests even if the wallet is not up to date, and then fails.

@@ -36,44 +36,39 @@ struct TidyingOptions {
 
 /// Prints a payment as soon as the wallet has stored it, so that its id survives an interruption.
 /// A terminal has just shown its cost. A pipe or a file gets the whole receipt.
-void print_paid(const SignedPayment& paid, const Payee& payee,
+void print_paid(const MadePayment& paid, const Payee& payee,
                 const std::optional<Currency>& currency, bool is_json) {
-    const std::string amount = money_text(paid.cost.amount, currency);
-    if (paid.is_repeated) {
+    const std::string amount = money_text(paid.amount, currency);
+    const bool is_repeated = paid.repeated.value_or(false);
+    if (is_repeated) {
         const bool is_request = payee.requested > Amount{};
         say_aside(fmt::format(
             "{} was paid before, so nothing more is paid{}\n",
             is_request ? "this request" : "this idempotency key",
             is_request ? " (to pay it twice, name its address in place of the link)" : ""));
     }
-    const std::string id = to_hex_reversed(paid.id.view());
-    const std::string fee = currency ? "" : fmt::format("fee {} BZT\n", to_text(paid.cost.fee));
-    const bool is_cost_shown = system::is_terminal(system::standard_output) && !paid.is_repeated;
+    const std::string id = to_hex_reversed(paid.txid.view());
+    const std::string fee = currency ? "" : fmt::format("fee {} BZT\n", to_text(paid.fee));
+    const bool is_cost_shown = system::is_terminal(system::standard_output) && !is_repeated;
     print_result(is_json,
                  {{"txid", id},
                   {"address", payee.address},
-                  {"amount", in_json(paid.cost.amount)},
-                  {"fee", in_json(paid.cost.fee)},
-                  {"repeated", paid.is_repeated},
+                  {"amount", in_json(paid.amount)},
+                  {"fee", in_json(paid.fee)},
+                  {"repeated", is_repeated},
                   {"unknown_epoch", payee.is_epoch_unknown}},
                  (is_cost_shown ? "" : fmt::format("{}{} to {}\n", fee, amount, payee.address)) +
                      "payment " + id + '\n');
 }
 
-void print_tidied(const SignedPayment& paid, const std::optional<Currency>& currency,
-                  bool is_json) {
+void print_tidied(const MadePayment& paid, const std::optional<Currency>& currency, bool is_json) {
     const std::string fee = fmt::format("fee {} BZT, for a rate of {} units a byte\n",
-                                        to_text(paid.cost.fee), paid.fee_rate);
-    const std::string id = to_hex_reversed(paid.id.view());
-    print_result(is_json,
-                 {{"txid", id},
-                  {"amount", in_json(paid.cost.amount)},
-                  {"fee", in_json(paid.cost.fee)},
-                  {"fee_rate", paid.fee_rate},
-                  {"coins", paid.coins}},
+                                        to_text(paid.fee), paid.fee_rate.value_or(0));
+    const std::size_t coins = paid.coins.value_or(0);
+    print_result(is_json, message_json(paid),
                  fmt::format("{}{} from {} coin{} back to this wallet\npayment {}\n",
-                             currency ? "" : fee, money_text(paid.cost.amount, currency),
-                             paid.coins, paid.coins == 1 ? "" : "s", id));
+                             currency ? "" : fee, money_text(paid.amount, currency), coins,
+                             coins == 1 ? "" : "s", to_hex_reversed(paid.txid.view())));
 }
 
 /// Signers confirm a payment within seconds. So if an equal one is pending, they are away, and the
@@ -83,16 +78,14 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const 
     if (payee.requested > Amount{} || !wallet.is_signed()) return {};
     for (const ListedPayment& each :
          wallet.history({.count = newest}).value_or(std::vector<ListedPayment>{})) {
-        if (each.item.status != PaymentStatus::waiting ||
-            each.item.payment.kind != PaymentKind::ours)
-            continue;
-        for (const ListedPayment::Party& paid : each.counterparts) {
+        if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
+        for (const rpc::Party& paid : each.counterparts) {
             if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount)) {
                 return doubts.settle(
                     Doubt::repeat,
                     fmt::format("an equal payment of {} UTC is pending, and counts "
                                 "as soon as the signers sign it",
-                                statement_time(each.item.time)),
+                                statement_time(each.time)),
                     "Pay a second time?");
             }
         }
@@ -103,11 +96,11 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const 
 /// Says what a payment of `all` has left.
 void warn_of_rest(WalletBackend& wallet) {
     const auto money = wallet.balances();
-    if (!money || money->money.spendable == Amount{}) return;
+    if (!money || money->mine.trusted == Amount{}) return;
     print_warning(fmt::format(
         "the wallet still has {}; coins that are worth less than their fee stay, and for small "
         "ones that did not fit, repeat the command",
-        money_text(money->money.spendable, wallet.currency())));
+        money_text(money->mine.trusted, wallet.currency())));
 }
 
 Result<void> send(const SendOptions& options) {
@@ -128,35 +121,26 @@ Result<void> send(const SendOptions& options) {
             return meant;
     if (currency && payee->amount == "all")
         if (auto gathered = gather_coins(**wallet); !gathered) return gathered;
-    std::optional<SignedPayment> paid;
+    std::optional<MadePayment> paid;
     auto sent =
-        (*wallet)->send(flags, *payee, options.idempotency_key, [&](const SignedPayment& made) {
+        (*wallet)->send(flags, *payee, options.idempotency_key, [&](const MadePayment& made) {
             paid = made;
             print_paid(made, *payee, currency, flags.location.is_json);
         });
     if (!sent || !paid) return sent;
-    if (!paid->is_repeated && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
-    if (!flags.location.is_json) say_finality(**wallet, {&paid->id, 1});
-    if (currency && !payee->note.empty()) enter_purposes({&paid->id, 1}, **wallet, flags.location);
+    if (!paid->repeated.value_or(false) && !amount_from_text(payee->amount)) warn_of_rest(**wallet);
+    if (!flags.location.is_json) say_finality(**wallet, {&paid->txid, 1});
+    if (currency && !payee->note.empty())
+        enter_purposes({&paid->txid, 1}, **wallet, flags.location);
     return {};
 }
 
-Result<void> bump_waiting(const TidyingOptions& options) {
-    const auto wallet = open_backend(options.location, WalletUse::pay);
+Result<void> pay_itself(const WalletLocation& location, const OwnPayment& payment) {
+    const auto wallet = open_backend(location, WalletUse::pay);
     if (!wallet) return unexpected{wallet.error()};
-    return (*wallet)->bump(fixed_from_hex_reversed<TransactionId>(options.subject).value(),
-                           options.fee, [&](const SignedPayment& paid) {
-                               print_tidied(paid, (*wallet)->currency(), options.location.is_json);
-                           });
-}
-
-Result<void> merge_small(const TidyingOptions& options) {
-    const auto wallet = open_backend(options.location, WalletUse::pay);
-    if (!wallet) return unexpected{wallet.error()};
-    return (*wallet)->merge(amount_from_text(options.subject), options.fee,
-                            [&](const SignedPayment& paid) {
-                                print_tidied(paid, (*wallet)->currency(), options.location.is_json);
-                            });
+    return (*wallet)->pay_itself(payment, [&](const MadePayment& paid) {
+        print_tidied(paid, (*wallet)->currency(), location.is_json);
+    });
 }
 
 }  // namespace
@@ -173,7 +157,11 @@ Command add_wallet_bump(CLI::App& wallet) {
     app->footer(
         "The wallet spends its output of that payment, with a fee that is enough for both.\n"
         "Example: bezant wallet bump 65a6…13a4 --fee-rate 20 --data one");
-    return {app, [options] { return exit_code_of(bump_waiting(*options)); }};
+    return {app, [options] {
+                const auto id = fixed_from_hex_reversed<TransactionId>(options->subject).value();
+                return exit_code_of(
+                    pay_itself(options->location, {.pending = id, .fee = options->fee}));
+            }};
 }
 
 Command add_wallet_merge(CLI::App& wallet) {
@@ -187,7 +175,11 @@ Command add_wallet_merge(CLI::App& wallet) {
     app->footer(
         "One payment takes the smallest coins, as many as fit. Repeat the command for more.\n"
         "Example: bezant wallet merge --max-amount 0.01 --data one");
-    return {app, [options] { return exit_code_of(merge_small(*options)); }};
+    return {app, [options] {
+                return exit_code_of(pay_itself(
+                    options->location,
+                    {.largest_coin = amount_from_text(options->subject), .fee = options->fee}));
+            }};
 }
 
 Command add_wallet_send(CLI::App& wallet) {

@@ -114,7 +114,7 @@ Result<std::string> NodeProcess::call(std::string_view method, std::span<const s
         return unexpected{environment_error(fmt::format("{}: {}: {}", folder_.filename().string(),
                                                         method, answer->error->message))};
     }
-    return answer->text;
+    return answer->text();
 }
 
 std::optional<std::string> NodeProcess::end() {

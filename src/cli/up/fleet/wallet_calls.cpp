@@ -106,7 +106,7 @@ Result<Result<std::string, sim::OrderRefusal>> try_to_send(Fleet& fleet,
     const auto answer =
         fleet.node(action.participant).ask("sendtoaddress", words_to_send(fleet, payment));
     if (!answer) return unexpected{answer.error()};
-    if (!answer->error) return Sent{answer->text};
+    if (!answer->error) return Sent{answer->text()};
     if (answer->error->code == rpc::ErrorCode::wallet_insufficient_funds)
         return Sent{unexpected{sim::OrderRefusal::insufficient_funds}};
     if (answer->error->code == rpc::ErrorCode::verify_rejected)

@@ -6,64 +6,45 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
-#include "cli/wallet/backend/node_answers.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
 #include "node/wallet/random_key.hpp"
-#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
 namespace {
 
-/// The arguments of a method, each in the form NAME=VALUE.
-using Arguments = std::vector<std::string>;
-
-/// Quotes a text, so that the node takes it as a string whatever it looks like.
-std::string text_argument(std::string_view name, const std::string& text) {
-    return fmt::format("{}={}", name, json_text(json::value(text)));
-}
-
-Arguments arguments_of(const FeeFlags& flags) {
-    Arguments arguments;
-    if (flags.fee_rate) arguments.push_back(fmt::format("fee_rate={}", *flags.fee_rate));
-    if (!flags.max_fee.empty()) arguments.push_back("max_fee=" + flags.max_fee);
+json::object arguments_of(const FeeFlags& flags, json::object arguments) {
+    if (flags.fee_rate) arguments["fee_rate"] = *flags.fee_rate;
+    if (!flags.max_fee.empty()) arguments["max_fee"] = flags.max_fee;
     return arguments;
 }
 
-Arguments arguments_of(const PaymentFlags& flags, const Payee& payee) {
-    Arguments arguments = arguments_of(flags.fee);
-    arguments.insert(arguments.end(),
-                     {"address=" + payee.address, "amount=" + payee.amount,
-                      fmt::format("subtractfeefromamount={}", flags.fee_included)});
-    if (payee.requested > Amount{}) arguments.push_back("requested=" + to_text(payee.requested));
-    return arguments;
+json::object arguments_of(const PaymentFlags& flags, const Payee& payee) {
+    json::object arguments{{"address", payee.address},
+                           {"amount", payee.amount},
+                           {"subtractfeefromamount", flags.fee_included}};
+    if (payee.requested > Amount{}) arguments["requested"] = in_json(payee.requested);
+    return arguments_of(flags.fee, std::move(arguments));
 }
 
-Result<PaymentCost> cost_in(const json::value& answer, std::string_view method) {
-    const auto amount = amount_in(answer, "amount");
-    const auto fee = amount_in(answer, "fee");
-    if (!amount || !fee) return not_understood(method);
-    return PaymentCost{.amount = *amount, .fee = *fee};
+/// Reads the result of a method as a message.
+template <class Reply>
+Result<Reply> reply_in(const Result<json::value>& answer, std::string_view method) {
+    if (!answer) return unexpected{answer.error()};
+    if constexpr (std::is_void_v<Reply>) {
+        return {};
+    } else {
+        Reply reply{};
+        if (!rpc::read_message(*answer, reply)) return not_understood(method);
+        return reply;
+    }
 }
 
-Result<void> report_payment(const json::value& answer, std::string_view method,
-                            const PaymentReport& report) {
-    const auto cost = cost_in(answer, method);
-    const auto id = fixed_from_hex_reversed<TransactionId>(text_in(answer, "txid"));
-    if (!cost || !id) return not_understood(method);
-    report({.id = *id,
-            .cost = *cost,
-            .is_repeated = member_of(answer, "repeated") == json::value(true),
-            .fee_rate = static_cast<std::uint64_t>(count_in(answer, "fee_rate")),
-            .coins = static_cast<std::size_t>(count_in(answer, "coins"))});
-    return {};
-}
-
-std::optional<Currency> currency_in(const json::value& wallet_info) {
-    if (text_in(wallet_info, "unit").empty()) return std::nullopt;
-    return Currency{text_in(wallet_info, "title"), text_in(wallet_info, "unit")};
+std::optional<Currency> currency_in(const rpc::WalletInfo& info) {
+    if (!info.unit) return std::nullopt;
+    return Currency{info.title.value_or(""), *info.unit};
 }
 
 class NodeBackend final : public WalletBackend {
@@ -71,47 +52,40 @@ public:
     NodeBackend(rpc::HttpClient node, WalletLocation location)
         : node_(std::move(node)), location_(std::move(location)) {}
 
-    Result<BlockHash> genesis() override {
-        const auto answer = call(node_, "getblockhash", Arguments{"0"});
-        if (!answer) return unexpected{answer.error()};
-        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
-        return not_understood("getblockhash");
-    }
+    Result<BlockHash> genesis() override { return hash_at(Height{0}); }
 
     std::optional<Currency> currency() override { return currency_in(wallet_info()); }
 
     bool is_signed() override {
-        return !member_of(ask("getblockchaininfo").value_or(json::value()), "signers").is_null();
+        return !member_of(ask_json("getblockchaininfo").value_or(json::value()), "signers")
+                    .is_null();
     }
 
-    std::optional<HistoryItem> payment(const TransactionId& id) override {
-        return state_in(ask("gettransaction", {text_argument("txid", to_hex_reversed(id.view()))})
-                            .value_or(json::value()));
+    std::optional<rpc::PaymentProgress> payment(const TransactionId& id) override {
+        const auto progress =
+            ask<rpc::PaymentProgress>("gettransaction", {{"txid", message_json(id)}});
+        return progress ? std::optional{*progress} : std::nullopt;
     }
 
     void fetch_news(std::chrono::steady_clock::time_point /*end*/) override {}
 
-    Result<ListedBalance> balances() override { return one_of("getbalances", {}, balance_in); }
+    Result<rpc::Balances> balances() override { return ask<rpc::Balances>("getbalances"); }
 
     Result<std::vector<ListedPayment>> history(const HistoryQuery& query) override {
-        Arguments arguments{fmt::format("count={}", query.count)};
-        if (query.after) arguments.push_back("after=" + to_hex_reversed(query.after->view()));
-        if (query.since) arguments.push_back(fmt::format("since={}", *query.since));
-        if (query.until) arguments.push_back(fmt::format("until={}", *query.until));
-        return list_of("listtransactions", arguments, payment_in);
+        return ask<std::vector<ListedPayment>>("listtransactions", message_json(query).as_object());
     }
 
     Result<std::vector<ListedRequest>> requests() override {
-        return list_of("listrequests", {}, request_in);
+        return ask<std::vector<ListedRequest>>("listrequests");
     }
 
     std::size_t coin_count() override {
-        return items_of(ask("listunspent", {"minconf=1"}).value_or(json::value())).size();
+        return items_of(ask_json("listunspent", {{"minconf", 1}}).value_or(json::value())).size();
     }
 
     Result<void> check_complete(std::string_view /*consequence*/) override { return {}; }
 
-    Result<json::value> printed_statement() override { return ask("getstatement"); }
+    Result<json::value> printed_statement() override { return ask_json("getstatement"); }
 
     Result<WalletStatement> statement() override {
         const auto answer = printed_statement();
@@ -121,103 +95,82 @@ public:
     }
 
     Result<RunFacts> run_facts() override {
-        const auto state = ask("getwalletinfo");
-        if (!state) return unexpected{state.error()};
-        const auto chain = ask("getblockchaininfo");
+        const auto info = ask<rpc::WalletInfo>("getwalletinfo");
+        const auto chain = info ? ask_json("getblockchaininfo") : unexpected{info.error()};
         if (!chain) return unexpected{chain.error()};
-        RunFacts facts{.now = from_unix_seconds(count_in(*state, "time")),
-                       .has_signed_blocks = !member_of(*chain, "signers").is_null(),
-                       .gap_limit = static_cast<std::uint32_t>(count_in(*state, "gap_limit")),
-                       .currency = currency_in(*state)};
-        facts.has_undone_blocks = member_of(*state, "undone_blocks") == json::value(true);
-        facts.requests_left = static_cast<std::uint32_t>(count_in(*state, "requests_left"));
-        return facts;
+        return RunFacts{.now = from_unix_seconds(info->time),
+                        .has_undone_blocks = info->undone_blocks,
+                        .has_signed_blocks = !member_of(*chain, "signers").is_null(),
+                        .requests_left = info->requests_left,
+                        .gap_limit = info->gap_limit,
+                        .currency = currency_in(*info)};
     }
 
     Result<bool> owns(const std::string& address) override {
-        const auto about = ask("getaddressinfo", {text_argument("address", address)});
-        if (!about) return unexpected{about.error()};
-        return member_of(*about, "ismine") == json::value(true);
+        return ask_member<bool>("ismine", "getaddressinfo", {{"address", address}});
     }
 
     Result<light::Link> invitation() override {
-        const auto answer = ask("getinvitation");
-        if (!answer) return unexpected{answer.error()};
-        if (auto link = light::link_from_text(text_in(*answer, "invitation"))) return link;
-        return not_understood("getinvitation");
+        return ask_member<light::Link>("invitation", "getinvitation");
     }
 
     std::string epoch_warning(const light::Fingerprint& epoch) override {
         if (epoch.empty()) return {};
-        const auto answer = call(node_, "checklink", Arguments{"#epoch=" + epoch});
-        return answer ? text_in(json_or_null(*answer), "warning")
-                      : "the node has not checked the link's signers: " + answer.error().what;
+        const auto warning =
+            ask_member<std::string>("warning", "checklink", {{"link", "#epoch=" + epoch}});
+        return warning ? *warning
+                       : "the node has not checked the link's signers: " + warning.error().what;
     }
 
     Result<std::int64_t> rescan() override {
-        const auto answer = ask("rescanblockchain");
-        if (!answer) return unexpected{answer.error()};
-        return count_in(*answer, "stop_height");
+        return ask_member<std::int64_t>("stop_height", "rescanblockchain");
     }
 
     Result<std::string> new_address(const std::string& label) override {
-        return call(node_, "getnewaddress", Arguments{label});
+        return ask<std::string>("getnewaddress", {{"label", label}});
     }
 
     Result<ListedRequest> request(const RequestTerms& terms) override {
-        Arguments arguments{text_argument("note", terms.note),
-                            fmt::format("standing={}", terms.is_standing)};
-        if (terms.amount > Amount{}) arguments.push_back("amount=" + to_text(terms.amount));
-        for (const auto& [name, text] :
-             {std::pair{"key", terms.key}, {"run", terms.run}, {"member", terms.member}})
-            if (!text.empty()) arguments.push_back(text_argument(name, text));
-        return one_of("createrequest", arguments, request_in);
+        return ask<ListedRequest>(
+            "createrequest", {{"amount", terms.amount > Amount{} ? in_json(terms.amount) : nullptr},
+                              {"note", terms.note},
+                              {"standing", terms.is_standing},
+                              {"key", terms.key},
+                              {"run", terms.run},
+                              {"member", terms.member}});
     }
 
     Result<void> withdraw(const std::string& address) override {
-        return order("withdrawrequest", {address});
+        return ask<void>("withdrawrequest", {{"address", address}});
     }
 
-    Result<std::map<PublicKeyHash, AddressEntry>> payees() override {
-        const auto list = ask("listpayees", {"marked=true"});
-        if (!list && list.error().kind == ErrorKind::usage) {
-            return unexpected{usage_error("the node runs an earlier release than this command",
-                                          "upgrade the node, and restart it")};
-        }
-        if (!list) return unexpected{list.error()};
-        std::map<PublicKeyHash, AddressEntry> entries;
-        for (const json::value& each : items_of(*list)) {
-            const std::string address = text_in(each, "address");
-            const auto owner = owner_of_address(address, prefix_of_address(address));
-            const auto mark = address_mark_from_text(text_in(each, "mark"));
-            if (!owner || !mark) return not_understood("listpayees");
-            entries.emplace(*owner, AddressEntry{text_in(each, "label"), *mark});
-        }
-        return entries;
+    Result<std::vector<rpc::ListedPayee>> payees() override {
+        auto list = ask<std::vector<rpc::ListedPayee>>("listpayees", {{"marked", true}});
+        if (list || list.error().kind != ErrorKind::usage) return list;
+        return unexpected{usage_error("the node runs an earlier release than this command",
+                                      "upgrade the node, and restart it")};
     }
 
     Result<void> set_entry(const std::string& address, const AddressEntry& entry) override {
         if (entry.mark != AddressMark::none)
-            return order("markaddress", {address, std::string{to_text(entry.mark)}});
-        return order("setlabel", {address, json_text(json::value(entry.name))});
+            return ask<void>("markaddress", {{"address", address}, {"mark", to_text(entry.mark)}});
+        return ask<void>("setlabel", {{"address", address}, {"label", entry.name}});
     }
 
     Result<light::BlockName> known_block_from(Height height) override {
-        const auto chain = ask("getblockchaininfo");
-        if (!chain) return unexpected{chain.error()};
-        height = std::min(height, Height{static_cast<std::uint32_t>(count_in(*chain, "blocks"))});
-        const auto answer = call(node_, "getblockhash", Arguments{std::to_string(height.value)});
-        if (!answer) return unexpected{answer.error()};
-        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer))
-            return light::BlockName{height, *hash};
-        return not_understood("getblockhash");
+        const auto tip = ask_member<std::uint32_t>("blocks", "getblockchaininfo");
+        if (!tip) return unexpected{tip.error()};
+        height = std::min(height, Height{*tip});
+        const auto hash = hash_at(height);
+        if (!hash) return unexpected{hash.error()};
+        return light::BlockName{height, *hash};
     }
 
     Result<ClubIdentity> identity() override {
         const auto hash = genesis();
         const auto first = hash ? block(*hash) : unexpected{hash.error()};
         if (!first) return unexpected{first.error()};
-        const std::string own = text_in(wallet_info(), "lasting_address");
+        const std::string own = wallet_info().lasting_address.value_or("");
         const auto owner = owner_of_address(own, prefix_of_address(own));
         if (!owner) return not_understood("getwalletinfo");
         return ClubIdentity{*hash, first->transactions.front(), std::string{prefix_of_address(own)},
@@ -244,53 +197,45 @@ public:
 
     std::string file() override {
         if (!location_.wallet.empty()) return location_.wallet;
-        const std::string path = text_in(wallet_info(), "file");
+        const std::string path = wallet_info().file.value_or("");
+        const std::string own = wallet_info().lasting_address.value_or("");
         const auto read = node::read_wallet_file(path);
-        const bool is_same =
-            read && !read->keys.front().keys.empty() &&
-            read->genesis == genesis().value_or(BlockHash{}) &&
-            address_of(public_key_hash(read->keys.front().keys.front()),
-                       prefix_of_address(text_in(wallet_info(), "lasting_address"))) ==
-                text_in(wallet_info(), "lasting_address");
+        const bool is_same = read && !read->keys.front().keys.empty() &&
+                             read->genesis == genesis().value_or(BlockHash{}) &&
+                             address_of(public_key_hash(read->keys.front().keys.front()),
+                                        prefix_of_address(own)) == own;
         return is_same ? path : "";
     }
 
     bool is_unlocked() override {
         return !passwords_.empty() ||
-               count_in(ask("getwalletinfo").value_or(json::value()), "unlocked_until") != 0;
+               ask_member<std::int64_t>("unlocked_until", "getwalletinfo").value_or(0) != 0;
     }
 
     Result<void> comment(const TransactionId& id, const std::string& text) override {
-        return order("setcomment", {to_hex_reversed(id.view()), json_text(json::value(text))});
+        return ask<void>("setcomment", {{"txid", message_json(id)}, {"comment", text}});
     }
 
     Result<void> abandon(const TransactionId& id) override {
-        return order("abandontransaction", {to_hex_reversed(id.view())});
+        return ask<void>("abandontransaction", {{"txid", message_json(id)}});
     }
 
-    Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(const PaymentFlags& flags,
-                                                                  const Payee& payee) override {
-        const auto answer = ask("preparepayment", arguments_of(flags, payee));
-        if (!answer) return unexpected{answer.error()};
-        const auto cost = cost_in(*answer, "preparepayment");
-        auto payment = keys::unsigned_payment_from_text(text_in(*answer, "payment"));
-        if (!cost || !payment) return not_understood("preparepayment");
-        return std::pair{*std::move(payment), *cost};
+    Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags, const Payee& payee) override {
+        return ask<rpc::QuotedPayment>("preparepayment", arguments_of(flags, payee));
     }
 
     Result<void> submit(const Transaction& payment, const std::function<void()>& report) override {
-        auto sent = order("sendrawtransaction", {to_hex(encoded(payment))});
+        auto sent = ask<void>("sendrawtransaction", {{"hexstring", to_hex(encoded(payment))}});
         if (sent) report();
         return sent;
     }
 
     Result<void> unlock() override {
         if (!passwords_.empty()) return {};
-        const auto state = ask("getwalletinfo");
-        if (!state) return unexpected{state.error()};
-        if (member_of(*state, "private_keys_enabled") != json::value(true))
-            return unexpected{watch_only_error("the node has")};
-        if (member_of(*state, "unlocked_until") != json::value(0)) return {};
+        const auto info = ask<rpc::WalletInfo>("getwalletinfo");
+        if (!info) return unexpected{info.error()};
+        if (!info->private_keys_enabled) return unexpected{watch_only_error("the node has")};
+        if (info->unlocked_until != 0) return {};
         auto passwords = passwords_from(location_.password_file);
         if (!passwords) return unexpected{passwords.error()};
         passwords_ = *std::move(passwords);
@@ -312,29 +257,31 @@ public:
 
     Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
                       const PaymentReport& report) override {
-        Arguments arguments = arguments_of(flags, payee);
-        const auto quote = ask("quotepayment", arguments);
-        const auto cost = quote ? cost_in(*quote, "quotepayment") : unexpected{quote.error()};
-        if (cost) say_aside("paying " + cost_text(*cost, payee, currency()) + '\n');
+        json::object arguments = arguments_of(flags, payee);
+        const auto cost = ask<rpc::QuotedPayment>("quotepayment", arguments);
+        if (cost)
+            say_aside("paying " + cost_text(cost->amount, cost->fee, payee, currency()) + '\n');
         // A repeated payment may have been made already, and have left no money to quote for.
         if (!cost && payee.requested == Amount{} && key.empty()) return unexpected{cost.error()};
         if (auto unlocked = unlock(); !unlocked) return unlocked;
         const std::string used_key = node::key_or_random(key);
-        arguments.insert(arguments.end(), {"idempotency_key=" + used_key, "verbose=true",
-                                           text_argument("comment", payee.note)});
-        auto answer = pay("sendtoaddress", std::move(arguments));
-        if (!answer && answer.error().kind == ErrorKind::environment)
-            answer.error().advice =
+        // Nodes have stored a key in JSON's quotes without them, so a repeat must have none either.
+        const json::value unquoted = json_or_null(used_key);
+        arguments["idempotency_key"] = unquoted.is_string() ? unquoted : json::value(used_key);
+        arguments["comment"] = payee.note;
+        arguments["verbose"] = true;
+        auto made = pay<MadePayment>("sendtoaddress", std::move(arguments));
+        if (!made && made.error().kind == ErrorKind::environment)
+            made.error().advice =
                 "the payment may have been made. To repeat it safely, add --idempotency-key " +
                 used_key;
-        if (!answer) return unexpected{answer.error()};
-        const json::value made = json_or_null(*answer);
-        if (auto read = report_payment(made, "sendtoaddress", report); !read) return read;
-        if (member_of(made, "stuck") != json::value(true)) return {};
+        if (!made) return unexpected{made.error()};
+        report(*made);
+        if (!made->stuck.value_or(false)) return {};
         return unexpected{check_error(
             "the payment is neither confirmed nor in the node's mempool",
             fmt::format("abandon it with 'bezant wallet abandon {}', and repeat this command",
-                        text_in(made, "txid")))};
+                        to_hex_reversed(made->txid.view())))};
     }
 
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
@@ -353,111 +300,89 @@ public:
             if (each.id) ids.emplace_back(to_hex(each.id->view()));
             vouchers.emplace_back(each.voucher_name);
         }
-        Arguments arguments = arguments_of(fee);
-        arguments.push_back("links=" + json_text(links));
-        arguments.push_back(ids.empty() ? "idempotency_key=" + key : "ids=" + json_text(ids));
+        json::object arguments = arguments_of(fee, {{"links", links}});
+        if (ids.empty()) arguments["idempotency_key"] = key;
+        if (!ids.empty()) arguments["ids"] = ids;
         if (std::ranges::any_of(payouts,
                                 [](const Payout& each) { return !each.voucher_name.empty(); }))
-            arguments.push_back("vouchers=" + json_text(vouchers));
-        if (!run.empty()) arguments.push_back(text_argument("run", run));
+            arguments["vouchers"] = vouchers;
+        if (!run.empty()) arguments["run"] = run;
         if (auto unlocked = unlock(); !unlocked) return unexpected{unlocked.error()};
-        const auto answer = pay("sendlinks", std::move(arguments));
-        if (!answer) return unexpected{answer.error()};
-        if (const auto id = fixed_from_hex_reversed<TransactionId>(*answer)) return *id;
-        return not_understood("sendlinks");
+        return pay<TransactionId>("sendlinks", std::move(arguments));
     }
 
-    Result<void> bump(const TransactionId& id, const FeeFlags& fee,
-                      const PaymentReport& report) override {
-        Arguments arguments = arguments_of(fee);
-        arguments.push_back("txid=" + to_hex_reversed(id.view()));
-        return pay_itself("bumppayment", std::move(arguments), report);
-    }
-
-    Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
-                       const PaymentReport& report) override {
-        Arguments arguments = arguments_of(fee);
-        if (largest) arguments.push_back("max_amount=" + to_text(*largest));
-        return pay_itself("mergecoins", std::move(arguments), report);
+    Result<void> pay_itself(const OwnPayment& own, const PaymentReport& report) override {
+        json::object arguments = arguments_of(own.fee, {});
+        if (own.pending) arguments["txid"] = message_json(*own.pending);
+        if (own.largest_coin) arguments["max_amount"] = in_json(*own.largest_coin);
+        if (auto unlocked = unlock(); !unlocked) return unlocked;
+        const auto made =
+            pay<MadePayment>(own.pending ? "bumppayment" : "mergecoins", std::move(arguments));
+        if (!made) return unexpected{made.error()};
+        report(*made);
+        return {};
     }
 
 private:
-    Result<json::value> ask(std::string_view method, const Arguments& arguments = {}) {
-        const auto answer = call_named(node_, method, arguments);
-        if (!answer) return unexpected{answer.error()};
-        return json_or_null(*answer);
+    Result<json::value> ask_json(std::string_view method, json::object arguments = {}) {
+        return call_json(node_, method, std::move(arguments));
     }
 
-    const json::value& wallet_info() {
-        if (!wallet_info_) wallet_info_ = ask("getwalletinfo").value_or(json::value());
+    template <class Reply>
+    Result<Reply> ask(std::string_view method, json::object arguments = {}) {
+        return reply_in<Reply>(ask_json(method, std::move(arguments)), method);
+    }
+
+    /// Returns one member of a method's result.
+    template <class Reply>
+    Result<Reply> ask_member(std::string_view name, std::string_view method,
+                             json::object arguments = {}) {
+        const auto answer = ask_json(method, std::move(arguments));
+        if (!answer) return unexpected{answer.error()};
+        return reply_in<Reply>(member_of(*answer, name), method);
+    }
+
+    const rpc::WalletInfo& wallet_info() {
+        if (!wallet_info_)
+            wallet_info_ = ask<rpc::WalletInfo>("getwalletinfo").value_or(rpc::WalletInfo{});
         return *wallet_info_;
     }
 
-    template <class Item>
-    Result<Item> one_of(std::string_view method, const Arguments& arguments,
-                        std::optional<Item> (*read)(const json::value&)) {
-        const auto answer = ask(method, arguments);
+    Result<BlockHash> hash_at(Height height) {
+        const auto answer = ask<std::string>("getblockhash", {{"height", height.value}});
         if (!answer) return unexpected{answer.error()};
-        if (auto item = read(*answer)) return *std::move(item);
-        return not_understood(method);
-    }
-
-    template <class Item>
-    Result<std::vector<Item>> list_of(std::string_view method, const Arguments& arguments,
-                                      std::optional<Item> (*read)(const json::value&)) {
-        const auto answer = ask(method, arguments);
-        if (!answer) return unexpected{answer.error()};
-        std::vector<Item> items;
-        for (const json::value& each : items_of(*answer)) {
-            auto item = read(each);
-            if (!item) return not_understood(method);
-            items.push_back(*std::move(item));
-        }
-        return items;
+        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
+        return not_understood("getblockhash");
     }
 
     Result<Block> block(const BlockHash& hash) {
-        const auto answer = call(node_, "getblock", Arguments{to_hex_reversed(hash.view()), "0"});
+        const auto answer = ask<std::string>(
+            "getblock", {{"blockhash", to_hex_reversed(hash.view())}, {"verbosity", 0}});
         if (!answer) return unexpected{answer.error()};
         if (auto read = block_from_bytes(from_hex(*answer).value_or(Bytes{})))
             return *std::move(read);
         return not_understood("getblock");
     }
 
-    /// Calls a method with arguments in their order, and ignores its result.
-    Result<void> order(std::string_view method, const std::vector<std::string>& words) {
-        const auto answer = call(node_, method, words);
-        if (!answer) return unexpected{answer.error()};
-        return {};
-    }
-
     /// Calls a method with each password in turn, while the node refuses. The node unlocks the
     /// wallet for this payment only, even if other callers lock or unlock it at the same time.
-    Result<std::string> pay(std::string_view method, Arguments arguments) {
-        if (passwords_.empty()) return call_named(node_, method, arguments);
-        Result<std::string> answer;
+    template <class Reply>
+    Result<Reply> pay(std::string_view method, json::object arguments) {
+        if (passwords_.empty()) return ask<Reply>(method, std::move(arguments));
+        Result<json::value> answer;
         for (const SecretBuffer& password : passwords_) {
-            std::string& word = arguments.emplace_back("passphrase=").append(as_text(password));
-            answer = call_named(node_, method, arguments);
-            wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
-            arguments.pop_back();
+            json::string& text = arguments["passphrase"].emplace_string().assign(as_text(password));
+            answer = ask_json(method, arguments);
+            wipe({reinterpret_cast<Byte*>(text.data()), text.size()});
             if (answer || answer.error().kind == ErrorKind::environment) break;
         }
-        return answer;
-    }
-
-    Result<void> pay_itself(std::string_view method, Arguments arguments,
-                            const PaymentReport& report) {
-        if (auto unlocked = unlock(); !unlocked) return unlocked;
-        const auto answer = pay(method, std::move(arguments));
-        if (!answer) return unexpected{answer.error()};
-        return report_payment(json_or_null(*answer), method, report);
+        return reply_in<Reply>(answer, method);
     }
 
     rpc::HttpClient node_;
     WalletLocation location_;
-    std::optional<json::value> wallet_info_;  ///< as it was at the first question
-    std::vector<SecretBuffer> passwords_;     ///< the readings of the password; none if unlocked
+    std::optional<rpc::WalletInfo> wallet_info_;  ///< as it was at the first question
+    std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
 };
 
 }  // namespace

@@ -64,8 +64,10 @@ public:
 
     bool is_signed() override { return rules().is_signed(); }
 
-    std::optional<HistoryItem> payment(const TransactionId& id) override {
-        return wallet_.books().item_of(wallet_.books().graph().find(id));
+    std::optional<rpc::PaymentProgress> payment(const TransactionId& id) override {
+        return wallet_.books()
+            .item_of(wallet_.books().graph().find(id))
+            .transform(rpc::progress_of);
     }
 
     void fetch_news(std::chrono::steady_clock::time_point end) override {
@@ -73,11 +75,11 @@ public:
         if (driver_->sync(LightDriver::Offers::send, end)) driver_->warn();
     }
 
-    Result<ListedBalance> balances() override {
-        ListedBalance listed = rpc::listed_balance(wallet_.books());
+    Result<rpc::Balances> balances() override {
+        std::vector<std::string> warnings;
         for (const light::Problem& each : wallet_.source().problems(time_of_day()))
-            if (is_json_) listed.warnings.push_back(each.text);
-        return listed;
+            if (is_json_) warnings.push_back(each.text);
+        return rpc::balances_of(wallet_.books(), std::move(warnings));
     }
 
     Result<std::vector<ListedPayment>> history(const HistoryQuery& query) override {
@@ -96,11 +98,8 @@ public:
     }
 
     Result<std::vector<ListedRequest>> requests() override {
-        const light::Link link = invitation_of(wallet_);
-        std::vector<ListedRequest> list;
-        for (const RequestReport& each : decider().requests())
-            list.push_back({each, link_to(each, link, rules().address_prefix)});
-        return list;
+        return rpc::listed_requests(decider().requests(), invitation_of(wallet_),
+                                    rules().address_prefix);
     }
 
     std::size_t coin_count() override { return wallet_.books().free_coins().size(); }
@@ -179,7 +178,7 @@ public:
         const auto made = wallet_.request(with_key, time_of_day());
         if (!made) return unexpected{made.error()};
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
-        return ListedRequest{*made, link_to(*made, invitation_of(wallet_), rules().address_prefix)};
+        return rpc::listed_request(*made, invitation_of(wallet_), rules().address_prefix);
     }
 
     Result<void> withdraw(const std::string& address) override {
@@ -191,8 +190,9 @@ public:
         return driver_->save();
     }
 
-    Result<std::map<PublicKeyHash, AddressEntry>> payees() override {
-        return rpc::payees_of(wallet_.stored().records, wallet_.keyring());
+    Result<std::vector<rpc::ListedPayee>> payees() override {
+        return rpc::listed_payees(wallet_.stored().records, wallet_.keyring(),
+                                  rules().address_prefix, true);
     }
 
     Result<void> set_entry(const std::string& address, const AddressEntry& entry) override {
@@ -250,18 +250,17 @@ public:
         return driver_->save();
     }
 
-    Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(const PaymentFlags& flags,
-                                                                  const Payee& payee) override {
+    Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags, const Payee& payee) override {
         const auto order = order_of(flags, payee);
         if (!order) return unexpected{order.error()};
         const UserWallet now = decider();
         const auto plan = now.quote(*order);
         if (!plan) return refusal_of(plan.error(), *order);
-        auto payment = wallet_.apply(now.prepare(*order));
+        const auto payment = wallet_.apply(now.prepare(*order));
         if (!payment) return refusal_of(payment.error(), *order);
         if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
         driver_->warn();
-        return std::pair{*std::move(payment), PaymentCost{plan->paid, plan->fee}};
+        return rpc::QuotedPayment{plan->paid, plan->fee, keys::to_hex_text(*payment)};
     }
 
     Result<void> submit(const Transaction& payment, const std::function<void()>& report) override {
@@ -290,14 +289,15 @@ public:
         if (!*before) {
             const auto plan = decider().quote(*order);
             if (!plan) return refusal_of(plan.error(), *order);
-            say_aside("paying " + cost_text({plan->paid, plan->fee}, payee, rules().currency) +
-                      '\n');
+            say_aside("paying " + cost_text(plan->paid, plan->fee, payee, rules().currency) + '\n');
         }
         const auto receipt = *before ? **before : pay(*order);
         if (!receipt) return unexpected{receipt.error()};
-        const SignedPayment paid{
-            receipt->payment, {receipt->paid, receipt->fee}, before->has_value()};
-        return deliver(paid.id, [&] { report(paid); }, order->idempotency_key);
+        const MadePayment paid{.txid = receipt->payment,
+                               .amount = receipt->paid,
+                               .fee = receipt->fee,
+                               .repeated = before->has_value()};
+        return deliver(paid.txid, [&] { report(paid); }, order->idempotency_key);
     }
 
     Result<TransactionId> send_many(std::span<const Payout> payouts, const FeeFlags& fee,
@@ -313,18 +313,22 @@ public:
         return receipt->payment;
     }
 
-    Result<void> bump(const TransactionId& id, const FeeFlags& fee,
-                      const PaymentReport& report) override {
-        return pay_itself(fee, report, [&](const FeeOrder& limits) {
-            return decider().planner().bump(id, limits, wallet_.keyring());
-        });
-    }
-
-    Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
-                       const PaymentReport& report) override {
-        return pay_itself(fee, report, [&](const FeeOrder& limits) {
-            return decider().planner().merge(largest.value_or(Amount{UINT64_MAX}), limits);
-        });
+    // It plans before it asks for the password, and again afterwards, when there may be news.
+    Result<void> pay_itself(const OwnPayment& own, const PaymentReport& report) override {
+        const SendOrder order{.outputs = {}, .fee = fee_order_of(own.fee)};
+        const auto plan = [&] {
+            if (own.pending)
+                return decider().planner().bump(*own.pending, order.fee, wallet_.keyring());
+            return decider().planner().merge(own.largest_coin.value_or(Amount{UINT64_MAX}),
+                                             order.fee);
+        };
+        if (const auto trial = plan(); !trial) return refusal_of(trial.error(), order);
+        if (auto unlocked = unlock(); !unlocked) return unlocked;
+        const auto receipt = wallet_.apply(decider().sign(plan()));
+        if (!receipt) return refusal_of(receipt.error(), order);
+        const MadePayment paid = rpc::payment_to_itself(
+            *receipt, order.fee, wallet_.stored().payments.at(receipt->payment).transaction);
+        return deliver(paid.txid, [&] { report(paid); });
     }
 
 private:
@@ -399,22 +403,6 @@ private:
         const auto receipt = wallet_.pay(order, time_of_day());
         if (!receipt) return refusal_of(receipt.error(), order);
         return *receipt;
-    }
-
-    /// Plans before it asks for the password, and again afterwards, when there may be news.
-    Result<void> pay_itself(const FeeFlags& fee, const PaymentReport& report,
-                            const std::function<PaymentPlanner::Plan(const FeeOrder&)>& plan) {
-        const SendOrder order{.outputs = {}, .fee = fee_order_of(fee)};
-        if (const auto trial = plan(order.fee); !trial) return refusal_of(trial.error(), order);
-        if (auto unlocked = unlock(); !unlocked) return unlocked;
-        const auto receipt = wallet_.apply(decider().sign(plan(order.fee)));
-        if (!receipt) return refusal_of(receipt.error(), order);
-        const Transaction& made = wallet_.stored().payments.at(receipt->payment).transaction;
-        const SignedPayment paid{.id = receipt->payment,
-                                 .cost = {made.outputs.front().amount, receipt->fee},
-                                 .fee_rate = order.fee.units_per_byte,
-                                 .coins = made.inputs.size()};
-        return deliver(paid.id, [&] { report(paid); });
     }
 
     /// Saves a payment of the wallet, calls `report`, and offers the payment to the servers. Fails

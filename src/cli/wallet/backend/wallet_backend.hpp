@@ -1,33 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <memory>
 
-#include <chrono>
 #include "cli/wallet/payment_flags.hpp"
 #include "club/club_chain.hpp"
 #include "club/payout_table.hpp"
 #include "node/rpc/json/wallet_json.hpp"
-#include "wallet/keys/unsigned_payment.hpp"
 
 namespace bezant::cli {
 
-using rpc::ListedBalance;
 using rpc::ListedPayment;
 using rpc::ListedRequest;
-
-/// A payment that a wallet has signed and stored.
-struct SignedPayment {
-    TransactionId id;
-    PaymentCost cost;
-    bool is_repeated = false;    ///< an earlier command has made it, so nothing more was paid
-    std::uint64_t fee_rate = 0;  ///< in units a byte; only of `bump` and `merge`
-    std::size_t coins = 0;       ///< that it spends; only of `bump` and `merge`
-};
+using rpc::MadePayment;
+using rpc::message_json;
 
 /// Is called once a payment is stored, so the user gets its id even if its delivery then fails.
-using PaymentReport = std::function<void(const SignedPayment&)>;
+using PaymentReport = std::function<void(const MadePayment&)>;
 
 /// Selects a page of the history, which lists the newest payments first.
 struct HistoryQuery {
@@ -35,6 +26,15 @@ struct HistoryQuery {
     std::optional<TransactionId> after{};  ///< the last payment of the page before
     std::optional<std::uint32_t> since{};  ///< in seconds since 1970, inclusive
     std::optional<std::uint32_t> until{};  ///< likewise
+};
+BOOST_DESCRIBE_STRUCT(HistoryQuery, (), (count, after, since, until))
+
+/// A payment of the wallet to itself. With a `pending` payment it is a child that speeds that up
+/// (PaymentPlanner::bump). Otherwise it turns the smallest coins into one (PaymentPlanner::merge).
+struct OwnPayment {
+    std::optional<TransactionId> pending{};
+    std::optional<Amount> largest_coin{};
+    FeeFlags fee{};
 };
 
 /// The wallet of one command: that of a running node, or a light wallet with its servers. A method
@@ -64,12 +64,12 @@ public:
     [[nodiscard]] virtual bool is_signed() = 0;
 
     /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
-    [[nodiscard]] virtual std::optional<HistoryItem> payment(const TransactionId& id) = 0;
+    [[nodiscard]] virtual std::optional<rpc::PaymentProgress> payment(const TransactionId& id) = 0;
     /// Asks a light wallet's servers once more, but waits for no answer beyond `end`. After a
     /// failure the wallet knows what it knew before.
     virtual void fetch_news(std::chrono::steady_clock::time_point end) = 0;
 
-    [[nodiscard]] virtual Result<ListedBalance> balances() = 0;
+    [[nodiscard]] virtual Result<rpc::Balances> balances() = 0;
     [[nodiscard]] virtual Result<std::vector<ListedPayment>> history(const HistoryQuery& query) = 0;
     /// Returns how many confirmed coins are free; 0 if a node does not answer.
     [[nodiscard]] virtual std::size_t coin_count() = 0;
@@ -82,7 +82,7 @@ public:
     [[nodiscard]] virtual Result<WalletStatement> statement() = 0;
     /// Does the same, and returns it as `statement_json` does.
     [[nodiscard]] virtual Result<json::value> printed_statement() = 0;
-    /// Returns what a table or a list of dues depends on. A released node tells only its gap limit.
+    /// Returns what a table or a list of dues depends on.
     [[nodiscard]] virtual Result<RunFacts> run_facts() = 0;
     /// Whether the wallet has the key of an address. It fails for an invalid address.
     [[nodiscard]] virtual Result<bool> owns(const std::string& address) = 0;
@@ -102,7 +102,7 @@ public:
 
     /// Returns the addresses of others that have a name or a mark. It fails with a node of 0.4.0,
     /// which tells no marks.
-    [[nodiscard]] virtual Result<std::map<PublicKeyHash, AddressEntry>> payees() = 0;
+    [[nodiscard]] virtual Result<std::vector<rpc::ListedPayee>> payees() = 0;
 
     /// Gives an address without a topic a name or a mark; see WalletRecords::changes_for.
     [[nodiscard]] virtual Result<void> set_entry(const std::string& address,
@@ -129,8 +129,8 @@ public:
     /// Gives up a payment that is stuck (UserWallet::abandon).
     [[nodiscard]] virtual Result<void> abandon(const TransactionId& id) = 0;
     /// Makes a payment for another machine to sign. Its coins are not reserved.
-    [[nodiscard]] virtual Result<std::pair<keys::UnsignedPayment, PaymentCost>> prepare(
-        const PaymentFlags& flags, const Payee& payee) = 0;
+    [[nodiscard]] virtual Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags,
+                                                             const Payee& payee) = 0;
     /// Sends a payment that was signed elsewhere. `report` is called once the wallet has it.
     [[nodiscard]] virtual Result<void> submit(const Transaction& payment,
                                               const std::function<void()>& report) = 0;
@@ -151,12 +151,8 @@ public:
                                                           const FeeFlags& fee,
                                                           const std::string& key,
                                                           const std::string& run) = 0;
-    /// Speeds up a pending payment by a child that pays the wallet itself (PaymentPlanner::bump).
-    [[nodiscard]] virtual Result<void> bump(const TransactionId& id, const FeeFlags& fee,
-                                            const PaymentReport& report) = 0;
-    /// Turns the smallest coins, up to an amount, into one (PaymentPlanner::merge).
-    [[nodiscard]] virtual Result<void> merge(std::optional<Amount> largest, const FeeFlags& fee,
-                                             const PaymentReport& report) = 0;
+    [[nodiscard]] virtual Result<void> pay_itself(const OwnPayment& payment,
+                                                  const PaymentReport& report) = 0;
 };
 
 using Backend = std::unique_ptr<WalletBackend>;

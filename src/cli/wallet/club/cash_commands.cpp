@@ -54,7 +54,7 @@ Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_js
     const SinglePayout& plan = outcome->single.value();
     const bool is_repeated = !outcome->paid;
     const Amount amount = is_repeated ? plan.earlier_sum : plan.payout.amount;
-    const TransactionId paid = is_repeated ? plan.earlier.value().payment : outcome->paid->id;
+    const TransactionId paid = is_repeated ? plan.earlier.value().payment : outcome->paid->txid;
     if (plan.earlier && !is_repeated)
         say_aside(opened.club->money(plan.earlier_sum) + " of this payment has gone back before\n");
     const std::string id = to_hex_reversed(paid.view());

@@ -144,13 +144,15 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
 }
 
 Result<void> ClubWallet::read() {
-    auto payees = wallet_.payees();
+    const auto payees = wallet_.payees();
     const auto requests = payees ? wallet_.requests() : unexpected{payees.error()};
     if (!requests) return unexpected{requests.error()};
-    DeviceRecords device{.payees = *std::move(payees),
-                         .voucher_names = voucher_names_in(statement_),
-                         .zone = local_zone_name()};
-    for (const ListedRequest& each : *requests) device.requests.push_back(each.report);
+    DeviceRecords device{.voucher_names = voucher_names_in(statement_), .zone = local_zone_name()};
+    for (const auto& [address, label, mark] : *payees) {
+        if (const auto owner = owner_of_address(address, club_.prefix))
+            device.payees.emplace(*owner, AddressEntry{label, mark.value_or(AddressMark::none)});
+    }
+    for (const ListedRequest& each : *requests) device.requests.push_back(each.report());
     const std::vector<JournalRow> undone = cache_.chain.undone;
     auto followed = follow(device);
     if (books_) books_->follow(cache_.chain);
@@ -228,7 +230,7 @@ ListedRequest ClubWallet::listed(const RequestReport& request) {
     if (!invitation_)
         invitation_ = wallet_.invitation().value_or(
             light::Link{.server = {}, .network = light::fingerprint_of(club_.genesis)});
-    return {request, link_to(request, *invitation_, club_.prefix)};
+    return rpc::listed_request(request, *invitation_, club_.prefix);
 }
 
 /// Returns when the entry counts.
@@ -270,7 +272,7 @@ Result<void> ClubWallet::take_step(const OrderStep& step, ClubOrder& order, Outc
     if (step.kind == pass_on) {
         const std::string address = address_of(treasury().book().treasurer(), club_.prefix);
         return wallet_.send({}, {address, "all", handover_label}, {},
-                            [&](const SignedPayment& made) { outcome.paid = made; });
+                            [&](const MadePayment& made) { outcome.paid = made; });
     }
     if (step.kind == merge) {
         const auto gathered = gather_coins(wallet_);
@@ -279,7 +281,7 @@ Result<void> ClubWallet::take_step(const OrderStep& step, ClubOrder& order, Outc
     const auto sent =
         step.kind == pay ? wallet_.send_many(step.payouts, {}, {}, {}) : send_entry(step.payouts);
     if (!sent) return unexpected{sent.error()};
-    if (step.kind == pay) outcome.paid = {*sent, {step.payouts.front().amount, {}}};
+    if (step.kind == pay) outcome.paid = {.txid = *sent, .amount = step.payouts.front().amount};
     if (step.kind == pay) return {};
     outcome.has_entered = true;
     order.head = Hash256{sent->bytes};
@@ -375,7 +377,7 @@ void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wall
     if (!club.treasury().is_treasurer() || club.treasury().book().entries.empty()) return;
     const auto state = await_block(wallet, payments.back(),
                                    std::chrono::steady_clock::now() + std::chrono::seconds{3});
-    if (state && state->is_final && club.can_enter() && club.prepare_entry()) {
+    if (state && state->final && club.can_enter() && club.prepare_entry()) {
         WalletStatement rows = club.statement();
         std::erase_if(rows, [&](const StatementRow& row) {
             return std::ranges::count(payments, row.payment) == 0;

@@ -75,7 +75,7 @@ public:
     /// What this command has done for an order. That is nothing if an earlier one has done it all.
     struct Outcome {
         bool has_entered = false;
-        std::optional<SignedPayment> paid{};
+        std::optional<MadePayment> paid{};
         std::optional<SinglePayout> single{};  ///< see OrderStep
     };
     /// Says what an order does, settles its doubts, and takes its steps, after entering `first`. It

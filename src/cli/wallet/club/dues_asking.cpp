@@ -50,17 +50,16 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     auto all = requests_of(wallet, club);
     if (!all) return all;
     // Of two requests with one note, a member keeps the last.
-    std::ranges::stable_partition(*all, [](const ListedRequest& each) {
-        return each.report.state == RequestState::withdrawn;
-    });
+    std::ranges::stable_partition(
+        *all, [](const ListedRequest& each) { return each.state == RequestState::withdrawn; });
     if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
         return unexpected{complete.error()};
     const auto facts = wallet.run_facts();
     if (!facts) return unexpected{facts.error()};
     std::vector<KnownRequest> known;
-    for (const auto& [report, link] : *all)
-        known.push_back({report.note, report.request.amount, report.request.time,
-                         !report.payments.empty() || report.received > Amount{}});
+    for (const ListedRequest& each : *all)
+        known.push_back({each.note, each.amount.value_or(Amount{}), each.time,
+                         !each.txids.empty() || each.received > Amount{}});
     const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
     if (!plan) return unexpected{plan.error()};
     say_aside(plan->remarks);
@@ -86,10 +85,10 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
                                       ? club->treasury().dues_of(due, list.note, list.run)
                                       : terms_of(due, list.note, list.run));
         if (!made) return unexpected{made.error()};
-        has_found_money = has_found_money || (!kept && !made->report.payments.empty());
-        if (made->report.state == RequestState::withdrawn)
+        has_found_money = has_found_money || (!kept && !made->txids.empty());
+        if (made->state == RequestState::withdrawn)
             say_aside(fmt::format("{}: that request was withdrawn, and is left out\n", due.where));
-        if (made->report.state != RequestState::withdrawn) requests.push_back(*made);
+        if (made->state != RequestState::withdrawn) requests.push_back(*made);
     }
     if (requests.empty() && !list.dues.empty())
         return unexpected{input_error("all of these dues were withdrawn, so nobody is charged",
@@ -131,8 +130,8 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
     if (!requests || club == nullptr || !club->treasury().may_enter()) return requests;
     std::vector<RequestReport> unentered;
     for (const ListedRequest& each : *requests)
-        if (!club->treasury().book().charges.contains(each.report.topic))
-            unentered.push_back(each.report);
+        if (!club->treasury().book().charges.contains(each.report().topic))
+            unentered.push_back(each.report());
     if (unentered.empty()) return requests;
     // The links work without the register, also while the signers are away.
     const auto entered = club->can_enter()
@@ -152,7 +151,7 @@ Result<std::size_t> withdraw_run(const std::string& run, const WalletLocation& l
     if (auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .text = run}); !done)
         return unexpected{done.error()};
     for (const RequestReport& each : open)
-        std::ignore = opened->wallet->withdraw(club.listed(each).link.address);
+        std::ignore = opened->wallet->withdraw(club.listed(each).address);
     return open.size();
 }
 

@@ -71,14 +71,14 @@ Result<void> hand_over(const OfficeFlags& flags) {
     if (!outcome) return unexpected{outcome.error()};
     const std::string address =
         address_of(club.treasury().book().treasurer(), club.treasury().books().club.prefix);
-    const std::optional<SignedPayment>& paid = outcome->paid;
-    const Amount moved = paid ? paid->cost.amount : Amount{};
+    const std::optional<MadePayment>& paid = outcome->paid;
+    const Amount moved = paid ? paid->amount : Amount{};
     print_result(
         flags.location.is_json, {{"treasurer", address}, {"amount", in_json(moved)}},
         fmt::format("The new treasurer gets {}. Old links and signs still pay this wallet, so keep "
                     "it, and pass such money on with 'bezant wallet hand-over'.\n",
                     club.money(moved)));
-    if (paid && !flags.location.is_json) say_finality(*opened->wallet, {&paid->id, 1});
+    if (paid && !flags.location.is_json) say_finality(*opened->wallet, {&paid->txid, 1});
     return {};
 }
 

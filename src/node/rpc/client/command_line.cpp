@@ -49,11 +49,6 @@ const Parameter* parameter_named(const Method* method, std::string_view name) {
     return found == method->parameters.end() ? nullptr : &*found;
 }
 
-std::string request_text(std::string_view method, json::value arguments) {
-    return json_text(json::object{
-        {"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", std::move(arguments)}});
-}
-
 std::optional<RpcError> error_in(const json::value& answer) {
     const json::value& error = member_of(answer, "error");
     const auto* code = member_of(error, "code").if_int64();
@@ -62,6 +57,11 @@ std::optional<RpcError> error_in(const json::value& answer) {
 }
 
 }  // namespace
+
+std::string request_text(std::string_view method, json::value arguments) {
+    return json_text(json::object{
+        {"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", std::move(arguments)}});
+}
 
 std::string request_of_words(std::string_view method, std::span<const std::string> words) {
     const Method* const called = find_method(method);
@@ -95,15 +95,18 @@ Result<std::string> request_of_named_words(std::string_view method,
     return request_text(method, std::move(arguments));
 }
 
+std::string ReadableAnswer::text() const {
+    if (const auto* string = result.if_string()) return std::string{*string};
+    return result.is_null() ? std::string{} : indented_json_text(result);
+}
+
 std::optional<ReadableAnswer> readable(std::string_view answer) {
-    const json::value value = json_or_null(answer);
+    json::value value = json_or_null(answer);
     if (!value.is_object()) return std::nullopt;
-    if (auto error = error_in(value)) return ReadableAnswer{.error = std::move(error), .text = {}};
-    const json::value* result = value.get_object().if_contains("result");
+    if (auto error = error_in(value)) return ReadableAnswer{.error = std::move(error)};
+    json::value* const result = value.get_object().if_contains("result");
     if (result == nullptr) return std::nullopt;
-    if (const auto* string = result->if_string())
-        return ReadableAnswer{.text = std::string{*string}};
-    return ReadableAnswer{.text = result->is_null() ? std::string{} : indented_json_text(*result)};
+    return ReadableAnswer{.result = std::move(*result)};
 }
 
 }  // namespace bezant::rpc

@@ -1,38 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/rpc/json/wallet_json.hpp"
 
-#include <boost/json.hpp>
-
 #include "core/ledger/address.hpp"
-#include "node/rpc/json/ledger_json.hpp"
 #include "wallet/books/order_ids.hpp"
 
 namespace bezant::rpc {
 
-std::string_view category_name(PaymentKind kind) {
-    using enum PaymentKind;
-    switch (kind) {
-        case others:
-            return "receive";
-        case coinbase:
-            return "generate";
-        case ours:
-            return "send";
-    }
-    return "";
+std::string_view to_text(Category category) {
+    return std::array{"receive", "generate", "send"}.at(std::to_underlying(category));
+}
+
+PaymentProgress progress_of(const HistoryItem& item) {
+    return {item.status,   item.confirmations, item.weighed_confirmations,
+            item.is_final, item.is_stuck,      item.is_undone};
 }
 
 ListedPayment listed_payment(const PaymentFacts& facts, const WalletBooks& books,
                              const keys::Keyring& keyring, const WalletRecords& records) {
     const auto party = [&](const Address& address, Amount amount) {
-        return ListedPayment::Party{
-            bezant::address_of(address, books.ledger().parameters().address_prefix), amount,
-            records.label_in(facts, record_key_of(address, keyring))};
+        return Party{bezant::address_of(address, books.ledger().parameters().address_prefix),
+                     amount, records.label_in(facts, record_key_of(address, keyring))};
     };
-    ListedPayment listed{.item = books.item_of(&facts).value(),
-                         .comment = records.label({LabelKind::payment, facts.id.bytes}),
-                         .payee = records.label({LabelKind::payee, facts.id.bytes})};
-    const WalletPayment& payment = listed.item.payment;
+    const HistoryItem item = books.item_of(&facts).value();
+    const WalletPayment& payment = item.payment;
+    ListedPayment listed{progress_of(item), facts.id,
+                         item.time,         Category{std::to_underlying(payment.kind)},
+                         payment.received,  payment.sent};
+    if (payment.kind == PaymentKind::ours) listed.fee = payment.fee;
+    if (item.block) listed.blockheight = item.block->height.value;
+    listed.walletconflicts = item.rivals;
+    listed.comment = records.label({LabelKind::payment, facts.id.bytes});
+    listed.to = records.label({LabelKind::payee, facts.id.bytes});
     const std::vector<Output>& outputs = facts.transaction.outputs;
     for (auto next = outputs.begin(); const Output& output : payment.counterparts) {
         Address address{output.owner};
@@ -56,104 +54,81 @@ ListedPayment listed_payment(const PaymentFacts& facts, const WalletBooks& books
     return listed;
 }
 
-json::object listed_in_json(const ListedPayment& listed) {
-    const auto parties = [](const std::vector<ListedPayment::Party>& all) {
-        json::array list;
-        for (const auto& [address, amount, label] : all)
-            list.push_back({{"address", address}, {"amount", in_json(amount)}, {"label", label}});
-        return list;
-    };
-    const HistoryItem& item = listed.item;
-    const WalletPayment& payment = item.payment;
-    json::object object{{"txid", shown_hash(payment.id)},
-                        {"time", item.time},
-                        {"category", category_name(payment.kind)},
-                        {"received", in_json(payment.received)},
-                        {"sent", in_json(payment.sent)}};
-    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
-    object["counterparts"] = parties(listed.counterparts);
-    object["addresses"] = parties(listed.addresses);
-    object["status"] = to_text(item.status);
-    object["confirmations"] = item.confirmations;
-    object["weighed_confirmations"] = item.weighed_confirmations;
-    object["final"] = item.is_final;
-    object["stuck"] = item.is_stuck;
-    object["undone"] = item.is_undone;
-    if (item.block) object["blockheight"] = item.block->height.value;
-    object["walletconflicts"] = conflicts_of(item);
-    object["comment"] = listed.comment;
-    object["to"] = listed.payee;
-    return object;
+RequestReport ListedRequest::report() const {
+    const Address own = address_from_text(address, prefix_of_address(address)).value_or(Address{});
+    return {.owner = own.owner,
+            .request = {amount.value_or(Amount{}), kind == light::Link::Kind::standing, time, {}},
+            .note = note,
+            .state = state,
+            .received = received,
+            .waiting = waiting,
+            .payments = txids,
+            .topic = own.topic,
+            .run = run.value_or(""),
+            .member = member.value_or("")};
 }
 
-json::object listed_in_json(const ListedRequest& listed) {
-    const auto& [report, link] = listed;
-    json::array ids;
-    for (const TransactionId& id : report.payments) ids.emplace_back(shown_hash(id));
-    json::object object{{"address", link.address},
-                        {"link", to_text(link)},
-                        {"kind", to_text(report.request.is_standing ? light::Link::Kind::standing
-                                                                    : light::Link::Kind::once)},
-                        {"amount", link.amount ? in_json(*link.amount) : json::value()},
-                        {"note", report.note},
-                        {"time", report.request.time},
-                        {"state", to_text(report.state)},
-                        {"received", in_json(report.received)},
-                        {"waiting", in_json(report.waiting)},
-                        {"txids", std::move(ids)}};
-    if (!report.run.empty()) object["run"] = report.run;
-    if (!report.member.empty()) object["member"] = report.member;
-    return object;
+ListedRequest listed_request(const RequestReport& report, const light::Link& invitation,
+                             std::string_view prefix) {
+    const light::Link link = link_to(report, invitation, prefix);
+    ListedRequest listed{.address = link.address,
+                         .link = link,
+                         .kind = link.kind,
+                         .amount = link.amount,
+                         .note = report.note,
+                         .time = report.request.time,
+                         .state = report.state,
+                         .received = report.received,
+                         .waiting = report.waiting,
+                         .txids = report.payments};
+    if (!report.run.empty()) listed.run = report.run;
+    if (!report.member.empty()) listed.member = report.member;
+    return listed;
 }
 
-std::map<PublicKeyHash, AddressEntry> payees_of(const WalletRecords& records,
-                                                const keys::Keyring& keyring) {
-    std::map<PublicKeyHash, AddressEntry> payees;
+std::vector<ListedRequest> listed_requests(std::span<const RequestReport> reports,
+                                           const light::Link& invitation, std::string_view prefix) {
+    std::vector<ListedRequest> list;
+    for (const RequestReport& each : reports)
+        list.push_back(listed_request(each, invitation, prefix));
+    return list;
+}
+
+Balances balances_of(const WalletBooks& books, std::vector<std::string> warnings) {
+    const WalletBalance money = books.balance();
+    Amount usable;
+    for (const keys::SpentCoin& coin : books.free_change())
+        if (books.is_usable(coin.coin)) add(usable, coin.output.amount);
+    return {{money.spendable, money.waiting_change, money.waiting_incoming, money.immature},
+            usable,
+            std::move(warnings)};
+}
+
+std::vector<ListedPayee> listed_payees(const WalletRecords& records, const keys::Keyring& keyring,
+                                       std::string_view prefix, bool with_marks) {
+    std::vector<ListedPayee> payees;
     for (const auto& [subject, label] : records.labels) {
         if (subject.first != LabelKind::address) break;
         const Address address = address_of_record({subject.second}, keyring);
         if (keyring.path_of(address.owner)) continue;
         const AddressMark mark =
             label.empty() ? records.mark_of({subject.second}) : AddressMark::none;
-        if (!label.empty() || (mark != AddressMark::none && mark != AddressMark::redeems))
-            payees.emplace(address.owner, AddressEntry{label, mark});
+        if (label.empty() &&
+            (!with_marks || mark == AddressMark::none || mark == AddressMark::redeems))
+            continue;
+        payees.push_back({bezant::address_of(address.owner, prefix), label});
+        if (with_marks) payees.back().mark = mark;
     }
     return payees;
 }
 
-json::array payees_in_json(const WalletRecords& records, const keys::Keyring& keyring,
-                           const Parameters& parameters, bool with_marked) {
-    json::array payees;
-    for (const auto& [owner, entry] : payees_of(records, keyring)) {
-        json::object payee{{"address", bezant::address_of(owner, parameters.address_prefix)},
-                           {"label", entry.name}};
-        if (with_marked) payee["mark"] = to_text(entry.mark);
-        if (with_marked || entry.mark == AddressMark::none) payees.emplace_back(std::move(payee));
-    }
-    return payees;
-}
-
-ListedBalance listed_balance(const WalletBooks& books) {
-    ListedBalance listed{books.balance(), {}};
-    for (const keys::SpentCoin& coin : books.free_change())
-        if (books.is_usable(coin.coin)) add(listed.spendable_change, coin.output.amount);
-    return listed;
-}
-
-json::object listed_in_json(const ListedBalance& listed) {
-    const WalletBalance& balance = listed.money;
-    return {{"mine", json::object{{"trusted", in_json(balance.spendable)},
-                                  {"change", in_json(balance.waiting_change)},
-                                  {"untrusted_pending", in_json(balance.waiting_incoming)},
-                                  {"immature", in_json(balance.immature)}}},
-            {"spendable_change", in_json(listed.spendable_change)},
-            {"warnings", json::array(listed.warnings.begin(), listed.warnings.end())}};
-}
-
-json::array conflicts_of(const HistoryItem& item) {
-    json::array rivals;
-    for (const TransactionId& rival : item.rivals) rivals.emplace_back(shown_hash(rival));
-    return rivals;
+MadePayment payment_to_itself(const Receipt& receipt, const FeeOrder& fee,
+                              const Transaction& payment) {
+    return {.txid = receipt.payment,
+            .coins = payment.inputs.size(),
+            .amount = payment.outputs.front().amount,
+            .fee = receipt.fee,
+            .fee_rate = fee.units_per_byte};
 }
 
 }  // namespace bezant::rpc

@@ -8,7 +8,7 @@
 #include "core/ledger/address.hpp"
 #include "node/rpc/fee_estimate.hpp"
 #include "node/rpc/index_lookup.hpp"
-#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 #include "node/rpc/payment_verdict.hpp"
 #include "wallet/books/payment_advice.hpp"
@@ -101,13 +101,12 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
     if (const SignedChain* const signing = call.node.participant().signed_chain();
         signing != nullptr && signing->disputes().has_second_chain())
         call.afterwards.warn(call.node.status().advice);
-    const std::string id = shown_hash(receipt.payment);
-    if (!is_set(call.arguments, "verbose")) return json::value(id);
-    return json::object{{"txid", id},
-                        {"amount", in_json(receipt.paid)},
-                        {"fee", in_json(receipt.fee)},
-                        {"repeated", is_repeated},
-                        {"stuck", is_stuck}};
+    if (!is_set(call.arguments, "verbose")) return message_json(receipt.payment);
+    return message_json(MadePayment{.txid = receipt.payment,
+                                    .amount = receipt.paid,
+                                    .fee = receipt.fee,
+                                    .repeated = is_repeated,
+                                    .stuck = is_stuck});
 }
 
 }  // namespace

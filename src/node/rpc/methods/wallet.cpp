@@ -26,9 +26,7 @@ Answer get_balance(const Call& call) {
 Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    json::object balances = listed_in_json(listed_balance((*wallet)->books()));
-    balances["warnings"] = warnings_of(**wallet);
-    return balances;
+    return message_json(balances_of((*wallet)->books(), (*wallet)->warnings()));
 }
 
 json::object coin_in_json(const Call& call, const node::NodeWallet& wallet,

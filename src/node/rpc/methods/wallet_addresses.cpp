@@ -107,8 +107,9 @@ Answer get_addresses_by_label(const Call& call) {
 Answer list_payees(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    return payees_in_json((*wallet)->records(), (*wallet)->keyring(),
-                          call.node.archive().parameters(), call.arguments.flag(0));
+    return message_json(listed_payees((*wallet)->records(), (*wallet)->keyring(),
+                                      call.node.archive().parameters().address_prefix,
+                                      call.arguments.flag(0)));
 }
 
 Answer get_address_info(const Call& call) {

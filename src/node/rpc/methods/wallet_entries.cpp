@@ -44,7 +44,7 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
     if (item.status == PaymentStatus::waiting)
         object["trusted"] = wallet.books().is_trusted(wallet.live().graph().find(item.payment.id));
     if (item.payment.kind == PaymentKind::coinbase) object["generated"] = true;
-    object["walletconflicts"] = conflicts_of(item);
+    object["walletconflicts"] = message_json(item.rivals);
     for (const auto& [name, kind] :
          {std::pair{"comment", LabelKind::payment}, {"to", LabelKind::payee}})
         if (const std::string label = wallet.label({kind, item.payment.id.bytes}); !label.empty())

@@ -18,9 +18,8 @@ namespace {
 
 constexpr std::uint32_t listed_max = 10'000;
 
-json::object noted_payment(const node::NodeWallet& wallet, const PaymentFacts& facts) {
-    return listed_in_json(
-        listed_payment(facts, wallet.books(), wallet.keyring(), wallet.records()));
+json::value noted_payment(const node::NodeWallet& wallet, const PaymentFacts& facts) {
+    return message_json(listed_payment(facts, wallet.books(), wallet.keyring(), wallet.records()));
 }
 
 /// Returns the payment whose id is this argument, if it concerns the wallet.

@@ -92,12 +92,6 @@ std::optional<RpcError> refuse_account(const Call& call) {
                     "parameter 'dummy': this wallet has no accounts; write \"*\""};
 }
 
-json::array warnings_of(const node::NodeWallet& wallet) {
-    json::array warnings;
-    for (const std::string& warning : wallet.warnings()) warnings.emplace_back(warning);
-    return warnings;
-}
-
 std::uint32_t wanted_confirmations(const Call& call, const node::NodeWallet& wallet,
                                    std::size_t number, std::size_t weighed) {
     const std::uint32_t count = wallet.books().blocks_for(call.arguments.number(number));

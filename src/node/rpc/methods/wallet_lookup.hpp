@@ -39,10 +39,6 @@ void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string
 /// The label of an address; empty if it has none.
 [[nodiscard]] std::string label_of(const node::NodeWallet& wallet, const Address& address);
 
-/// Sentences that say why the wallet may own more than it shows, and what to do. Empty if it shows
-/// everything.
-[[nodiscard]] json::array warnings_of(const node::NodeWallet& wallet);
-
 /// bitcoind's wallets had accounts, and two methods still have a first argument for one. Returns
 /// the refusal of all but "*" and "".
 [[nodiscard]] std::optional<RpcError> refuse_account(const Call& call);

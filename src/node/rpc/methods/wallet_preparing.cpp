@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <boost/json.hpp>
-
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -16,7 +15,7 @@ boost::asio::awaitable<Answer> quote_payment(const Call& call) {
     if (!order) co_return unexpected{order.error()};
     const auto choice = (*wallet)->now().quote(*order);
     if (!choice) co_return unexpected{payment_error(call, choice.error(), *order)};
-    co_return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
+    co_return message_json(QuotedPayment{choice->paid, choice->fee});
 }
 
 /// What the unsigned payment pays to this owner. Change to the same owner comes later.
@@ -32,9 +31,9 @@ boost::asio::awaitable<Answer> prepare_payment(const Call& call) {
     const auto payment = (*wallet)->prepare(*order);
     if (!payment) co_return unexpected{payment_error(call, payment.error(), *order)};
     warn_of_doubt(call, **wallet, "its coins may have been spent");
-    co_return json::object{{"amount", in_json(paid_to(order->outputs.front().owner, *payment))},
-                           {"fee", in_json(keys::fee_of(*payment).value_or(Amount{}))},
-                           {"payment", keys::to_hex_text(*payment)}};
+    co_return message_json(QuotedPayment{paid_to(order->outputs.front().owner, *payment),
+                                         keys::fee_of(*payment).value_or(Amount{}),
+                                         keys::to_hex_text(*payment)});
 }
 
 }  // namespace

@@ -43,9 +43,8 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
     if (!(*wallet)->knows_its_addresses() && !made->address().has_topic())
         warn_of_doubt(call, **wallet, "another device may have used this address");
-    co_return listed_in_json(ListedRequest{
-        *made,
-        link_to(*made, own_invitation(call), call.node.archive().parameters().address_prefix)});
+    co_return message_json(listed_request(*made, own_invitation(call),
+                                          call.node.archive().parameters().address_prefix));
 }
 
 Answer withdraw_request(const Call& call) {
@@ -61,12 +60,8 @@ Answer withdraw_request(const Call& call) {
 Answer list_requests(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    const light::Link invitation = own_invitation(call);
-    json::array list;
-    for (const RequestReport& each : (*wallet)->now().requests())
-        list.emplace_back(listed_in_json(ListedRequest{
-            each, link_to(each, invitation, call.node.archive().parameters().address_prefix)}));
-    return list;
+    return message_json(listed_requests((*wallet)->now().requests(), own_invitation(call),
+                                        call.node.archive().parameters().address_prefix));
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -14,17 +14,6 @@ namespace {
 
 /// bitcoind's MAX_SLEEP_TIME of walletpassphrase.
 constexpr std::uint32_t unlocked_seconds_max = 100'000'000;
-
-json::array stuck_in_json(const node::NodeWallet& wallet) {
-    json::array list;
-    for (const auto& [id, obstacle] : wallet.stuck()) {
-        list.emplace_back(json::object{{"txid", shown_hash(id)},
-                                       {"reason", to_text(obstacle.kind)},
-                                       {"fee_rate", obstacle.fee_rate},
-                                       {"advice", advice_on(id, obstacle)}});
-    }
-    return list;
-}
 
 boost::asio::awaitable<Answer> rescan_blockchain(const Call& call) {
     const auto wallet = wallet_of(call);
@@ -40,38 +29,39 @@ boost::asio::awaitable<Answer> rescan_blockchain(const Call& call) {
 }
 
 Answer get_wallet_info(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
-    const node::LiveWallet& live = (*wallet)->live();
-    const auto locks_at = (*wallet)->locks_at();
-    const auto own = (*wallet)->warnings(node::NodeWallet::Warnings::own);
-    json::object object{{"keypoolsize", (*wallet)->keyring().key_count()},
-                        {"gap_limit", (*wallet)->keyring().gap_limit()},
-                        {"private_keys_enabled", (*wallet)->has_secret()},
-                        {"scanned_height", live.scanned_height().value},
-                        {"scanning", (*wallet)->state() == WalletState::scanning},
-                        {"state", to_text((*wallet)->state())},
-                        {"stuck", stuck_in_json(**wallet)},
-                        {"warnings", warnings_of(**wallet)},
-                        {"own_warnings", json::array(own.begin(), own.end())}};
-    if (const auto warning = (*wallet)->database_warning())
-        for (const char* const list : {"warnings", "own_warnings"})
-            object[list].get_array().emplace_back(*warning);
+    const auto found = wallet_of(call);
+    if (!found) return unexpected{found.error()};
+    node::NodeWallet& wallet = **found;
     const SignedChain* const chain = call.node.participant().signed_chain();
-    const UserWallet decider = (*wallet)->now();
-    object["time"] = unix_seconds(decider.now());
-    object["requests_left"] = decider.requests_left();
-    object["undone_blocks"] = chain != nullptr && chain->epochs().is_forced_from({});
-    if (const auto& currency = decider.currency()) {
-        object["title"] = currency->title;
-        object["unit"] = currency->unit;
-        object["lasting_address"] =
-            address_of(decider.address_for({}), call.node.archive().parameters().address_prefix);
-        std::error_code ignored;
-        object["file"] = std::filesystem::absolute((*wallet)->path(), ignored).string();
+    const UserWallet decider = wallet.now();
+    const auto with_database = [&](std::vector<std::string> warnings) {
+        if (const auto warning = wallet.database_warning()) warnings.push_back(*warning);
+        return warnings;
+    };
+    WalletInfo info{.keypoolsize = wallet.keyring().key_count(),
+                    .gap_limit = wallet.keyring().gap_limit(),
+                    .private_keys_enabled = wallet.has_secret(),
+                    .scanned_height = wallet.live().scanned_height().value,
+                    .scanning = wallet.state() == WalletState::scanning,
+                    .state = std::string{to_text(wallet.state())},
+                    .warnings = with_database(wallet.warnings()),
+                    .own_warnings = with_database(wallet.warnings(node::NodeWallet::Warnings::own)),
+                    .time = unix_seconds(decider.now()),
+                    .requests_left = decider.requests_left(),
+                    .undone_blocks = chain != nullptr && chain->epochs().is_forced_from({}),
+                    .unlocked_until = unix_seconds(wallet.locks_at().value_or(Time{}))};
+    for (const auto& [id, obstacle] : wallet.stuck()) {
+        info.stuck.push_back(
+            {id, std::string{to_text(obstacle.kind)}, obstacle.fee_rate, advice_on(id, obstacle)});
     }
-    object["unlocked_until"] = locks_at ? unix_seconds(*locks_at) : 0;
-    return object;
+    if (const auto& currency = decider.currency()) {
+        info.title = currency->title;
+        info.unit = currency->unit;
+        info.lasting_address = shown_address(call, decider.address_for({}));
+        std::error_code ignored;
+        info.file = std::filesystem::absolute(wallet.path(), ignored).string();
+    }
+    return message_json(info);
 }
 
 boost::asio::awaitable<Answer> wallet_passphrase(const Call& call) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Payments of the wallet to itself: one that speeds up another, and one that merges coins.
-#include <boost/json.hpp>
-
-#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -23,11 +21,7 @@ boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
             return unexpected{payment_error(call, receipt.error(), {.outputs = {}, .fee = *fee})};
         for (const std::string& warning : wallet.warnings()) call.afterwards.warn(warning);
         const Transaction& made = wallet.live().graph().find(receipt->payment)->transaction;
-        return json::object{{"txid", shown_hash(receipt->payment)},
-                            {"coins", made.inputs.size()},
-                            {"amount", in_json(made.outputs.front().amount)},
-                            {"fee", in_json(receipt->fee)},
-                            {"fee_rate", fee->units_per_byte}};
+        return message_json(payment_to_itself(*receipt, *fee, made));
     };
     co_return co_await with_passphrase(call, paying);
 }

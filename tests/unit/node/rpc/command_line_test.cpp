@@ -64,11 +64,11 @@ TEST(CommandLine, ArgumentsMayBeNamed) {
 }
 
 TEST(CommandLine, AnswersBecomeTextForPeople) {
-    EXPECT_EQ(readable(R"({"jsonrpc":"2.0","result":"a\"b\nc","id":1})")->text, "a\"b\nc");
-    EXPECT_EQ(readable(R"({"result":0.10000000,"id":1})")->text, "0.10000000");
-    EXPECT_EQ(readable(R"({"result":{"a":[1.50000000]},"error":null,"id":1})")->text,
+    EXPECT_EQ(readable(R"({"jsonrpc":"2.0","result":"a\"b\nc","id":1})")->text(), "a\"b\nc");
+    EXPECT_EQ(readable(R"({"result":0.10000000,"id":1})")->text(), "0.10000000");
+    EXPECT_EQ(readable(R"({"result":{"a":[1.50000000]},"error":null,"id":1})")->text(),
               "{\n  \"a\": [\n    1.50000000\n  ]\n}");
-    EXPECT_EQ(readable(R"({"result":null,"id":1})")->text, "");
+    EXPECT_EQ(readable(R"({"result":null,"id":1})")->text(), "");
     const auto refused = readable(R"({"error":{"code":-8,"message":"too high"},"id":1})");
     ASSERT_TRUE(refused && refused->error);
     EXPECT_EQ(refused->error->code, ErrorCode::invalid_parameter);
