@@ -42,6 +42,11 @@ void evict_if_full(Turn& turn, Peer& peer) {
             others.push_back(inbound_peer_of(other, self.addresses.secret()));
     }
     if (others.size() < self.options.inbound_slots) return;
+    // A signer whose link is closed takes this node for stopped, so no stranger may cause that.
+    std::erase_if(others, [&](const InboundPeer& each) {
+        return self.is_signed &&
+               self.signed_chain->machines().signer_at(self.peers.find(each.peer)->identity);
+    });
     const auto evicted = choose_to_evict(std::move(others));
     evict(turn, evicted ? *self.peers.find(*evicted) : peer);
 }

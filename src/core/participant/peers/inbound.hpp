@@ -9,7 +9,8 @@ class Turn;
 
 // Chooses which inbound connections stay. The driver accepts every connection, up to one more than
 // `inbound_slots`. The participant then evicts a peer
-// (core/participant/peers/inbound_eviction.hpp): the new one if all others are worth keeping.
+// (core/participant/peers/inbound_eviction.hpp): the new one if all others are worth keeping. The
+// machine of a present signer is always worth keeping.
 //
 // An evicted peer that has not asked for addresses gets the answer all the same. So a new
 // participant learns addresses even if it knows only participants that are full, and a feeler

@@ -46,6 +46,10 @@ void Consensus::begin_height_after(Time now, BlockIndex block, const Certificate
 }
 
 void Consensus::reset_choice(std::optional<HeightRounds::Silence> silence) {
+    // A signer who has stopped after her prepare counts as silent only from the second height on.
+    // A closure must last no longer, because she may still run, and be reached through others.
+    closed_before_ = silence ? closed_ : SignerSet{};
+    closed_.reset();
     has_timed_out_ = false;
     proposed_.reset();
     works_since_.reset();

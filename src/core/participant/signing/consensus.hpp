@@ -40,6 +40,10 @@ public:
     /// Begins the height after this block. Both end all references to the rounds and the proposal.
     void begin_height_after(Time now, BlockIndex block, const Certificate& certificate);
     void on_timer(Turn& turn, const Timer& timer);
+    /// Notes that a connection has ended, while the peer's view still exists. If the peer was a
+    /// signer's node, the key does not wait for her proposal in round 0 of this height and the
+    /// next, unless she is a peer again and signs.
+    void note_closed(PeerId peer);
     /// Counts the votes that the key's record has kept of this height. It may be repeated.
     void restore_votes();
     /// Casts the votes that are due, and connects a block that has a certificate. While a review is
@@ -104,6 +108,7 @@ private:
 
     // consensus_rounds.cpp
     [[nodiscard]] std::optional<std::size_t> active_position() const;
+    [[nodiscard]] SignerSet gone_signers() const;
     [[nodiscard]] std::optional<Ballot> due_vote(const HeightRounds& rounds) const;
     [[nodiscard]] bool is_proposal_due(const HeightRounds& rounds) const;
     [[nodiscard]] PaymentBytes proposal_bytes(const HeightRounds& rounds) const;
@@ -126,6 +131,8 @@ private:
     RoundNumber timed_round_ = 0;  ///< the one for which the alarms run
     Time gathers_until_;           ///< no new block is made before
     bool has_timed_out_ = false;
+    SignerSet closed_;                 ///< those whose links have closed at this height
+    SignerSet closed_before_;          ///< the same of the height before, in this epoch
     std::size_t recent_payments_ = 0;  ///< of the largest of the last few blocks
     ProposalSize size_;
     /// The first block that it has made in this height's rounds, and when.

@@ -28,10 +28,23 @@ std::optional<std::size_t> Consensus::active_position() const {
     return voter_.check_active() ? voter_.position() : std::nullopt;
 }
 
+void Consensus::note_closed(PeerId peer) {
+    const auto view = peers_.all().find(peer);
+    if (view == peers_.all().end()) return;
+    if (const auto signer = links_.signer_of(view->second)) closed_[*signer] = true;
+}
+
+/// Returns the signers whose links have lately closed, and who are not back. A new link is not
+/// enough, because a node that has restarted listens for some seconds before it signs.
+SignerSet Consensus::gone_signers() const {
+    const SignerSet closed = closed_ | closed_before_;
+    return closed.none() ? closed : closed & ~links_.signing_peers();
+}
+
 /// Returns the vote that the rules ask for, unless the Voter would refuse it.
 std::optional<Ballot> Consensus::due_vote(const HeightRounds& rounds) const {
     const auto own = active_position();
-    auto ballot = own ? rounds.due_vote(*own, has_work()) : std::nullopt;
+    auto ballot = own ? rounds.due_vote(*own, has_work(), gone_signers()) : std::nullopt;
     if (ballot && !voter_.check_vote(*ballot, rounds.tally())) return std::nullopt;
     return ballot;
 }

@@ -76,9 +76,11 @@ void SignedChain::handle(Turn& turn, const Event& event) {
     chain_.begin_event();
     route(turn, event);
     if (report_gossip_.take_proof_of_twin() && voter_.position()) voter_.note_other_run(turn);
-    // The peer is gone already, so no part may look at its view.
-    if (std::holds_alternative<PeerDisconnected>(event) && peers_.forget_gone())
-        agenda_.is_presence_due = true;
+    if (const auto* gone = std::get_if<PeerDisconnected>(&event)) {
+        consensus_.note_closed(gone->peer);
+        // The peer is gone already, so no other part may look at its view.
+        if (peers_.forget_gone()) agenda_.is_presence_due = true;
+    }
     advance(turn);
 }
 

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <bitset>
 #include <set>
 
 #include "core/participant/signing/rounds/height_rounds.hpp"
 
 namespace bezant {
-
-using SignerSet = std::bitset<signers_max>;
 
 /// What one peer has of a height's votes and blocks, so that each is sent to it once. Its size is
 /// bounded by that of the tally. A node sends votes only for blocks that it holds.

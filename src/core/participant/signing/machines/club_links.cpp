@@ -42,6 +42,20 @@ MachineId ClubLinks::machine_of(const PublicKey& key) const {
     return Decoder{key.view()}.u64("id");
 }
 
+std::optional<std::size_t> ClubLinks::signer_of(const PeerView& view) const {
+    if (!view.report || machines_.machine_of(view.report->key) != view.id) return std::nullopt;
+    return position_in(chain_.signers(), view.report->key);
+}
+
+SignerSet ClubLinks::signing_peers() const {
+    SignerSet signing;
+    for (const auto& [peer, view] : peers_.all()) {
+        if (!view.report || !view.report->is_signing) continue;
+        if (const auto signer = signer_of(view)) signing[*signer] = true;
+    }
+    return signing;
+}
+
 /// Returns the reports of the signers that run, and of the club's other machines among the peers.
 /// A peer's report on its own connection is never from an earlier run, so it goes first.
 std::map<MachineId, const MachineReport*> ClubLinks::live_reports() const {

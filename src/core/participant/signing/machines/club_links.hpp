@@ -23,6 +23,12 @@ public:
     /// Returns the id of a present signer's machine. If that is unknown, it returns a placeholder
     /// made of the key's first bytes.
     [[nodiscard]] MachineId machine_of(const PublicKey& key) const;
+    /// Returns the position of the present signer whose node this peer is. The peer must have shown
+    /// her report as its own, and be the machine that her newest report names. Its connection
+    /// proves its id, so neither a stranger nor a machine that she has left can pass for her.
+    [[nodiscard]] std::optional<std::size_t> signer_of(const PeerView& view) const;
+    /// Returns the signers whose nodes are peers, and say on that connection that their keys sign.
+    [[nodiscard]] SignerSet signing_peers() const;
     /// Returns the reports of the other machines that these links reach.
     [[nodiscard]] std::vector<const MachineReport*> reached_reports() const;
     /// Returns those of the present signers whose machines these links do not reach.

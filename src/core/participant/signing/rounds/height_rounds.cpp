@@ -113,7 +113,7 @@ std::optional<Ballot> HeightRounds::wish_for(RoundNumber round, std::size_t own)
     return Ballot{VotePhase::wish, round, undecided_};
 }
 
-std::optional<Ballot> HeightRounds::due_vote(std::size_t own, bool has_work) const {
+std::optional<Ballot> HeightRounds::due_vote(std::size_t own, bool has_work, SignerSet gone) const {
     if (const Ballot* const decided = highest_quorum(VotePhase::commit)) {
         if (tally_.highest(VotePhase::seal, own) != nullptr) return std::nullopt;
         return Ballot{VotePhase::seal, 0, decided->decision};
@@ -125,9 +125,14 @@ std::optional<Ballot> HeightRounds::due_vote(std::size_t own, bool has_work) con
     if (prepared != nullptr && prepared->round == now && (lock == nullptr || lock->round < now))
         return Ballot{VotePhase::commit, now, prepared->decision};
     if (auto prepare = due_prepare(now, own)) return prepare;
+    // Once she has prepared, round 0 can end without its proposer, whereas the next one would wait
+    // for locks. If a quorum needs all signers, no round ends without the one who has gone.
+    const bool has_gone =
+        now == 0 && gone[proposer(0)] && !has_voted_in(0, own) && signers_ > quorum_of(signers_);
     // Each later round asks for a longer silence, so that dishonest signers who keep a block from
     // the next proposers cannot have all honest ones skipped.
-    const bool skips = has_work && proposer(now) != own && silence_of(proposer(now)) > now;
+    const bool skips =
+        has_work && proposer(now) != own && (has_gone || silence_of(proposer(now)) > now);
     // So many wishes include an honest one, and no quorum is left without them.
     const RoundNumber joined = tally_.wished_by(signers_ - quorum_of(signers_) + 1);
     return wish_for(std::max(joined, skips ? now + 1 : now), own);

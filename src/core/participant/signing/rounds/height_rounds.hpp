@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <bitset>
+
 #include "core/chain/fact_index.hpp"
 #include "core/participant/signing/rounds/vote_tally.hpp"
 
 namespace bezant {
+
+/// Some of the present signers, by their positions in the list.
+using SignerSet = std::bitset<signers_max>;
 
 /// A valid child of the tip that has no certificate yet. It is in the archive, but not in the
 /// participant's chain.
@@ -60,9 +65,11 @@ public:
     [[nodiscard]] bool may_have_lock() const;
 
     /// Returns the ballot, without votes, that the rules ask `own` to sign now. It is never her own
-    /// proposal. The Voter may still refuse it. `has_work` says whether a
-    /// payment, a change of signers or a held block waits.
-    [[nodiscard]] std::optional<Ballot> due_vote(std::size_t own, bool has_work) const;
+    /// proposal. The Voter may still refuse it. `has_work` says whether a payment, a change of
+    /// signers or a held block waits. `gone` has the signers whose links to `own` have closed; she
+    /// does not wait for the proposal of one of them in round 0.
+    [[nodiscard]] std::optional<Ballot> due_vote(std::size_t own, bool has_work,
+                                                 SignerSet gone) const;
     /// Whether `own` is the proposer of her round, and has not proposed in it.
     [[nodiscard]] bool is_turn_of(std::size_t own) const;
     /// Returns the ballot with which `own` asks to leave her round, unless she has signed it.

@@ -20,6 +20,7 @@ public:
             machine.cheats = machine.key == twin_;
             if (!machine.cheats) world.trusted_keys.insert(machine.key);
         }
+        if (seed / 4 % 4 == 1) identify_machines();
         world.before_keeping = [this](const Machine& machine, const SigningInput& file) {
             if (file.kind == SigningInput::Kind::record) note_commit(machine, file.bytes);
         };
@@ -79,6 +80,16 @@ public:
 
 private:
     Machine& honest() { return world.machines[(twin_ + 1 + world.random.index_below(3)) % 4]; }
+
+    /// The machines then make reports, so that a closed link shows whose it was.
+    void identify_machines() {
+        std::uint64_t identity = 0;
+        for (Machine& machine : world.machines) {
+            world.stop(machine);
+            machine.identity = ++identity;
+            world.start(machine);
+        }
+    }
 
     /// The cheater loses her record, and with it her lock.
     void forget(Machine& machine) {

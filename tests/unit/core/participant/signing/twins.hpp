@@ -115,8 +115,10 @@ public:
 
     void start(Machine& machine, bool awaits_peers = false) {
         if (machine.participant) return;
-        const ParticipantOptions options{
-            .announce_interval = announce_interval, .ping_interval = {}, .mines = true};
+        const ParticipantOptions options{.announce_interval = announce_interval,
+                                         .ping_interval = {},
+                                         .mines = true,
+                                         .inbound_slots = inbound_slots};
         machine.participant =
             std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
                                           Random{random.next()}, machine.disk.chain);
@@ -237,8 +239,9 @@ public:
     std::size_t blames = 0;
     /// Rounds may end at any moment, and a cut connection loses what is on its way.
     bool is_hasty = false;
-    Duration announce_interval;  ///< for machines that start; its timers never fire
-    Duration waited;             ///< in all, for timers of rounds
+    Duration announce_interval;             ///< for machines that start; its timers never fire
+    Duration waited;                        ///< in all, for timers of rounds
+    std::size_t inbound_slots = peers_max;  ///< for machines that start
     const Machine* hub = nullptr;
     TransactionIndex last_payment =
         no_transaction;  ///< that `pay` has made, in its payer's archive
@@ -246,6 +249,8 @@ public:
     std::function<void(const Machine&, Bytes&)> tamper;
     /// Sees each file before it is written, and may change it.
     std::function<void(const Machine&, SigningInput&)> before_keeping;
+    /// Sees each vote that a machine has signed in rounds.
+    std::function<void(const Machine&, const CastVote&)> after_voting;
     /// Machines whose timer `listen` runs. `run` does not fire it, as it outlasts all messages.
     std::set<const Machine*> listening;
     bool names_peers = true;  ///< one side of each connection was ordered by its operator
@@ -311,6 +316,9 @@ private:
         void notice(const Notice& notice) override {
             if (const auto* paid = std::get_if<OrderPaid>(&notice))
                 world_.last_payment = paid->payment;
+        }
+        void voted(const CastVote& vote) override {
+            if (world_.after_voting) world_.after_voting(machine_, vote);
         }
         void dial(const NetworkAddress& /*address*/) override {}
 
