@@ -6,12 +6,14 @@ import base64
 import hashlib
 import json
 import os
+import random
 import re
 import signal
 import statistics
 import struct
 import subprocess
 import tempfile
+import threading
 import time
 from collections.abc import Callable
 from http.client import HTTPConnection
@@ -81,14 +83,16 @@ class Club:
         self.run("network", "create", "club.toml", *rules, *(f"--owner={address_of(each.owner)}=1" for each in self.payers))
         self.nodes: list[Node] = []
         self.height = 0
-        peers: list[str] = []
+        self.flags: list[list[str]] = []
+        self.addresses: list[str] = []
         for i in range(size):
             role = [f"--sign={folder}/{i}.key"] if is_signed else ["--mine=1", "--hash-rate=10000"] * (i == 0)
             serving = ["--index", "--serve-wallets=127.0.0.1:0"] * (i == 1)
-            self.nodes.append(Node(program, folder / str(i), f"--network={folder}/club.toml", "--no-advertise", *role, *serving,
-                                   *peers))
+            peers = [f"--connect={each}" for each in self.addresses]
+            self.flags.append([f"--network={folder}/club.toml", "--no-advertise", *role, *serving, *peers])
+            self.nodes.append(Node(program, folder / str(i), *self.flags[i]))
             genesis = self.nodes[i].call("getblockhash", 0).strip()
-            peers.append("--connect=" + re.findall(r"listening at (\S+)", (folder / f"{i}.log").read_text())[0])
+            self.addresses.append(re.findall(r"listening at (\S+)", (folder / f"{i}.log").read_text())[0])
         self.genesis = bytes.fromhex(genesis)[::-1]
         allocation = bytes.fromhex(call(self.nodes[0], "getblock", genesis)["tx"][0])[::-1]
         for i, payer in enumerate(self.payers):
@@ -98,6 +102,22 @@ class Club:
 
     def run(self, *words: str) -> str:
         return subprocess.run([self.program, *words], cwd=self.folder, text=True, capture_output=True, check=True).stdout
+
+    def kill(self, member: int) -> None:
+        self.nodes[member].process.kill()
+        self.nodes[member].process.wait()
+
+    def restart(self, member: int) -> None:
+        """Returns once the node is connected with all others. Its key does not sign yet."""
+        self.nodes[member] = Node(self.program, self.folder / str(member), *self.flags[member], listen=self.addresses[member])
+        self.nodes[member].call("getblockcount")
+        while call(self.nodes[member], "getconnectioncount") < len(self.nodes) - 1:
+            time.sleep(0.02)
+
+    def await_all_signers(self) -> None:
+        for node in self.nodes:
+            while (info := call(node, "getblockchaininfo"))["state"] != "up_to_date" or info["reachable"] != info["signers"]:
+                time.sleep(0.1)
 
     def payments_a_second(self, count: int) -> float:
         """One burst, in which each payer's payments are a chain. What the node refuses for its length comes again in a second."""
@@ -179,6 +199,36 @@ def longest_wait_while_frozen(processes: list[subprocess.Popen[bytes]], seconds_
     return longest
 
 
+def longest_wait_while_killed(club: Club, *, under_load: bool = False, restarts: bool = False) -> float:
+    """Kills each signer in turn when the next block is hers, while another one takes eight payments.
+
+    Under load, payments follow each other before the kill, which comes at any moment of a few heights."""
+    waits: list[float] = []
+    for killed in [0, 1, 2, 3] * (4 if under_load else 1):
+        payer = (killed + 1) % 4
+        while (call(club.nodes[payer], "getblockcount") + 1) % 4 != killed:
+            club.seconds_of_payment(payer)
+        time.sleep(0.3)  # her heartbeat arrives, so that she does not count as silent
+        killer = threading.Timer(random.uniform(0, 0.05) if under_load else 0, club.kill, [killed])
+        killer.start()
+        while under_load and killer.is_alive():
+            waits.append(club.seconds_of_payment(payer))
+        killer.join()
+        if restarts:
+            club.restart(killed)
+        waits += [club.seconds_of_payment(payer) for _ in range(8)]
+        if not restarts:
+            club.restart(killed)
+        club.await_all_signers()
+    return max(waits)
+
+
+def measure_kills(club: Club) -> None:
+    print(f"longest wait with a signer killed: {longest_wait_while_killed(club):.2f} s while idle, "
+          f"{longest_wait_while_killed(club, restarts=True):.2f} s if restarted at once, "
+          f"{longest_wait_while_killed(club, under_load=True):.2f} s under load; target 0.15")
+
+
 def compare_with_etcd(club: Club, etcd: EtcdMembers) -> None:
     """The two take turns, with a pause before each write, at each member in turn."""
     pairs = []
@@ -219,6 +269,7 @@ def main() -> None:
         seconds, size, blocks = (end - start for end, start in zip(club.usage(), before))
         print(f"idle, all four: {seconds / flags.idle_seconds:.2%} of a core, target 1%; "
               f"{size} bytes and {blocks} blocks, target 0")
+        measure_kills(club)
         club.stop()
     with tempfile.TemporaryDirectory() as folder:
         club = Club(flags.program, Path(folder), is_signed=True, size=16)
