@@ -16,20 +16,22 @@ constexpr Duration portion_min = milliseconds(2);
 /// A job's place in a line, until it is served or destroyed.
 class ThreadShare::Ticket {
 public:
-    Ticket(Line& line, const Job& job, Pause& pause)
-        : line_(line),
-          job_(job),
-          pause_(pause),
-          place_(line.tickets.insert(line.tickets.end(), this)) {}
+    Ticket(Line& line, const Host& client, const Job& job, Pause& pause)
+        : line_(line), job_(job), pause_(pause), client_(line.clients.try_emplace(client).first) {
+        Client& own = client_->second;
+        ++own.tickets;
+        own.last_round = std::max(own.last_round, line.round) + 1;
+        place_ = line.tickets.emplace(own.last_round, this);
+    }
     Ticket(const Ticket&) = delete;
     Ticket& operator=(const Ticket&) = delete;
     ~Ticket() {
-        if (is_in_line_) line_.tickets.erase(place_);
+        if (is_in_line_) leave();
     }
 
     void serve(ThreadShare& share) {
-        line_.tickets.erase(place_);
-        is_in_line_ = false;
+        line_.round = place_->first;
+        leave();
         if (pause_.is_abandoned()) return;
         share.carry_out(line_, job_);
         is_done_ = true;
@@ -38,16 +40,23 @@ public:
     [[nodiscard]] bool is_done() const { return is_done_; }
 
 private:
+    void leave() {
+        line_.tickets.erase(place_);
+        if (--client_->second.tickets == 0) line_.clients.erase(client_);
+        is_in_line_ = false;
+    }
+
     Line& line_;
     const Job& job_;
     Pause& pause_;
-    std::list<Ticket*>::iterator place_;
+    std::map<Host, Client>::iterator client_;
+    std::multimap<std::uint64_t, Ticket*>::iterator place_;
     bool is_in_line_ = true;
     bool is_done_ = false;
 };
 
-node::Task<bool> ThreadShare::run(std::size_t line, const Job& job, Pause& pause,
-                                  Duration patience) {
+node::Task<bool> ThreadShare::run(std::size_t line, const Host& client, const Job& job,
+                                  Pause& pause, Duration patience) {
     if (pause.is_abandoned()) co_return false;
     Line& chosen = lines_.at(line);
     chosen.used = std::max(chosen.used, used_before_);  // an empty line saves up nothing
@@ -56,7 +65,7 @@ node::Task<bool> ThreadShare::run(std::size_t line, const Job& job, Pause& pause
         co_return true;
     }
     // NOLINTNEXTLINE(misc-const-correctness): its line changes it
-    Ticket ticket{chosen, job, pause};
+    Ticket ticket{chosen, client, job, pause};
     serve_later();
     co_await pause.until(Clock::now() + node::real(patience));
     co_return ticket.is_done();
@@ -94,7 +103,7 @@ void ThreadShare::serve() {
         });
         if (next->tickets.empty()) return;
         if (!has_credit()) return serve_later();
-        next->tickets.front()->serve(*this);
+        next->tickets.begin()->second->serve(*this);
     }
 }
 

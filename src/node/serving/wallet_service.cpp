@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/wallet_service.hpp"
 
+#include <algorithm>
+
 #include "system/os/machine.hpp"
 
 namespace bezant::serving {
@@ -37,6 +39,13 @@ light::Refusal refusal_of(const DecodeError& error) {
 
 }  // namespace
 
+Host client_of(const system::RequestHead& head) {
+    Host client = is_loopback(head.client) ? head.forwarded_for.value_or(head.client) : head.client;
+    if (!is_ipv4(client) && reach_of(client) == Reach::everybody)
+        std::ranges::fill(std::span{client.bytes}.last(Host::size_bytes / 2), Byte{});
+    return client;
+}
+
 /// A request that can be abandoned as long as this object exists.
 class WalletService::Visit {
 public:
@@ -49,6 +58,7 @@ public:
     ~Visit() { service_.visits_.erase(&head_); }
 
     [[nodiscard]] Pause& pause() { return pause_; }
+    [[nodiscard]] Host client() const { return client_of(head_); }
 
 private:
     WalletService& service_;
@@ -103,35 +113,35 @@ std::optional<system::HttpResponse> WalletService::refuse(const system::RequestH
 node::Task<system::HttpResponse> WalletService::answer(const system::RequestHead& head,
                                                        std::string_view body) {
     Visit visit{*this, head};
-    if (path_in(head) != light::request_path)
-        co_return co_await answer_file(head, body, visit.pause());
+    if (path_in(head) != light::request_path) co_return co_await answer_file(head, body, visit);
     if (head.target == light::request_path && !is_loopback(head.client)) is_used_directly_ = true;
     system::HttpResponse response{.content_type = "application/octet-stream",
                                   .more_headers = {{"Access-Control-Allow-Origin", "*"}}};
-    response.body = co_await answer_request(body, visit.pause());
+    response.body = co_await answer_request(body, visit);
     co_return response;
 }
 
 node::Task<bool> WalletService::take_turn(std::size_t line, const ThreadShare::Job& job,
-                                          Pause& pause) {
-    const bool is_done = co_await share_.run(line, job, pause);
-    if (!pause.is_abandoned()) ++(is_done ? counts_.answered : counts_.busy);
+                                          Visit& visit) {
+    const Host client = visit.client();
+    const bool is_done = co_await share_.run(line, client, job, visit.pause());
+    if (!visit.pause().is_abandoned()) ++(is_done ? counts_.answered : counts_.busy);
     co_return is_done;
 }
 
 node::Task<system::HttpResponse> WalletService::answer_file(const system::RequestHead& head,
-                                                            std::string_view body, Pause& pause) {
+                                                            std::string_view body, Visit& visit) {
     system::HttpResponse response{.status = 503, .body = "this node is busy: try again later\n"};
     const ThreadShare::Job job = [&] {
         response =
             path_in(head) == status_path ? status_.answer(as_bytes(body)) : site_.answer(head);
         return transfer_time(response.body.size());
     };
-    co_await take_turn(other_line, job, pause);
+    co_await take_turn(other_line, job, visit);
     co_return response;
 }
 
-node::Task<std::string> WalletService::answer_request(std::string_view body, Pause& pause) {
+node::Task<std::string> WalletService::answer_request(std::string_view body, Visit& visit) {
     const auto asked_at = Clock::now();
     const auto request = light::request_from_bytes(as_bytes(body));
     Draft draft;
@@ -146,13 +156,13 @@ node::Task<std::string> WalletService::answer_request(std::string_view body, Pau
     };
     while (true) {
         const bool is_done =
-            co_await take_turn(request ? request->question.index() : other_line, job, pause);
+            co_await take_turn(request ? request->question.index() : other_line, job, visit);
         if (!is_done) co_return body_of(light::Refusal{light::Refusal::Why::busy});
         if (draft.reply) co_return *std::move(draft.reply);
         if (waiter) {
-            co_await waiter->wait(pause, asked_at + node::real(news_wait_max));
+            co_await waiter->wait(visit.pause(), asked_at + node::real(news_wait_max));
         } else {
-            co_await pause.until(Clock::now() + node::real(index_poll_interval));
+            co_await visit.pause().until(Clock::now() + node::real(index_poll_interval));
         }
     }
 }

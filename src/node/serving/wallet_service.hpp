@@ -14,6 +14,10 @@
 
 namespace bezant::serving {
 
+/// Returns who takes turns with a request. Only a proxy on this machine may name another client. A
+/// public IPv6 address counts as its network of 64 bits, which one subscriber gets.
+[[nodiscard]] Host client_of(const system::RequestHead& head);
+
 /// Decides what each HTTP request at the port for wallets is answered, and when. All work for a
 /// request, whatever it asks, takes a turn of the wallets' share of the thread.
 class WalletService final : public system::HttpService {
@@ -44,10 +48,10 @@ private:
     struct Draft;
 
     [[nodiscard]] node::Task<bool> take_turn(std::size_t line, const ThreadShare::Job& job,
-                                             Pause& pause);
+                                             Visit& visit);
     [[nodiscard]] node::Task<system::HttpResponse> answer_file(const system::RequestHead& head,
-                                                               std::string_view body, Pause& pause);
-    [[nodiscard]] node::Task<std::string> answer_request(std::string_view body, Pause& pause);
+                                                               std::string_view body, Visit& visit);
+    [[nodiscard]] node::Task<std::string> answer_request(std::string_view body, Visit& visit);
     [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at);
 
     boost::asio::any_io_executor executor_;

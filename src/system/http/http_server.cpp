@@ -16,6 +16,7 @@
 #include "system/http/guess_limit.hpp"
 #include "system/http/gzip.hpp"
 #include "system/http/listen.hpp"
+#include "system/http/request_head.hpp"
 
 namespace bezant::system {
 
@@ -38,27 +39,6 @@ constexpr std::chrono::seconds linger_max{2};
 
 std::chrono::microseconds wait_of(Duration span) {
     return std::chrono::microseconds{span.microseconds};
-}
-
-std::optional<std::string_view> field_of(const http::request_header<>& head, http::field name) {
-    const auto found = head.find(name);
-    if (found == head.end()) return std::nullopt;
-    return found->value();
-}
-
-bool is_head(const http::request_header<>& head) { return head.method() == http::verb::head; }
-
-RequestHead head_of(const http::request_header<>& head, const Host& client = {}) {
-    return {
-        .method = is_head(head) ? std::string_view{"GET"} : std::string_view{head.method_string()},
-        .target = head.target(),
-        .host = field_of(head, http::field::host),
-        .origin = field_of(head, http::field::origin),
-        .authorization = field_of(head, http::field::authorization),
-        .is_http_1_0 = head.version() == 10,
-        .if_none_match = field_of(head, http::field::if_none_match),
-        .takes_gzip = accepts_gzip(head[http::field::accept_encoding]),
-        .client = client};
 }
 
 /// The form in which a request must be answered.

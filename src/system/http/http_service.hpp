@@ -30,6 +30,8 @@ struct RequestHead {
     std::optional<std::string_view> if_none_match{};
     bool takes_gzip = false;  ///< if not, the server unpacks an answer that is packed
     Host client{};  ///< from where the connection comes; set only for `refuse` and `answer`
+    /// The last entry of `X-Forwarded-For`: whom a proxy serves. Any client can write it, too.
+    std::optional<Host> forwarded_for{};
 };
 
 struct HttpResponse {
