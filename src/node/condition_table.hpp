@@ -66,6 +66,15 @@ enum class WayOut : std::uint8_t {
     return names.at(std::to_underlying(way));
 }
 
+/// The server of wallets refuses requests. No participant knows that, so this kind is the node's
+/// own.
+inline constexpr ConditionKind overloaded{std::to_underlying(ConditionKind::lone_signer) + 1};
+
+/// Whether a condition of the participant or of the node stops or endangers payments now.
+[[nodiscard]] constexpr bool is_node_problem(ConditionKind kind) {
+    return kind == overloaded || is_problem(kind);
+}
+
 struct ConditionRow {
     ConditionKind kind;
     std::string_view name;
@@ -126,6 +135,7 @@ inline constexpr auto condition_table = [] {
         {untried, "untried"},
         {only_copy, "only_copy"},
         {lone_signer, "lone_signer"},
+        {overloaded, "overloaded"},
     });
 }();
 
@@ -133,7 +143,7 @@ static_assert(
     [] {
         for (std::size_t i = 0; i < condition_table.size(); ++i)
             if (std::to_underlying(condition_table[i].kind) != i) return false;
-        return condition_table.back().kind == ConditionKind::lone_signer;
+        return condition_table.back().kind == overloaded;
     }(),
     "the table has one row for each kind, in their order");
 

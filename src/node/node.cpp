@@ -332,6 +332,10 @@ void Node::tidy_up_later() {
     });
 }
 
+void Node::note_overload() {
+    overloaded_until_ = std::chrono::steady_clock::now() + real(overload_span);
+}
+
 /// Logs the status, and saves a small address book as it grows, so that a crash loses no member.
 void Node::watch_later() {
     watching_.expires_after(real(seconds(1)));
@@ -341,7 +345,7 @@ void Node::watch_later() {
         const Participant& unflushed = driver_->participant();
         const NodeStatus status = status_of(unflushed, driver_->archive(), now(), role());
         log_.note_status(status);
-        log_.note_conditions(conditions_of(unflushed, status, now(), disk_faults()));
+        log_.note_conditions(conditions_of(unflushed, status, now(), local_faults()));
         if (const SignedChain* const chain = unflushed.signed_chain();
             chain != nullptr && status.stall != ConditionKind::listening)
             log_.note_signers(summary_of_signers(*chain));

@@ -76,10 +76,12 @@ public:
         driver_->ledger().each_coin(visit);
     }
     [[nodiscard]] NodeRole role() const override { return driver_->role(); }
-    [[nodiscard]] DiskFaults disk_faults() const override {
+    [[nodiscard]] LocalFaults local_faults() const override {
         return {is_disk_low_.value_or(false), copy_ ? copy_->fault() : "",
-                copy_ ? copy_->state() : CopyState::none};
+                copy_ ? copy_->state() : CopyState::none,
+                std::chrono::steady_clock::now() < overloaded_until_};
     }
+    void note_overload() override;
     [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }
     void verify_together(std::span<const Transaction> payments) override {
@@ -149,6 +151,7 @@ private:
     boost::asio::steady_timer watching_;
     std::filesystem::path signing_key_;
     std::optional<bool> is_disk_low_;  ///< from the first look on
+    std::chrono::steady_clock::time_point overloaded_until_;
     std::size_t saved_addresses_ = 0;
     Lifetime lifetime_;
     bool is_closed_ = false;

@@ -15,6 +15,11 @@
 namespace bezant::node {
 namespace {
 
+constexpr std::string_view advice_on_overload =
+    "this node is overloaded, and has refused requests of wallets within the last minute: if one "
+    "address has very many connections to the port for wallets, block it; otherwise let a second "
+    "or a faster machine serve wallets";
+
 std::string clock_text(Time now) {
     return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC",
                        fmt::gmtime(static_cast<std::time_t>(unix_seconds(now))));
@@ -184,12 +189,12 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
 }
 
 std::vector<ConditionReport> conditions_of(const Participant& participant, const NodeStatus& status,
-                                           Time now, const DiskFaults& disks) {
+                                           Time now, const LocalFaults& faults) {
     std::vector<ConditionReport> all;
     if (const SignedChain* const chain = participant.signed_chain()) {
         for (const Condition& each : chain->conditions(now)) {
             const CopyState copy =
-                each.kind == ConditionKind::only_copy ? disks.copy_state : CopyState::none;
+                each.kind == ConditionKind::only_copy ? faults.copy_state : CopyState::none;
             if (copy == CopyState::current) continue;
             all.push_back({each.kind, each.machines, advice_on(each, *chain)});
             if (copy == CopyState::on_same_disk)
@@ -197,12 +202,15 @@ std::vector<ConditionReport> conditions_of(const Participant& participant, const
                     ". The folder of --copy is on this disk, so it helps only if it is synced to "
                     "another place";
         }
-        if (!disks.copy.empty()) all.push_back({ConditionKind::copy, {}, disks.copy});
-        std::ranges::stable_sort(all, {}, &ConditionReport::kind);
-        return all;
+        if (!faults.copy.empty()) all.push_back({ConditionKind::copy, {}, faults.copy});
+    } else {
+        if (is_stall(status.stall)) all.push_back({status.stall, {}, status.advice});
+        if (faults.is_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
     }
-    if (is_stall(status.stall)) all.push_back({status.stall, {}, status.advice});
-    if (disks.is_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
+    if (faults.is_overloaded) all.push_back({overloaded, {}, std::string{advice_on_overload}});
+    std::ranges::stable_sort(all, {}, [](const ConditionReport& each) {
+        return std::pair{!is_node_problem(each.kind), each.kind};
+    });
     return all;
 }
 

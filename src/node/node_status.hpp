@@ -51,16 +51,20 @@ enum class CopyState : std::uint8_t {
     current,
 };
 
-struct DiskFaults {
+inline constexpr Duration overload_span = seconds(60);
+
+/// What the node knows of its machine, and its participant does not.
+struct LocalFaults {
     bool is_low = false;  ///< the disk of the node's data or of its key is nearly full
     std::string copy{};   ///< the advice on its second copy of the blocks, if that fails
     CopyState copy_state = CopyState::none;
+    bool is_overloaded = false;  ///< a wallet was refused as `busy` within `overload_span`
 };
 
 /// Returns the list that `bezant status`, the log, the explorer, /health and the metrics show. The
 /// participant of a signed network has been told of the disk.
 [[nodiscard]] std::vector<ConditionReport> conditions_of(const Participant& participant,
                                                          const NodeStatus& status, Time now,
-                                                         const DiskFaults& disks);
+                                                         const LocalFaults& faults);
 
 }  // namespace bezant::node

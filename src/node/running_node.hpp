@@ -109,9 +109,11 @@ public:
     [[nodiscard]] NodeStatus status() const {
         return status_of(participant(), archive(), now(), role());
     }
-    [[nodiscard]] virtual DiskFaults disk_faults() const { return {}; }
+    [[nodiscard]] virtual LocalFaults local_faults() const { return {}; }
+    /// Notes that the server of wallets has refused a request as `busy`.
+    virtual void note_overload() {}
     [[nodiscard]] std::vector<ConditionReport> conditions() const {
-        return conditions_of(participant(), status(), now(), disk_faults());
+        return conditions_of(participant(), status(), now(), local_faults());
     }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.

@@ -76,6 +76,7 @@ struct WalletService::Draft {
 WalletService::WalletService(const boost::asio::any_io_executor& executor, node::RunningNode& node,
                              const WalletFiles& files)
     : executor_(executor),
+      node_(node),
       news_(executor, node),
       answers_(node, news_.pool_index()),
       status_(node, answers_),
@@ -125,7 +126,9 @@ node::Task<bool> WalletService::take_turn(std::size_t line, const ThreadShare::J
                                           Visit& visit) {
     const Host client = visit.client();
     const bool is_done = co_await share_.run(line, client, job, visit.pause());
-    if (!visit.pause().is_abandoned()) ++(is_done ? counts_.answered : counts_.busy);
+    if (visit.pause().is_abandoned()) co_return is_done;
+    ++(is_done ? counts_.answered : counts_.busy);
+    if (!is_done) node_.note_overload();
     co_return is_done;
 }
 

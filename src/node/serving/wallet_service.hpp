@@ -55,6 +55,7 @@ private:
     [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at);
 
     boost::asio::any_io_executor executor_;
+    node::RunningNode& node_;
     NewsWatch news_;
     Answers answers_;
     DeskStatus status_;

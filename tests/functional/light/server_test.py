@@ -87,6 +87,9 @@ class ServerTest(WalletNodesTest):
             page = self.fetch("GET", "/metrics", connection=connection).body.decode()
         return int(re.search(rf"^bezant_light_{name} (\d+)", page, re.MULTILINE)[1])
 
+    def problems(self):
+        return [each["name"] for each in self.ask(self.node, "getblockchaininfo")["conditions"] if each["problem"]]
+
     def test_wrong_flags_say_what_to_do(self):
         node = "node", "--data", "data", "--no-listen", "--no-rpc"
         self.assert_refused(USAGE, "add --index", *node, "--serve-wallets", "127.0.0.1:0")
@@ -260,6 +263,7 @@ class ServerTest(WalletNodesTest):
         self.serve()
         tip = bytes.fromhex(self.ask(self.node, "generatetoaddress", 2, STRANGER)[-1])[::-1]
         costly = b"\1" + self.genesis + b"\3" + bytes(8) + b"\2\0\0\0" + tip + b"\xfd\xe8\3" + OWNER_OF_STRANGER * 1_000
+        self.assertNotIn("overloaded", self.problems())
         flood = [self.connect() for _ in range(1_900)]
         for connection in flood:
             connection.request("POST", "/light", costly)
@@ -267,6 +271,7 @@ class ServerTest(WalletNodesTest):
         self.assertEqual(self.ask(self.node, "getblockcount"), 2)
         self.assertEqual({connection.getresponse().read()[:3] for connection in flood}, {PAYMENTS + b"\1", BUSY})
         self.assertEqual(self.fetch("POST", "/light", costly).body[:2], PAYMENTS)
+        self.assertIn("overloaded", self.problems())
 
     def start_proxy(self):
         """Starts Caddy as the manual has it, with a certificate of its own making. Returns a connection to it."""
