@@ -29,6 +29,15 @@ inline constexpr Duration index_wait_max = seconds(2);
 /// Beyond so many owners of all waiting requests, only those with an equal share of it still wait.
 inline constexpr std::size_t watched_owners_max = 250'000;
 
+/// On a signed network, a request for news hears of other people's blocks so long after it came.
+/// Longer times would let a wallet with two servers take one of them for lagging.
+inline constexpr Duration others_blocks_hold = seconds(1);
+/// There a new payment waits so long for its block, so that one reply tells of both.
+inline constexpr Duration new_payment_hold = milliseconds(100);
+/// A server remembers the owners of so many of the newest blocks, and so many owners at most.
+inline constexpr std::size_t recent_blocks_max = 64;
+inline constexpr std::size_t recent_owners_max = 50'000;
+
 // A reply with payments ends early when it has taken so much work.
 inline constexpr std::size_t page_blocks_max = 200;
 inline constexpr std::size_t page_block_bytes_max = 1'000'000;

@@ -8,8 +8,8 @@
 namespace bezant::serving {
 
 NewsWatch::Waiter::Waiter(NewsWatch& watch, std::span<const PublicKeyHash> owners,
-                          std::vector<TransactionId> told)
-    : watch_(watch), number_(watch.next_number_++), told_(std::move(told)) {
+                          std::vector<TransactionId> told, const Hold& hold)
+    : watch_(watch), number_(watch.next_number_++), told_(std::move(told)), hold_(hold) {
     watch_.waiters_.emplace(number_, this);
     places_.reserve(owners.size());
     for (const PublicKeyHash& owner : owners) {
@@ -23,22 +23,24 @@ NewsWatch::Waiter::~Waiter() {
     watch_.waiters_.erase(number_);
 }
 
-node::Task<> NewsWatch::Waiter::wait(Pause& pause, Clock::time_point end) {
-    if (has_news_) co_return;
+node::Task<> NewsWatch::Waiter::wait(Pause& pause) {
     pause_ = &pause;
-    co_await pause.until(end);
+    while (Clock::now() < hold_.end && !pause.is_abandoned()) co_await pause.until(hold_.end);
     pause_ = nullptr;
 }
 
-void NewsWatch::Waiter::wake() {
-    has_news_ = true;
-    if (pause_ != nullptr) std::exchange(pause_, nullptr)->wake();
+void NewsWatch::Waiter::end_by(Clock::time_point end) {
+    if (end >= hold_.end) return;
+    hold_.end = end;
+    if (pause_ != nullptr) pause_->wake();
 }
 
 NewsWatch::NewsWatch(const boost::asio::any_io_executor& executor, node::RunningNode& node)
     : node_(&node),
       pool_(node.participant().mempool()),
-      index_(pool_, node.archive()),
+      archive_(node.archive()),
+      index_(pool_, archive_),
+      recent_(node.participant().chain().height()),
       timer_(executor) {
     node.add_listener(*this);
     look_for_evictions_later();
@@ -57,16 +59,42 @@ bool NewsWatch::has_room(std::size_t owners) const {
 
 void NewsWatch::noticed(const Notice& notice, Time /*now*/) {
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
-        note_payment(accepted->payment);
+        wake_those_of(index_.add(accepted->payment));
     const auto* moved = std::get_if<TipMoved>(&notice);
     if (moved == nullptr) return;
     if (!moved->change.disconnected.empty()) index_.reset();
     for (const TransactionIndex payment : moved->pool.adopted) index_.add(payment);
-    for (const auto& [number, waiter] : waiters_) waiter->wake();
+    const bool concerns_all = !note_blocks(moved->change);
+    if (concerns_all) recent_ = RecentOwners{archive_.blocks()[moved->change.to].height};
+    for (const auto& [number, waiter] : waiters_)
+        waiter->end_by(concerns_all ? Clock::time_point{} : waiter->hold_.end_after_block);
 }
 
-void NewsWatch::note_payment(TransactionIndex payment) {
-    for (const PublicKeyHash& owner : index_.add(payment)) {
+/// Remembers the owners of new blocks, and wakes them. Returns false if everybody must hear of the
+/// change at once. It reads the blocks, because the mempool may never have held their payments.
+bool NewsWatch::note_blocks(const TipChange& change) {
+    if (!archive_.parameters().is_signed() || !change.disconnected.empty() ||
+        change.connected.size() > recent_blocks_max)
+        return false;
+    for (const BlockIndex index : change.connected) {
+        const BlockNode& block = archive_.blocks()[index];
+        if (block.height != next(recent_.tip()) || hands_over(block.header) ||
+            !archive_.is_loaded(index))
+            return false;
+        std::vector<PublicKeyHash> owners;
+        for (const TransactionIndex payment : archive_.body(index)) {
+            for (const auto& [owner, rank] :
+                 ranks_by_owner(archive_.transactions()[payment].transaction))
+                owners.push_back(owner);
+        }
+        recent_.add_block(owners);
+        wake_those_of(owners);
+    }
+    return true;
+}
+
+void NewsWatch::wake_those_of(std::span<const PublicKeyHash> owners) {
+    for (const PublicKeyHash& owner : owners) {
         const std::size_t bytes = DigestHasher{}(owner);
         for (auto each = interests_.lower_bound({bytes, 0});
              each != interests_.end() && each->first == bytes; ++each)

@@ -9,13 +9,14 @@
 
 #include "node/lifetime.hpp"
 #include "node/running_node.hpp"
-#include "node/serving/pause.hpp"
+#include "node/serving/news_timing.hpp"
 #include "node/serving/pool_index.hpp"
 
 namespace bezant::serving {
 
-/// Listens to a node, keeps the index of its mempool, and wakes the requests whose status may have
-/// changed. A new payment costs a look-up for each of its owners, however many requests wait.
+/// Listens to a node, keeps the owners of its mempool and its newest blocks, and wakes the requests
+/// whose status may have changed. A new payment costs a look-up for each of its owners, however
+/// many requests wait.
 class NewsWatch final : public node::NodeListener {
 public:
     class Waiter;
@@ -26,6 +27,8 @@ public:
     void close();
 
     [[nodiscard]] PoolIndex& pool_index() { return index_; }
+    /// It remembers no block of a mined network.
+    [[nodiscard]] const RecentOwners& recent() const { return recent_; }
 
     /// Whether a request with so many owners may wait now.
     [[nodiscard]] bool has_room(std::size_t owners) const;
@@ -39,12 +42,15 @@ private:
     /// The first bytes of an owner, and who waits for it. Equal bytes cost only a needless turn.
     using Interest = std::pair<std::size_t, std::uint64_t>;
 
-    void note_payment(TransactionIndex payment);
+    [[nodiscard]] bool note_blocks(const TipChange& change);
+    void wake_those_of(std::span<const PublicKeyHash> owners);
     void look_for_evictions_later();
 
     node::RunningNode* node_;  ///< null once it is closed
     const Mempool& pool_;
+    const Archive& archive_;
     PoolIndex index_;
+    RecentOwners recent_;
     /// By their numbers, so that they wake in the order in which they came.
     std::map<std::uint64_t, Waiter*> waiters_;
     std::uint64_t next_number_ = 0;
@@ -54,29 +60,30 @@ private:
 };
 
 /// Learns of news from when it is made: a new tip, a new payment of its owners, or that one of the
-/// `told` payments has left the mempool.
+/// `told` payments has left the mempool. A block of other people only shortens its hold.
 class NewsWatch::Waiter {
 public:
-    Waiter(NewsWatch& watch, std::span<const PublicKeyHash> owners,
-           std::vector<TransactionId> told);
+    Waiter(NewsWatch& watch, std::span<const PublicKeyHash> owners, std::vector<TransactionId> told,
+           const Hold& hold);
     Waiter(const Waiter&) = delete;
     Waiter& operator=(const Waiter&) = delete;
     ~Waiter();
 
-    /// Waits until there is news, at most until `end`.
-    [[nodiscard]] node::Task<> wait(Pause& pause, Clock::time_point end);
+    /// Waits until there is news, or the hold ends.
+    [[nodiscard]] node::Task<> wait(Pause& pause);
 
 private:
     friend class NewsWatch;
 
-    void wake();
+    void end_by(Clock::time_point end);
+    void wake() { end_by({}); }
 
     NewsWatch& watch_;
     std::uint64_t number_;
     std::vector<TransactionId> told_;
+    Hold hold_;
     std::vector<std::set<Interest>::iterator> places_;
     Pause* pause_ = nullptr;  ///< while it waits
-    bool has_news_ = false;
 };
 
 }  // namespace bezant::serving

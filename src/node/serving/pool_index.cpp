@@ -2,15 +2,11 @@
 #include "node/serving/pool_index.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "wallet/light/messages.hpp"
 
 namespace bezant::serving {
 
-namespace {
-
-/// Spending has rank 0. The more a payment pays to an owner, the lower is its rank.
 std::map<PublicKeyHash, std::uint64_t> ranks_by_owner(const Transaction& payment) {
     std::map<PublicKeyHash, std::uint64_t> ranks;
     for (const Output& output : payment.outputs)
@@ -19,8 +15,6 @@ std::map<PublicKeyHash, std::uint64_t> ranks_by_owner(const Transaction& payment
     for (const Input& input : payment.inputs) ranks[public_key_hash(input.public_key)] = 0;
     return ranks;
 }
-
-}  // namespace
 
 std::vector<PublicKeyHash> PoolIndex::add(TransactionIndex payment) {
     const PoolEntry* const held = pool_.entry(payment);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
 #include <set>
 #include <span>
 #include <vector>
@@ -8,6 +9,10 @@
 #include "core/mempool/mempool.hpp"
 
 namespace bezant::serving {
+
+/// Returns the owners whom a payment concerns, with a rank for each. Spending has rank 0. The more
+/// a payment pays to an owner, the lower is its rank.
+[[nodiscard]] std::map<PublicKeyHash, std::uint64_t> ranks_by_owner(const Transaction& payment);
 
 /// Finds the payments of a mempool by the owners whom they pay, or whose coins they spend. It is
 /// told of the payments that enter the mempool. It finds out by itself which have left, a few with

@@ -12,8 +12,6 @@ namespace {
 /// Each kind of question has a line, and one more is for files and all that is malformed.
 constexpr std::size_t other_line = std::variant_size_v<light::Question>;
 
-/// A request for news leaves time for its last turn.
-constexpr Duration news_wait_max = light::wait_max - turn_wait_max;
 constexpr Duration index_poll_interval = milliseconds(100);
 
 /// Estimates the time in which the thread reads a request and writes its answer.
@@ -71,6 +69,7 @@ struct WalletService::Draft {
     std::optional<std::string> reply{};
     const light::GetStatus* awaits_news = nullptr;  ///< null: it waits for the index
     std::vector<TransactionId> told{};
+    Hold hold{};
 };
 
 WalletService::WalletService(const boost::asio::any_io_executor& executor, node::RunningNode& node,
@@ -147,14 +146,15 @@ node::Task<system::HttpResponse> WalletService::answer_file(const system::Reques
 node::Task<std::string> WalletService::answer_request(std::string_view body, Visit& visit) {
     const auto asked_at = Clock::now();
     const auto request = light::request_from_bytes(as_bytes(body));
+    NewsTiming timing{asked_at};
     Draft draft;
     std::optional<NewsWatch::Waiter> waiter;
     const ThreadShare::Job job = [&] {
         waiter.reset();
-        draft =
-            request ? draft_for(*request, asked_at) : Draft{body_of(refusal_of(request.error()))};
+        draft = request ? draft_for(*request, asked_at, timing)
+                        : Draft{body_of(refusal_of(request.error()))};
         if (draft.awaits_news != nullptr)
-            waiter.emplace(news_, draft.awaits_news->owners, std::move(draft.told));
+            waiter.emplace(news_, draft.awaits_news->owners, std::move(draft.told), draft.hold);
         return transfer_time(body.size() + (draft.reply ? draft.reply->size() : 0));
     };
     while (true) {
@@ -163,7 +163,7 @@ node::Task<std::string> WalletService::answer_request(std::string_view body, Vis
         if (!is_done) co_return body_of(light::Refusal{light::Refusal::Why::busy});
         if (draft.reply) co_return *std::move(draft.reply);
         if (waiter) {
-            co_await waiter->wait(visit.pause(), asked_at + node::real(news_wait_max));
+            co_await waiter->wait(visit.pause());
         } else {
             co_await visit.pause().until(Clock::now() + node::real(index_poll_interval));
         }
@@ -171,24 +171,23 @@ node::Task<std::string> WalletService::answer_request(std::string_view body, Vis
 }
 
 WalletService::Draft WalletService::draft_for(const light::Request& request,
-                                              Clock::time_point asked_at) {
+                                              Clock::time_point asked_at, NewsTiming& timing) {
     const light::Reply reply = answers_.answer(request);
-    const Duration waited = node::passed(Clock::now() - asked_at);
+    const auto now = Clock::now();
     const auto* refusal = std::get_if<light::Refusal>(&reply);
     if (refusal != nullptr && refusal->why == light::Refusal::Why::not_ready &&
-        !answers_.is_catching_up() && waited < index_wait_max)
+        !answers_.is_catching_up() && node::passed(now - asked_at) < index_wait_max)
         return {};
     const auto* question = std::get_if<light::GetStatus>(&request.question);
     const auto* status = std::get_if<light::Status>(&reply);
-    if (question == nullptr || status == nullptr || !question->seen ||
-        question->seen->tip != status->tip.hash || waited >= news_wait_max ||
-        !news_.has_room(question->owners.size()))
-        return {.reply = body_of(reply)};
+    if (question == nullptr || status == nullptr) return {.reply = body_of(reply)};
     std::vector<TransactionId> told;
     told.reserve(status->waiting.size());
     for (const Transaction& payment : status->waiting) told.push_back(transaction_id(payment));
-    if (light::digest_of(told) != question->seen->waiting) return {.reply = body_of(reply)};
-    return {.awaits_news = question, .told = std::move(told)};
+    const Hold hold = timing.hold(*question, *status, told, news_.recent(), now);
+    if (hold.end <= now || !news_.has_room(question->owners.size()))
+        return {.reply = body_of(reply)};
+    return {.awaits_news = question, .told = std::move(told), .hold = hold};
 }
 
 void WalletService::hung_up(const system::RequestHead& head) {

@@ -52,7 +52,8 @@ private:
     [[nodiscard]] node::Task<system::HttpResponse> answer_file(const system::RequestHead& head,
                                                                std::string_view body, Visit& visit);
     [[nodiscard]] node::Task<std::string> answer_request(std::string_view body, Visit& visit);
-    [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at);
+    [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at,
+                                  NewsTiming& timing);
 
     boost::asio::any_io_executor executor_;
     node::RunningNode& node_;

@@ -136,9 +136,9 @@ TEST_F(PoolAnswers, OnlySmallRequestsMayWaitBeyondTheLimitOfOwners) {
     std::vector<PublicKeyHash> owners(250'000);
     for (std::size_t i = 0; i < owners.size(); ++i)
         std::memcpy(owners[i].bytes.data(), &i, sizeof(i));
-    const serving::NewsWatch::Waiter most{watch, std::span{owners}.subspan(1'000), {}};
+    const serving::NewsWatch::Waiter most{watch, std::span{owners}.subspan(1'000), {}, {}};
     {
-        const serving::NewsWatch::Waiter rest{watch, std::span{owners}.first(1'000), {}};
+        const serving::NewsWatch::Waiter rest{watch, std::span{owners}.first(1'000), {}, {}};
         EXPECT_TRUE(watch.has_room(125));
         EXPECT_FALSE(watch.has_room(126));
     }
