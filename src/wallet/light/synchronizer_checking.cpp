@@ -249,7 +249,10 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
             scan.seen.erase(id);
             continue;
         }
-        server.known.told.insert(id);
+        // The next sale may follow at once. Only a new proof ends a rest, so no server can make the
+        // wallet spin.
+        if (server.known.told.insert(id).second && stored_.finality)
+            server.session.resting_until = {};
         if (stored_.recent) stored_.recent->payments.insert(id);
         ++unsaved_payments_;
     }

@@ -223,6 +223,35 @@ TEST(SignedLightWallets, AServerHidThatItsHandoverUndoesAPayment) {
     }
 }
 
+TEST(SignedLightWallets, SeeASaleThatFollowsAnotherAtOnce) {
+    SignedWorld world;
+    world.join(KeyAge::fresh);
+    world.run_for(seconds(5));
+    for (std::uint32_t sale = 1; sale <= 10; ++sale) {
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.run_for(milliseconds(300));
+        EXPECT_EQ(world.confirmed().size(), sale);
+    }
+}
+
+TEST(SignedLightWallets, AskOnceASecondWhileBlocksAreOfOthersOrRepliesAreEmpty) {
+    for (const bool has_blocks : {true, false}) {
+        SignedWorld world;
+        world.hosts.at(ada).can_wait = has_blocks;
+        world.node().pay(mine_at(0), bezants(1));
+        world.sign(ada, {0, 1, 2});
+        world.join(KeyAge::used);
+        world.run_for(seconds(5));
+        const std::size_t before = world.request_count;
+        for (int tenth = 0; tenth < 100; ++tenth) {
+            if (has_blocks) world.sign(ada, {0, 1, 2});
+            world.run_for(milliseconds(100));
+        }
+        EXPECT_LE(world.request_count - before, has_blocks ? 3 * 11 : 11);
+    }
+}
+
 /// A wallet with 1 BZT, whose owner has chosen Ada. It has added Eve's server for the second
 /// signer.
 struct SignersServers : testing::Test {
