@@ -37,6 +37,9 @@ inline constexpr Duration new_payment_hold = milliseconds(100);
 /// A server remembers the owners of so many of the newest blocks, and so many owners at most.
 inline constexpr std::size_t recent_blocks_max = 64;
 inline constexpr std::size_t recent_owners_max = 50'000;
+/// The owners of so many of the newest blocks are served apart from the crowd, also while they only
+/// wait for their next payment.
+inline constexpr std::uint32_t concerned_blocks = 8;
 
 // A reply with payments ends early when it has taken so much work.
 inline constexpr std::size_t page_blocks_max = 200;

@@ -52,6 +52,18 @@ void NewsWatch::close() {
     timer_.cancel();
 }
 
+bool NewsWatch::is_of_concerned(const light::Question& question) const {
+    if (const auto* asked = std::get_if<light::GetPayments>(&question)) {
+        const Height above{std::max(asked->first.height.value, 1U) - 1};
+        return recent_.knows_above(above) && recent_.concerns(asked->owners, above);
+    }
+    const auto* asked = std::get_if<light::GetStatus>(&question);
+    if (asked == nullptr || asked->locator.empty()) return false;
+    const Height lately{std::max(recent_.tip().value, concerned_blocks) - concerned_blocks};
+    return index_.concerns(asked->owners) ||
+           recent_.concerns(asked->owners, std::min(asked->locator.front().height, lately));
+}
+
 bool NewsWatch::has_room(std::size_t owners) const {
     return interests_.size() + owners <= watched_owners_max ||
            owners <= watched_owners_max / connections_max;

@@ -30,6 +30,8 @@ public:
     /// It remembers no block of a mined network.
     [[nodiscard]] const RecentOwners& recent() const { return recent_; }
 
+    /// Whether a question is of somebody who has just paid or been paid. It reads only memory.
+    [[nodiscard]] bool is_of_concerned(const light::Question& question) const;
     /// Whether a request with so many owners may wait now.
     [[nodiscard]] bool has_room(std::size_t owners) const;
     [[nodiscard]] std::size_t waiting() const { return waiters_.size(); }

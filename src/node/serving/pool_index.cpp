@@ -58,6 +58,14 @@ void PoolIndex::gather(const PublicKeyHash& owner, std::vector<Entry>& found) {
     }
 }
 
+bool PoolIndex::concerns(std::span<const PublicKeyHash> owners) const {
+    return std::ranges::any_of(owners, [&](const PublicKeyHash& owner) {
+        auto next = entries_.lower_bound({.owner = owner});
+        while (next != entries_.end() && next->owner == owner && !is_held(*next)) ++next;
+        return next != entries_.end() && next->owner == owner;
+    });
+}
+
 std::vector<TransactionIndex> PoolIndex::find(std::span<const PublicKeyHash> owners) {
     if (!std::exchange(is_filled_, true)) {
         for (const TransactionIndex payment : pool_.payments()) add(payment);

@@ -11,6 +11,12 @@ namespace {
 
 /// Each kind of question has a line, and one more is for files and all that is malformed.
 constexpr std::size_t other_line = std::variant_size_v<light::Question>;
+/// Those who have just paid or been paid wait neither for the crowd nor for readers of history.
+constexpr std::size_t concerned_line = other_line + 1;
+
+std::size_t line_of(const light::Question& question, const NewsWatch& news) {
+    return news.is_of_concerned(question) ? concerned_line : question.index();
+}
 
 constexpr Duration index_poll_interval = milliseconds(100);
 
@@ -80,7 +86,7 @@ WalletService::WalletService(const boost::asio::any_io_executor& executor, node:
       answers_(node, news_.pool_index()),
       status_(node, answers_),
       site_(files),
-      share_(executor, other_line + 1),
+      share_(executor, concerned_line + 1),
       own_trial_query_(trial_query(node.participant().public_key())) {}
 
 std::optional<system::HttpResponse> WalletService::refuse(const system::RequestHead& head) const {
@@ -158,8 +164,8 @@ node::Task<std::string> WalletService::answer_request(std::string_view body, Vis
         return transfer_time(body.size() + (draft.reply ? draft.reply->size() : 0));
     };
     while (true) {
-        const bool is_done =
-            co_await take_turn(request ? request->question.index() : other_line, job, visit);
+        const std::size_t line = request ? line_of(request->question, news_) : other_line;
+        const bool is_done = co_await take_turn(line, job, visit);
         if (!is_done) co_return body_of(light::Refusal{light::Refusal::Why::busy});
         if (draft.reply) co_return *std::move(draft.reply);
         if (waiter) {

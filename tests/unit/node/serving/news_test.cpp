@@ -194,6 +194,50 @@ TEST_F(SignedNews, ABlockWakesItsOwnersWithoutTheMempoolAndAnUndoneOneWakesAll) 
     EXPECT_FALSE(watch.recent().concerns(std::span{&ben.owner, 1}, Height{0}));
 }
 
+TEST_F(SignedNews, ThoseWhoWereJustPaidHaveALineOfTheirOwn) {
+    start_as_signer();
+    pay(ben);
+    serving::NewsWatch watch{loop.get_executor(), *node};
+    const light::GetStatus asleep = news_for(ben);
+    const auto reads_from = [&](std::uint32_t height) {
+        return watch.is_of_concerned(light::GetPayments{{Height{height}, 0}, tip(), {ben.owner}});
+    };
+    pay(ben);
+    EXPECT_FALSE(watch.is_of_concerned(news_for(cy)));
+    EXPECT_FALSE(watch.is_of_concerned(light::GetStatus{}));
+    EXPECT_EQ((std::vector{reads_from(0), reads_from(1), reads_from(2), reads_from(3)}),
+              (std::vector{false, false, true, false}));
+    for (std::uint32_t i = 0; i < serving::concerned_blocks; ++i) {
+        EXPECT_TRUE(watch.is_of_concerned(news_for(ben)));
+        pay(cy);
+    }
+    EXPECT_FALSE(watch.is_of_concerned(news_for(ben)));
+    EXPECT_TRUE(watch.is_of_concerned(asleep));
+}
+
+TEST_F(SignedNews, SoHaveThoseOfTheMempool) {
+    start_as_signer(false);
+    serving::NewsWatch watch{loop.get_executor(), *node};
+    EXPECT_TRUE(watch.pool_index().find({}).empty());
+    const Transaction payment = payment_to(ben.owner);
+    hand_in(payment);
+    EXPECT_TRUE(watch.is_of_concerned(news_for(ben)));
+    EXPECT_FALSE(watch.is_of_concerned(news_for(cy)));
+    node->handle(PaymentExpired{pool().find(transaction_id(payment)).value()});
+    EXPECT_FALSE(watch.is_of_concerned(news_for(ben)));
+}
+
+TEST_F(SignedNews, TheConcernedOvertakeACrowdAtTheirOwnAddress) {
+    start_as_signer();
+    const light::GetPayments history{{Height{1}, 0}, tip(), owners_from(0, light::owners_max)};
+    pay(ben);
+    for (int i = 0; i < 200; ++i) send(history);
+    ASSERT_TRUE(run_until(
+        loop, [&] { return server->counts().connections + server->counts().answered >= 200; }));
+    ask<light::Payments>(light::GetPayments{{Height{1}, 0}, tip(), {ben.owner}});
+    EXPECT_LT(server->counts().answered + server->counts().busy, 150);
+}
+
 TEST_F(SignedNews, APaymentWithoutABlockIsToldAfterAMoment) {
     start_as_signer(false);
     const WalletCall& call = await(news_for(ben));
