@@ -5,6 +5,7 @@
 
 #include "core/ledger/list_codec.hpp"
 #include "node/rpc/fee_estimate.hpp"
+#include "node/serving/limits.hpp"
 #include "wallet/light/link.hpp"
 
 namespace bezant::serving {
@@ -40,6 +41,19 @@ light::Reply Answers::answer(const light::Request& request) {
     if (is_catching_up() || !node_.index()->is_complete()) return light::Refusal{Why::not_ready};
     return std::visit([this](const auto& question) { return this->reply_to(question); },
                       request.question);
+}
+
+light::Reply Answers::with_blocks(const light::GetStatus& question, light::Status status) {
+    if (question.scanned.empty() || !status.signing || status.signing->handovers ||
+        status.shared > 0)
+        return status;
+    const std::uint32_t count = status.tip.height.value - question.locator.front().height.value;
+    if (count == 0 || count > recent_blocks_max) return status;
+    light::Reply news =
+        light::News{std::get<light::Payments>(reply_to(implied_payments(question, status.tip))),
+                    std::get<light::Headers>(reply_to(implied_headers(question))), status};
+    if (encoded(news).size() > light::reply_bytes_max) return status;
+    return news;
 }
 
 bool Answers::is_on_chain(const light::BlockName& block) const {

@@ -17,8 +17,11 @@ public:
     /// The node must keep an index. Both must exist whenever something is asked.
     Answers(node::RunningNode& node, PoolIndex& pool_index);
 
-    /// Ignores `GetStatus::seen`.
+    /// Ignores `GetStatus::seen` and `GetStatus::scanned`.
     [[nodiscard]] light::Reply answer(const light::Request& request);
+    /// Returns News with the status that `answer` has just given. Returns the status alone unless
+    /// the question asks for News, the wallet only lacks a few blocks, and they fit into a reply.
+    [[nodiscard]] light::Reply with_blocks(const light::GetStatus& question, light::Status status);
     /// Whether the node is fetching many blocks, so that its answers would be old.
     [[nodiscard]] bool is_catching_up() const { return participant_.is_catching_up(); }
 

@@ -192,7 +192,7 @@ WalletService::Draft WalletService::draft_for(const light::Request& request,
     for (const Transaction& payment : status->waiting) told.push_back(transaction_id(payment));
     const Hold hold = timing.hold(*question, *status, told, news_.recent(), now);
     if (hold.end <= now || !news_.has_room(question->owners.size()))
-        return {.reply = body_of(reply)};
+        return {.reply = body_of(answers_.with_blocks(*question, *status))};
     return {.awaits_news = question, .told = std::move(told), .hold = hold};
 }
 

@@ -13,6 +13,7 @@ namespace {
 constexpr std::size_t rule_bytes_max = 40;
 /// The kind before it is that of a refusal.
 constexpr std::uint8_t kind_of_servers = 6;
+constexpr std::uint8_t kind_of_news = 7;
 
 void write_owners(Encoder& out, const std::vector<PublicKeyHash>& owners) {
     out.size(owners.size());
@@ -32,6 +33,7 @@ struct FieldWriter {
         encode(out, reply.checkpoint);
     }
     void operator()(const GetStatus& question) const {
+        if (!question.scanned.empty()) write_owners(out, question.scanned);
         write_list(out, question.locator);
         write_owners(out, question.owners);
         write_flag(out, question.seen.has_value());
@@ -75,6 +77,12 @@ struct FieldWriter {
         }
         write_flag(out, reply.is_complete);
     }
+    void operator()(const News& reply) const {
+        (*this)(reply.payments);
+        write_list(out, reply.headers.headers);
+        write_optional(out, reply.headers.certificate);
+        (*this)(reply.status);
+    }
     void operator()(const Submit& question) const { encode(out, question.payment); }
     void operator()(const Accepted&) const {}
     void operator()(const GetServers&) const {}
@@ -100,6 +108,14 @@ GetStatus read_get_status(Decoder& in) {
     return question;
 }
 
+GetStatus read_get_news(Decoder& in) {
+    std::vector<PublicKeyHash> scanned = read_owners(in);
+    if (scanned.empty()) in.fail(DecodeReason::bad_value, "owner count");
+    GetStatus question = read_get_status(in);
+    question.scanned = std::move(scanned);
+    return question;
+}
+
 Question read_question(Decoder& in) {
     switch (in.u8("kind")) {
         case 0:
@@ -118,6 +134,8 @@ Question read_question(Decoder& in) {
             return Submit{decode_transaction(in)};
         case kind_of_servers:
             return GetServers{};
+        case kind_of_news:
+            return read_get_news(in);
         default:
             in.fail(DecodeReason::bad_value, "kind");
             return GetNetwork{};
@@ -148,30 +166,42 @@ std::optional<Status::Signing> read_signing(Decoder& in) {
                            read_flag(in, "is disputed")};
 }
 
+Status read_status(Decoder& in) {
+    return Status{.tip = decode_block_name(in),
+                  .work = decode_work(in),
+                  .shared = in.u8("shared"),
+                  .fee_rate = in.u64("fee rate"),
+                  .waiting = read_list(in, "payment count", waiting_max, decode_transaction),
+                  .signing = read_signing(in)};
+}
+
+Payments read_payments(Decoder& in) {
+    return Payments{read_list(in, "payment count", proofs_max, read_proven_payment),
+                    read_flag(in, "complete")};
+}
+
 Reply read_reply_fields(Decoder& in) {
     switch (in.u8("kind")) {
         case 0:
             return Network{decode_parameters(in), decode_checkpoint(in)};
         case 1:
-            return Status{
-                .tip = decode_block_name(in),
-                .work = decode_work(in),
-                .shared = in.u8("shared"),
-                .fee_rate = in.u64("fee rate"),
-                .waiting = read_list(in, "payment count", waiting_max, decode_transaction),
-                .signing = read_signing(in)};
+            return read_status(in);
         case 2:
             return Headers{read_list(in, "header count", headers_max, decode_header),
                            in.left() > 0 ? std::optional{decode_certificate(in)} : std::nullopt};
         case 3:
-            return Payments{read_list(in, "payment count", proofs_max, read_proven_payment),
-                            read_flag(in, "complete")};
+            return read_payments(in);
         case 4:
             return Accepted{};
         case 5:
             return read_refusal(in);
         case kind_of_servers:
             return Servers{read_list(in, "notice count", notices_max, decode_server_notice)};
+        case kind_of_news:
+            return News{read_payments(in),
+                        {read_list(in, "header count", headers_max, decode_header),
+                         read_optional(in, "has certificate", decode_certificate)},
+                        read_status(in)};
         default:
             in.fail(DecodeReason::bad_value, "kind");
             return Accepted{};
@@ -186,7 +216,19 @@ void read_version(Decoder& in) {
 
 std::uint8_t kind_of(const Question& question) {
     if (std::holds_alternative<GetServers>(question)) return kind_of_servers;
+    const auto* status = std::get_if<GetStatus>(&question);
+    if (status != nullptr && !status->scanned.empty()) return kind_of_news;
     return static_cast<std::uint8_t>(question.index());
+}
+
+GetHeaders implied_headers(const GetStatus& question) {
+    return {.after = question.locator.front(), .count = headers_max};
+}
+
+GetPayments implied_payments(const GetStatus& question, const BlockName& tip) {
+    return {.first = {next(question.locator.front().height), 0},
+            .last = tip,
+            .owners = question.scanned};
 }
 
 void encode(Encoder& out, const Request& request) {

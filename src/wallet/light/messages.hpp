@@ -72,6 +72,8 @@ struct GetStatus {
         std::vector<Certificate> certificates;
     };
     std::optional<Shown> shown{};
+    /// The owners for which the wallet would ask in new blocks. With any, the reply may be News.
+    std::vector<PublicKeyHash> scanned{};
 };
 struct Status {
     BlockName tip;
@@ -118,6 +120,13 @@ struct Payments {
     bool is_complete = true;
 };
 
+/// A status, and the replies to the two questions that follow from it. It saves two round trips.
+struct News {
+    Payments payments;  ///< the reply to `implied_payments`
+    Headers headers;    ///< the reply to `implied_headers`
+    Status status;
+};
+
 /// Hands in a signed payment.
 struct Submit {
     Transaction payment;
@@ -153,10 +162,15 @@ struct Request {
     Question question;
 };
 /// The index of a reply is its kind.
-using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal, Servers>;
+using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal, Servers, News>;
 
-/// Returns the kind of a question, which its reply has too, unless that is a refusal.
+/// Returns the kind of a question, which its reply has too, unless that is a refusal, or a
+/// Status in place of News.
 [[nodiscard]] std::uint8_t kind_of(const Question& question);
+
+/// Return the questions for the blocks above a wallet's tip. The locator must not be empty.
+[[nodiscard]] GetHeaders implied_headers(const GetStatus& question);
+[[nodiscard]] GetPayments implied_payments(const GetStatus& question, const BlockName& tip);
 
 void encode(Encoder& out, const Request& request);
 void encode(Encoder& out, const Reply& reply);

@@ -50,6 +50,10 @@ struct Session {
     Duration ahead_for;     ///< how long it has been ahead; shrinks while it is not
     Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
 
+    /// When it last proved or accepted a payment of the wallet.
+    std::optional<Time> payment_at;
+    bool lacks_news = false;  ///< it is older than the reply News
+
     std::optional<Status> status;
     Time status_at;  ///< of its request, because a reply may have lain there during a sleep
     KeyCounts status_keys{};

@@ -47,10 +47,13 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
         if (session.has_lied() || (session.open && !session.is_waiting())) continue;
         if (rests && !session.status) continue;
         auto question = next_question(server(i), now);
-        const auto* status = question ? std::get_if<GetStatus>(&*question) : nullptr;
+        auto* const status = question ? std::get_if<GetStatus>(&*question) : nullptr;
         const bool only_waits = status != nullptr && status->seen;
         if (!question || (only_waits && (session.open || rests))) continue;
-        if (only_waits) session.resting_until = now + seconds(1);
+        if (only_waits) {
+            session.resting_until = now + seconds(1);
+            status->scanned = owners_for_news(server(i), now);
+        }
         session.open = {.number = ++requests_,
                         .question = *question,
                         .asked_at = now,
@@ -75,7 +78,8 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
         const Session::Open open = *std::exchange(session.open, std::nullopt);
         if (std::exchange(stored_.servers[i].silent_at, {}) != Time{}) has_changed_ = true;
         auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
-        if (read && std::holds_alternative<Status>(*read)) {
+        if (read &&
+            (std::holds_alternative<Status>(*read) || std::holds_alternative<News>(*read))) {
             session.status_at = open.asked_at;
             session.status_keys = open.keys;
         }

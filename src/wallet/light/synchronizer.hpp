@@ -183,6 +183,8 @@ private:
 
     // Questions (synchronizer_asking.cpp).
     [[nodiscard]] std::optional<Question> next_question(Server server, Time now);
+    [[nodiscard]] std::optional<Question> reading_question(Server server);
+    [[nodiscard]] std::vector<PublicKeyHash> owners_for_news(Server server, Time now) const;
     void watch_claim(Server server, Time now);
     [[nodiscard]] std::optional<Question> closing_question(Server server, Time now);
     [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
@@ -200,6 +202,7 @@ private:
     [[nodiscard]] Verdict take_refusal(Server server, const Question& question,
                                        const Refusal& refusal);
     [[nodiscard]] Verdict take_status(Server server, const GetStatus& question, Status status);
+    [[nodiscard]] Verdict take_news(Server server, const GetStatus& question, News news, Time now);
     [[nodiscard]] Verdict take_headers(Server server, const GetHeaders& question,
                                        const Headers& reply, Time now);
     [[nodiscard]] Verdict take_old_headers(Server server, const BlockName& block,

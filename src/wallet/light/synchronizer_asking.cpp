@@ -14,6 +14,8 @@ namespace {
 constexpr Duration claim_time_max = seconds(30);
 /// A server's time ahead shrinks so many times more slowly than it grows.
 constexpr std::int64_t claim_forgetting_factor = 20;
+/// A wallet expects a payment for so long after another one, or after it has made a request.
+constexpr Duration expectation_span = seconds(600);
 
 /// Returns the chain, cut below the first handover that only one of the two histories has. A server
 /// then has to show the block of each of its further handovers. Otherwise it could let new signers
@@ -50,12 +52,35 @@ void Synchronizer::watch_claim(Server server, Time now) {
 std::optional<Question> Synchronizer::next_question(Server server, Time now) {
     Session& session = server.session;
     if (!session.status || session.is_status_old) return status_question(session, false);
+    if (auto question = reading_question(server)) return question;
+    return closing_question(server, now);
+}
+
+/// Returns the next question for what the server's status promises: headers, and then payments.
+std::optional<Question> Synchronizer::reading_question(Server server) {
+    Session& session = server.session;
     if (session.status->work > chain().tip().work || session.needs_consent)
         return headers_question(session);
     session.branch.reset();
     if (chain().has(session.status->tip)) session.shared = session.status->tip;
-    if (auto question = payments_question(server)) return question;
-    return closing_question(server, now);
+    return payments_question(server);
+}
+
+/// Returns the owners of the next scan if the wallet expects a payment, and otherwise none. They
+/// make a waiting request several times as long.
+std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now) const {
+    const Session& session = server.session;
+    const KeyCounts all = watched();
+    if (!stored_.finality || session.lacks_news || !is_scanned(server.known) ||
+        all[0] + all[1] > owners_max)
+        return {};
+    const auto is_recent = [&](Time at) { return now - at < expectation_span; };
+    const bool expects =
+        (session.payment_at && is_recent(*session.payment_at)) ||
+        std::ranges::any_of(stored_.records.requests, [&](const auto& each) {
+            return each.second.is_standing || is_recent(from_unix_seconds(each.second.time));
+        });
+    return expects ? owners_between({}, all) : std::vector<PublicKeyHash>{};
 }
 
 // The server has told all that its status promises.

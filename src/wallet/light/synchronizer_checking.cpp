@@ -68,9 +68,12 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
                                          Time now) {
     if (const auto* refusal = std::get_if<Refusal>(&reply))
         return take_refusal(server, question, *refusal);
-    if (reply.index() != kind_of(question)) return blame(server.known, ProblemKind::malformed);
-    if (auto* status = std::get_if<Status>(&reply))
+    if (auto* status = std::get_if<Status>(&reply);
+        status != nullptr && std::holds_alternative<GetStatus>(question))
         return take_status(server, std::get<GetStatus>(question), std::move(*status));
+    if (reply.index() != kind_of(question)) return blame(server.known, ProblemKind::malformed);
+    if (auto* news = std::get_if<News>(&reply))
+        return take_news(server, std::get<GetStatus>(question), std::move(*news), now);
     if (const auto* headers = std::get_if<Headers>(&reply)) {
         const auto& asked = std::get<GetHeaders>(question);
         if (headers->headers.size() > asked.count)
@@ -88,6 +91,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
     }
     const TransactionId id = transaction_id(std::get<Submit>(question).payment);
     server.session.accepted.insert(id);
+    server.session.payment_at = now;
     server.session.refused.erase(id);
     is_ledger_old_ = true;
     return {};
@@ -98,6 +102,13 @@ Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& 
     const auto* offered = std::get_if<Submit>(&question);
     if (offered != nullptr && refusal.why == Refusal::Why::payment) {
         server.session.refused[transaction_id(offered->payment)] = refusal.rule;
+        return {};
+    }
+    // A club upgrades its nodes one by one.
+    if (const auto* asked = std::get_if<GetStatus>(&question);
+        asked != nullptr && !asked->scanned.empty() && refusal.why == Refusal::Why::malformed) {
+        server.session.lacks_news = true;
+        server.session.resting_until = {};
         return {};
     }
     if (refusal.why != Refusal::Why::not_on_chain)
@@ -153,6 +164,27 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
     session.status = std::move(status);
     is_ledger_old_ = true;
     return {};
+}
+
+/// Takes the parts as the same replies would be taken one by one. A part counts only if the wallet
+/// would now ask exactly the question that it answers. So a scan advances only for the owners that
+/// the request has named. Any other part is dropped without blame, because the wallet's keys or
+/// chain may have changed while the request waited.
+Synchronizer::Verdict Synchronizer::take_news(Server server, const GetStatus& question, News news,
+                                              Time now) {
+    const Session& session = server.session;
+    std::array<std::pair<Question, Reply>, 2> parts{
+        {{implied_headers(question), std::move(news.headers)},
+         {implied_payments(question, news.status.tip), std::move(news.payments)}}};
+    Verdict verdict = take_status(server, question, std::move(news.status));
+    for (auto& [implied, reply] : parts) {
+        if (!verdict || session.is_status_old || session.needs_consent) break;
+        const auto asked = reading_question(server);
+        if (asked && !session.branch &&
+            encoded(Request{{}, *asked}) == encoded(Request{{}, implied}))
+            verdict = take(server, implied, std::move(reply), now);
+    }
+    return verdict;
 }
 
 Synchronizer::Verdict Synchronizer::take_headers(Server server, const GetHeaders& question,
@@ -251,8 +283,10 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
         }
         // The next sale may follow at once. Only a new proof ends a rest, so no server can make the
         // wallet spin.
-        if (server.known.told.insert(id).second && stored_.finality)
+        if (server.known.told.insert(id).second && stored_.finality) {
             server.session.resting_until = {};
+            server.session.payment_at = now_;
+        }
         if (stored_.recent) stored_.recent->payments.insert(id);
         ++unsaved_payments_;
     }

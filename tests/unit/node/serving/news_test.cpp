@@ -238,6 +238,30 @@ TEST_F(SignedNews, TheConcernedOvertakeACrowdAtTheirOwnAddress) {
     EXPECT_LT(server->counts().answered + server->counts().busy, 150);
 }
 
+TEST_F(SignedNews, OneReplyHasWhatThreeWouldHaveUnlessTheWalletIsFarOrElsewhere) {
+    start_as_signer();
+    light::GetStatus plain = news_for(ben);
+    light::GetStatus question = plain;
+    question.scanned = {ben.owner, cy.owner};
+    pay(cy);
+    pay(ben);
+    const auto news = ask<light::News>(question);
+    EXPECT_EQ(news.payments.payments.size(), 2);
+    EXPECT_EQ(encoded(light::Reply{news}),
+              encoded(light::Reply{light::News{
+                  ask<light::Payments>(implied_payments(question, tip())),
+                  ask<light::Headers>(implied_headers(question)), ask<light::Status>(plain)}}));
+
+    light::GetStatus other = question;
+    other.locator.insert(other.locator.begin(), {Height{1}, {}});
+    EXPECT_EQ(ask<light::Status>(other).shared, 1);
+    other = question;
+    other.shown.value().epoch = {};
+    EXPECT_TRUE(ask<light::Status>(other).signing.value().handovers);
+    while (chain().height().value <= serving::recent_blocks_max) pay(cy);
+    EXPECT_EQ(ask<light::Status>(question).tip, tip());
+}
+
 TEST_F(SignedNews, APaymentWithoutABlockIsToldAfterAMoment) {
     start_as_signer(false);
     const WalletCall& call = await(news_for(ben));

@@ -131,6 +131,28 @@ TEST_F(LightDocument, Status) {
     expect_reply("light_status", Status{checkpoint.name(), checkpoint.work, 0, 2, {}});
 }
 
+TEST_F(LightDocument, News) {
+    begin_request(7);
+    write_bob();
+    out.count(1, "locator count");
+    write_block(0);
+    write_bob();
+    out.u8(0, "waits");
+    expect_request("", GetStatus{{{Height{0}, genesis}}, {bob}, {}, {}, {bob}});
+    begin_reply(7);
+    out.count(0, "payment count");
+    out.u8(1, "complete");
+    out.count(1, "header count");
+    out.header(header);
+    out.u8(0, "certificate");
+    write_block(1);
+    out.raw(Uint256{4}.to_little_endian(), "work");
+    out.u8(0, "shared");
+    out.u64(2, "fee rate");
+    out.count(0, "payment count");
+    expect_reply("", News{{}, {{header}}, {checkpoint.name(), checkpoint.work, 0, 2, {}}});
+}
+
 TEST_F(LightDocument, PaymentsAndSubmitting) {
     begin_request(3);
     out.u32(1, "first height");

@@ -55,7 +55,28 @@ struct Host {
     std::function<bool(const Question&)> ignores{};  ///< such a request runs into its timeout
     bool is_down = false;
     bool can_wait = true;
-    Duration delay{};  ///< of each reply
+    bool is_before_news = false;  ///< it cannot read a request for News
+    Duration delay{};             ///< of each reply
+
+    [[nodiscard]] bool can_read(const Request& request) const {
+        const auto* const asked = std::get_if<GetStatus>(&request.question);
+        return !is_before_news || asked == nullptr || asked->scanned.empty();
+    }
+    /// Unlike a real server, it sends News whenever it can. Its lies apply to each part.
+    Reply answer(const Request& request) {
+        if (!can_read(request)) return Refusal{Refusal::Why::malformed};
+        Reply reply = node.answer(request);
+        if (lie) lie(request.question, reply);
+        const auto* const status = std::get_if<Status>(&reply);
+        const auto* const asked = std::get_if<GetStatus>(&request.question);
+        if (asked == nullptr || asked->scanned.empty() || status == nullptr) return reply;
+        const Reply payments = answer({request.genesis, implied_payments(*asked, status->tip)});
+        const Reply headers = answer({request.genesis, implied_headers(*asked)});
+        if (!std::holds_alternative<Payments>(payments) ||
+            !std::holds_alternative<Headers>(headers))
+            return reply;
+        return News{std::get<Payments>(payments), std::get<Headers>(headers), *status};
+    }
 };
 
 /// A light wallet with the driver that light_wallet.hpp prescribes, its servers, and virtual time.
@@ -277,8 +298,10 @@ private:
         if (flight.reply || host.is_down) return now;
         if (host.ignores && host.ignores(flight.request.question))
             return flight.sent + wait_max + seconds(10);
-        return host.can_wait && host.node.holds_back(flight.request) ? flight.sent + wait_max
-                                                                     : flight.sent + host.delay;
+        return host.can_wait && host.can_read(flight.request) &&
+                       host.node.holds_back(flight.request)
+                   ? flight.sent + wait_max
+                   : flight.sent + host.delay;
     }
 
     void move(std::list<Flight>::iterator flight) {
@@ -291,9 +314,7 @@ private:
         } else if (flight->reply) {
             wallet->source().answered(flight->outgoing.number, *flight->reply, now);
         } else {
-            Reply reply = host.node.answer(flight->request);
-            if (host.lie) host.lie(flight->request.question, reply);
-            flight->reply = encoded(reply);
+            flight->reply = encoded(host.answer(flight->request));
             return;
         }
         flights_.erase(flight);

@@ -252,6 +252,140 @@ TEST(SignedLightWallets, AskOnceASecondWhileBlocksAreOfOthersOrRepliesAreEmpty) 
     }
 }
 
+/// A wallet that was just paid 1 BZT, and so asks Ada for News.
+struct Bar : SignedWorld {
+    explicit Bar(std::uint64_t seed = 1, bool has_news = true) : SignedWorld(seed) {
+        set_clock_to(node());
+        for (auto& [url, host] : hosts) host.is_before_news = !has_news;
+        node().pay(mine_at(0), bezants(1));
+        sign(ada, {0, 1, 2});
+        node(eve) = node();
+        join(KeyAge::used);
+        run_for(seconds(5));
+    }
+
+    /// Lets Ada change her replies of one kind, also within News.
+    template <class Kind, class Change>
+    void falsify(Change change) {
+        hosts.at(ada).lie = [honest = hosts.at(ada).lie, change](const Question& question,
+                                                                 Reply& reply) {
+            honest(question, reply);
+            if (std::holds_alternative<Kind>(reply)) change(reply);
+        };
+    }
+    /// Returns how many requests the wallet has sent within 0.3 s of the sale.
+    std::size_t sell(const Voters& voters = {0, 1, 2}) {
+        const std::size_t before = request_count;
+        node().pay(mine_at(0), bezants(1));
+        sign(ada, voters);
+        run_for(milliseconds(300));
+        return request_count - before;
+    }
+};
+
+TEST(NewsInOneReply, ProvesASaleAndAnOlderServerIsAskedThreeTimes) {
+    for (const bool has_news : {true, false}) {
+        Bar bar{1, has_news};
+        for (int sale = 0; sale < 3; ++sale) EXPECT_EQ(bar.sell(), has_news ? 1 : 3);
+        EXPECT_EQ(bar.problems(), Names{});
+        EXPECT_EQ(bar.state(), WalletState::up_to_date);
+        bar.expect_recount();
+    }
+}
+
+TEST(NewsInOneReply, IsAskedForOnlyWhileAPaymentIsExpected) {
+    Bar bar;
+    bar.run_for(seconds(630));
+    EXPECT_EQ(bar.sell(), 3);
+    ASSERT_TRUE(bar.wallet->request({.is_standing = true}, bar.now));
+    bar.run_for(seconds(630));
+    EXPECT_EQ(bar.sell(), 1);
+}
+
+// New keys are paid, pages are incomplete, the signers change, and Eve is faster or slower.
+TEST(NewsInOneReply, LeavesTheWalletAsSingleRepliesDo) {
+    const auto life = [](std::uint64_t seed, bool has_news) {
+        Bar bar{seed, has_news};
+        bar.use(eve);
+        Random events{seed};
+        std::uint32_t key = 0;
+        for (int block = 0; block < 12; ++block) {
+            for (auto left = events.below(5); left > 0; --left) {
+                key += static_cast<std::uint32_t>(events.below(3));
+                bar.node().pay(mine_at(key), bezants(1));
+            }
+            bar.sign(ada, {0, 1, 2}, events.chance(1, 8) ? Voters{0, 1, 2, 4} : Voters{});
+            if (events.chance(2, 3)) bar.node(eve) = bar.node();
+            bar.hosts.at(ada).delay = milliseconds(static_cast<std::int64_t>(events.below(1'000)));
+            bar.run_for(milliseconds(static_cast<std::int64_t>(events.below(1'500))));
+        }
+        bar.node(eve) = bar.node();
+        bar.run_for(seconds(40));
+        bar.expect_recount();
+        EXPECT_EQ(bar.problems(), Names{});
+        return encoded(bar.wallet->stored());
+    };
+    for (std::uint64_t seed = 0; seed < test::seeds_to_try(20) && !HasFailure(); ++seed) {
+        SCOPED_TRACE(seed);
+        EXPECT_TRUE(life(seed, true) == life(seed, false));
+    }
+}
+
+TEST(NewsInOneReply, AnswersForNoKeyThatItsRequestHasNotNamed) {
+    Bar bar;
+    bar.node().pay(mine_at(small_gap + 2), bezants(1));
+    bar.sign(ada, {0, 1, 2});
+    bar.run_for(seconds(5));
+    ASSERT_EQ(bar.confirmed().size(), 1);
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast): the keys grow while the request waits
+    auto& keyring = const_cast<keys::Keyring&>(bar.wallet->keyring());
+    bar.falsify<Status>([&](Reply&) { keyring.mark_used(mine_at(small_gap)); });
+    bar.sign(ada, {0, 1, 2});
+    bar.run_for(seconds(5));
+    EXPECT_EQ(bar.confirmed().size(), 2);
+}
+
+TEST(NewsInOneReply, ConfirmsNothingWithoutAProofAndThePresentSigners) {
+    const std::map<std::string, std::function<void(Bar&)>> tricks{
+        {"false_proof " + ada,
+         [](Bar& bar) {
+             bar.falsify<Payments>([](Reply& reply) {
+                 for (ProvenPayment& each : std::get<Payments>(reply).payments)
+                     each.proof.siblings.front() = {};
+             });
+             bar.sell();
+         }},
+        {"false_certificate " + ada,
+         [](Bar& bar) {
+             bar.sign(ada, {0, 1, 2}, {4});
+             bar.run_for(seconds(5));
+             bar.sell();  // the retired keys sign
+         }},
+        {"other_signers " + ada,
+         [](Bar& bar) {
+             bar.sign(ada, {4}, {4}, true);
+             bar.sell({4});
+         }},
+        {"conflict", [](Bar& bar) {  // restored signers have overtaken the wallet
+             bar.node().cut(0);
+             bar.sign(ada, {0, 1, 2});
+             bar.node().pay(mine_at(0), bezants(1));
+             const Certificate made = bar.sign(ada, {0, 1, 2});
+             const ProvenPayment proof = bar.node().proof_of(2, 1);
+             bar.falsify<Status>([=, is_first = std::make_shared<bool>(true)](Reply& reply) {
+                 if (std::exchange(*is_first, false))
+                     reply = News{{{proof}}, {{proof.header}, made}, std::get<Status>(reply)};
+             });
+         }}};
+    for (const auto& [problem, trick] : tricks) {
+        Bar bar;
+        trick(bar);
+        bar.run_for(seconds(5));
+        EXPECT_EQ(bar.confirmed().size(), 1) << problem;
+        EXPECT_EQ(bar.problems(), Names{problem});
+    }
+}
+
 /// A wallet with 1 BZT, whose owner has chosen Ada. It has added Eve's server for the second
 /// signer.
 struct SignersServers : testing::Test {
