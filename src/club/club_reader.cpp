@@ -110,10 +110,12 @@ std::optional<Outgoing> ClubReader::request(const BlockName& tip,
     return Outgoing{++request_, server_, encoded(Request{club_.genesis, fetch.question().value()})};
 }
 
-void ClubReader::answered(std::uint64_t request, ByteView reply, Time now) {
+void ClubReader::answered(std::uint64_t request, ByteView reply, Time now,
+                          const HeaderChain* checked) {
     if (request != request_ || !std::exchange(is_open_, false)) return;
     PaymentFetch& fetch = fetches_.at(server_);
-    if (auto taken = fetch.take(reply, server_); !taken) return fail(taken.error(), reply, now);
+    if (auto taken = fetch.take(reply, server_, checked); !taken)
+        return fail(taken.error(), reply, now);
     losses_ = 0;
     if (fetch.question()) return;
     if (auto taken = update_.value().take(query_.value(), std::move(fetch).result()); !taken)

@@ -27,8 +27,10 @@ public:
     /// Returns the next request, unless one is open. `servers` have the wallet's chain up to `tip`.
     [[nodiscard]] std::optional<Outgoing> request(const BlockName& tip,
                                                   std::span<const std::string> servers, Time now);
-    /// Takes a reply; no bytes stand for silence.
-    void answered(std::uint64_t request, ByteView reply, Time now);
+    /// Takes a reply; no bytes stand for silence. `checked` is the wallet's present chain, whose
+    /// headers then need not be fetched again.
+    void answered(std::uint64_t request, ByteView reply, Time now,
+                  const HeaderChain* checked = nullptr);
     /// Forgets the open request and all failures. The register then counts as unread.
     void wake();
     /// Follows the dues from now on, although the wallet's member has none.

@@ -30,7 +30,17 @@ bool PaymentFetch::reach(const BlockName& block) {
     return !is_from_genesis_;
 }
 
-bool PaymentFetch::take_page(Payments page) {
+/// Whether the chain has both ends of the range, and the block of each payment. All are looked up
+/// at one moment, because the wallet may change its branch between two pages.
+bool PaymentFetch::is_on(const HeaderChain& checked) const {
+    const auto is_checked = [&](const auto& each) {
+        return checked.has({each.first, each.second});
+    };
+    return checked.has(reached_) && checked.has(scan_.last()) &&
+           std::ranges::all_of(blocks_, is_checked);
+}
+
+bool PaymentFetch::take_page(Payments page, const HeaderChain* checked) {
     constexpr std::size_t payments_max = 2'000'000;
     for (ProvenPayment& each : page.payments) {
         const BlockHash block = block_hash(each.header);
@@ -44,7 +54,9 @@ bool PaymentFetch::take_page(Payments page) {
     }
     if (!page.is_complete && !page.payments.empty()) return true;
     scan_.end_batch();
-    if (!scan_.is_done() || !is_from_genesis_) return true;
+    if (!scan_.is_done()) return true;
+    if (checked != nullptr && is_on(*checked)) return reach(scan_.last());
+    if (!is_from_genesis_) return true;
     // The genesis block is on every chain, so the headers may begin with the first payment.
     return reach(blocks_.empty() ? scan_.last()
                                  : BlockName{blocks_.begin()->first, blocks_.begin()->second});
@@ -57,7 +69,8 @@ bool PaymentFetch::take_headers(const Headers& page) {
     });
 }
 
-Result<void> PaymentFetch::take(ByteView reply, const std::string& server) {
+Result<void> PaymentFetch::take(ByteView reply, const std::string& server,
+                                const HeaderChain* checked) {
     auto read = reply_from_bytes(reply);
     const bool is_at_headers = read && scan_.is_done();
     auto* const page = read && !is_at_headers ? std::get_if<Payments>(&*read) : nullptr;
@@ -65,7 +78,7 @@ Result<void> PaymentFetch::take(ByteView reply, const std::string& server) {
     const auto* const refusal = is_at_headers ? std::get_if<Refusal>(&*read) : nullptr;
     bool is_true = false;
     if (page != nullptr) {
-        is_true = take_page(std::move(*page));
+        is_true = take_page(std::move(*page), checked);
     } else if (headers != nullptr && !headers->headers.empty()) {
         is_true = take_headers(*headers);
     } else if (refusal != nullptr && refusal->why == Refusal::Why::not_on_chain) {

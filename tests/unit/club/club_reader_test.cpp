@@ -174,6 +174,119 @@ TEST_F(ClubWithBar, AServerThatHangsIsNotWaitedForTwice) {
     EXPECT_EQ(reader.request(tip, servers, later).value().server, "honest");
 }
 
+/// Returns the chain of a wallet that has just checked all headers of a server.
+light::HeaderChain headers_of(const ClubServer& server) {
+    const light::PlainNode& node = server.node;
+    light::HeaderChain chain{node.parameters};
+    for (const auto& each : std::span{node.chain}.subspan(1)) {
+        const BlockHeader& header = each->block.header;
+        EXPECT_TRUE(chain.add(header, from_unix_seconds(header.time), node.parameters));
+    }
+    return chain;
+}
+
+/// Answers a reader whose wallet has a chain, and returns how often it has asked for headers.
+/// `change` may spoil each reply.
+std::size_t serve_beside(const light::HeaderChain& checked, ClubServer& server,
+                         light::ClubReader& reader,
+                         const std::function<void(light::Reply&)>& change = {}) {
+    const std::vector<std::string> servers{"one"};
+    std::size_t count = 0;
+    while (const auto request = reader.request(server.node.tip().name(), servers, server.now)) {
+        const light::Request asked = light::request_from_bytes(request->body).value();
+        if (std::holds_alternative<light::GetHeaders>(asked.question)) ++count;
+        light::Reply reply = server.node.answer(asked);
+        if (change) change(reply);
+        reader.answered(request->number, encoded(reply), server.now, &checked);
+    }
+    return count;
+}
+
+/// Whether a reader has the books of a new one that fetches all headers.
+bool has_books_of(ClubServer& server, const light::ClubReader& reader) {
+    light::ClubReader plain{reader.club(), {}};
+    server.serve(plain);
+    return reader.is_at(server.node.tip().name()) &&
+           encoded_books(reader.chain(), {}, reader.club()) ==
+               encoded_books(plain.chain(), {}, plain.club());
+}
+
+TEST_F(ClubWithBar, HeadersThatTheWalletHasCheckedAreNotFetchedAgain) {
+    ClubServer server{club};
+    light::ClubReader desk{club.identity(club_keys(0)), {}};
+    for (const char* drink : {"Cola", "Tea"}) {
+        order({.kind = price, .text = drink, .amount = 100});
+        server.follow(club);
+        EXPECT_EQ(serve_beside(headers_of(server), server, desk), 0U);
+        EXPECT_TRUE(has_books_of(server, desk));
+    }
+}
+
+TEST_F(ClubWithBar, CheckedHeadersProveNoPaymentInAnotherBlock) {
+    ClubServer server{club};
+    ClubServer other = server;
+    server.serve(reader);
+    order({.kind = price, .text = "Beer", .amount = 900});
+    other.follow(club);
+    server.node.mine_to(7);
+    const auto graft = [&](light::Reply& reply) {
+        if (auto* const page = std::get_if<light::Payments>(&reply))
+            *page = {{other.node.proof_of(5, 1)}, true};
+    };
+    for (const bool is_new : {false, true}) {
+        light::ClubReader phone{reader.club(), is_new ? ClubChain{} : reader.chain()};
+        serve_beside(headers_of(server), server, phone, graft);
+        EXPECT_TRUE(phone.failure() && !phone.has_register());
+        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+    }
+}
+
+TEST_F(ClubWithBar, CheckedHeadersDoNotHideThatBlocksWereUndone) {
+    ClubServer server{club};
+    light::ClubReader desk{club.identity(club_keys(0)), {}};
+    serve_beside(headers_of(server), server, desk);
+    server.node.cut(2);
+    server.node.mine_to(7);
+    serve_beside(headers_of(server), server, desk);
+    EXPECT_TRUE(desk.is_at(server.node.tip().name()));
+    EXPECT_TRUE(desk.treasury().book().signs.empty());
+    EXPECT_EQ(std::ranges::count(desk.treasury().books().undone, 2'000, &JournalRow::amount), 1);
+}
+
+TEST_F(ClubWithBar, PagesOfTwoBranchesAreNotJoined) {
+    ClubServer server{club};
+    ClubServer other = server;
+    server.serve(reader);
+    order({.kind = price, .text = "Beer", .amount = 900});
+    other.follow(club);
+    server.node.mine_to(7);
+    // The wallet is on the other branch during the first page, or from then on.
+    for (const bool returns : {false, true}) {
+        light::ClubReader phone{reader.club(), reader.chain()};
+        light::HeaderChain checked = headers_of(server);
+        bool is_first = true;
+        const auto graft = [&](light::Reply& reply) {
+            checked = headers_of(is_first == returns ? other : server);
+            if (std::exchange(is_first, false))
+                reply = light::Payments{{other.node.proof_of(5, 1)}, false};
+        };
+        EXPECT_EQ(serve_beside(checked, server, phone, graft), 1U);
+        EXPECT_TRUE(phone.failure());
+        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+    }
+}
+
+TEST_F(ClubWithBar, AWalletThatWasStoredFetchesTheHeadersAgain) {
+    ClubServer server{club};
+    Bytes stored;
+    Encoder out{stored};
+    headers_of(server).encode(out, {});
+    Decoder in{stored};
+    const auto checked = light::HeaderChain::decode(in, server.node.parameters);
+    EXPECT_GT(serve_beside(checked, server, reader), 0U);
+    EXPECT_TRUE(has_books_of(server, reader));
+}
+
 TEST_F(ClubWithBar, OneWaivedChargeDoesNotRefuseItsRunForANewMember) {
     const MemberId first = entered().member_at.at(club_keys(2).owner);
     order({.kind = charge, .members = {first}, .text = "2027", .amount = 500});
