@@ -177,7 +177,9 @@ Reply module_reply(std::string_view target, std::string_view body) {
                              answer.error());
     };
     if (path == "/answered") {
-        if (club) club->answered(number_of(target, "number"), as_bytes(body), call.now);
+        if (club)
+            club->answered(number_of(target, "number"), as_bytes(body), call.now,
+                           &call.light().stored().chain);
         call.light().source().answered(number_of(target, "number"), as_bytes(body), call.now);
         return reply_with({});
     }
