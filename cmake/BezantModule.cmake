@@ -31,8 +31,9 @@ list(TRANSFORM sources PREPEND ${folder}/)
 bezant_units(units phone_wallet ${PROJECT_SOURCE_DIR}/src ${sources})
 add_library(bezant_phone_wallet STATIC ${units})
 target_link_libraries(bezant_phone_wallet PUBLIC bezant_club bezant_api)
-bezant_module(wallet phone_wallet 268435456 no_desk.cpp)
-bezant_module(desk phone_wallet 268435456 wallet_desk.cpp wallet_desk_view.cpp)
+# Memory grows on demand. The limit leaves room for ten years of a club's payments, and for the 64 MiB of a password's hash.
+bezant_module(wallet phone_wallet 805306368 no_desk.cpp)
+bezant_module(desk phone_wallet 805306368 wallet_desk.cpp wallet_desk_view.cpp)
 
 # The lab's judge imports the functions that lab_host.cpp declares.
 bezant_module(lab lab 1999962112 lab.cpp lab_host.cpp)
