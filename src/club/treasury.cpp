@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <deque>
 #include <ranges>
 
@@ -46,6 +47,17 @@ bool is_charged_earlier(const Register::Charge* one, const Register::Charge* oth
            std::tie(other->time, other->place, other->line.topic);
 }
 
+/// Returns the outgoing payments of a statement that the books lack. It passes once over the books,
+/// which have far more payments.
+auto missing_in(const ClubBooks& books, const WalletStatement& statement) {
+    boost::unordered_flat_set<TransactionId, DigestHasher> missing;
+    for (const StatementRow& row : statement)
+        if (row.is_outgoing) missing.insert(row.payment);
+    missing.erase(transaction_id(books.club.first_coins));
+    for (const ChainPayment& payment : books.payments) missing.erase(payment.id);
+    return missing;
+}
+
 }  // namespace
 
 Treasury::Treasury(const ClubBooks& books, RegisterKeys keys, DeviceRecords device)
@@ -75,18 +87,14 @@ Result<const StatementRow*> Treasury::check(const WalletStatement& statement) co
         return unexpected{
             input_error(phrase("a later version of this program has written into the register"),
                         phrase("update it"))};
-    std::set<TransactionId> known{transaction_id(books_.club.first_coins)};
-    for (const ChainPayment& payment : books_.payments) known.insert(payment.id);
+    const auto missing = missing_in(books_, statement);
     const Address board{book().board};
     const StatementRow* pending = nullptr;
     bool has_gap = books_.has_gap;
     for (const StatementRow& row : statement) {
-        if (!row.is_outgoing || row.ids.empty()) continue;
-        has_gap =
-            has_gap || (row.status == PaymentStatus::confirmed && !known.contains(row.payment));
-        if (row.address != board || row.status != PaymentStatus::waiting ||
-            known.contains(row.payment))
-            continue;
+        if (!row.is_outgoing || row.ids.empty() || !missing.contains(row.payment)) continue;
+        has_gap = has_gap || row.status == PaymentStatus::confirmed;
+        if (row.address != board || row.status != PaymentStatus::waiting) continue;
         if (row.is_stuck) return unexpected{error_of_stuck(row)};
         pending = &row;
     }
@@ -162,15 +170,21 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
 }
 
 void Treasury::list_requests() {
-    std::map<PaymentTopic, Register::Charge> unlisted;
-    if (is_treasurer()) unlisted = book().charges;
-    std::set<std::string> charged;
-    for (const auto& [topic, charge] : unlisted)
-        charged.insert(key_of_dues(charge.line.member, charge.note, charge.run));
+    const std::map<PaymentTopic, Register::Charge> none;
+    const auto& charges = is_treasurer() ? book().charges : none;
+    std::set<const Register::Charge*> listed;
+    std::set<std::string> charged;  // is filled on demand, because few requests need it
+    const auto is_charged = [&](const std::string& key) {
+        if (charged.empty())
+            for (const auto& [topic, charge] : charges)
+                charged.insert(key_of_dues(charge.line.member, charge.note, charge.run));
+        return charged.contains(key);
+    };
     for (RequestReport request : device_.requests) {
         const KnownMember* const person = debtor_of(request);
-        if (const auto charge = unlisted.extract(request.topic)) {
-            RequestReport entered = report_on(charge.mapped());
+        if (const auto charge = charges.find(request.topic);
+            charge != charges.end() && listed.insert(&charge->second).second) {
+            RequestReport entered = report_on(charge->second);
             entered.request.time = request.request.time;
             entered.waiting = request.waiting;
             // Only this device knows of a withdrawal without the password.
@@ -182,7 +196,7 @@ void Treasury::list_requests() {
             // Another device has charged these dues by another link. What this one gets is a
             // credit.
             if (person->id &&
-                charged.contains(key_of_dues(*person->id, title_of_dues(request), request.run)))
+                is_charged(key_of_dues(*person->id, title_of_dues(request), request.run)))
                 request.state = RequestState::withdrawn;
             request.note.resize(request.note.size() - request.member.size());
             request.note += request.member = person->shown();
@@ -193,7 +207,8 @@ void Treasury::list_requests() {
         requests_.push_back(std::move(request));
     }
     std::vector<const Register::Charge*> rest;
-    for (const auto& [topic, charge] : unlisted) rest.push_back(&charge);
+    for (const auto& [topic, charge] : charges)
+        if (!listed.contains(&charge)) rest.push_back(&charge);
     std::ranges::sort(rest, is_charged_earlier);
     for (const Register::Charge* each : std::views::reverse(rest))
         requests_.push_back(report_on(*each));
