@@ -18,15 +18,16 @@ from signed_bench import AMOUNT, BATCH, COIN, PASSWORD, Payer, call, call_each, 
 PAYMENTS_OF_MEMBER = 100
 MONEY_OF_MEMBER = 10_000  # so that the flood gate holds nothing
 RUNS = 7
+SIGN = b"\2\1" + bytes(14)  # its topic
 
 
-def buy(member: Payer, genesis: bytes, bar: bytes) -> str:
-    """Returns a payment of a wallet's shape to a sign."""
+def buy(member: Payer, genesis: bytes, payee: bytes, topic: bytes, units: int) -> str:
+    """Returns a payment of a wallet's shape."""
     spent = struct.pack("<Q", member.units) + member.owner
-    member.units -= AMOUNT
+    member.units -= units
     head = struct.pack("<IB", 1, 1) + member.coin + bytes(member.key.verify_key)
-    reference = b"\2\1" + bytes(14) + os.urandom(16)
-    tail = struct.pack("<BQ32sQ32sQ32sI", 3, AMOUNT, bar, 0, reference, member.units, member.owner, 0)
+    reference = topic + os.urandom(16)
+    tail = struct.pack("<BQ32sQ32sQ32sI", 3, units, payee, 0, reference, member.units, member.owner, 0)
     member.coin = tagged("transaction-id", head + tail) + struct.pack("<I", 2)
     return (head + bytes(member.key.sign(tagged("signature", genesis + head + tail + spent)).signature) + tail).hex()
 
@@ -67,7 +68,7 @@ class Club:
         genesis = bytes.fromhex(call(self.node, "getblockhash", 0))[::-1]
         for _ in range(PAYMENTS_OF_MEMBER):
             for at in range(0, self.size, BATCH):
-                payments: list[list[object]] = [[buy(each, genesis, bar)] for each in members[at:at + BATCH]]
+                payments: list[list[object]] = [[buy(each, genesis, bar, SIGN, AMOUNT)] for each in members[at:at + BATCH]]
                 assert all(call_each(self.node, "sendrawtransaction", payments))
             self.settle()
 

@@ -21,6 +21,7 @@ OWNERS, OWNERS_IN_BLOCKS = 140, 420  # of a new wallet
 STATUS, HEADERS, PAYMENTS = 1, 2, 3
 BUSY = bytes([1, 5, 4, 0])
 ID_TAG = hashlib.sha256(b"bezant/transaction-id").digest() * 2
+LETTERS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"  # of an address
 
 
 def address_of(owner: bytes) -> str:
@@ -32,7 +33,7 @@ def address_of(owner: bytes) -> str:
         for bit, generator in enumerate((0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3)):
             check ^= generator * (top >> bit & 1)
     groups += [(check ^ 0x2bc830a3) >> shift & 31 for shift in range(25, -1, -5)]
-    return "tbzt1" + "".join("qpzry9x8gf2tvdw0s3jn54khce6mua7l"[group] for group in groups)
+    return "tbzt1" + "".join(LETTERS[group] for group in groups)
 
 
 def digest_of(payments: bytes) -> bytes:
