@@ -66,15 +66,6 @@ enum class WayOut : std::uint8_t {
     return names.at(std::to_underlying(way));
 }
 
-/// The server of wallets refuses requests. No participant knows that, so this kind is the node's
-/// own.
-inline constexpr ConditionKind overloaded{std::to_underlying(ConditionKind::lone_signer) + 1};
-
-/// Whether a condition of the participant or of the node stops or endangers payments now.
-[[nodiscard]] constexpr bool is_node_problem(ConditionKind kind) {
-    return kind == overloaded || is_problem(kind);
-}
-
 struct ConditionRow {
     ConditionKind kind;
     std::string_view name;
@@ -128,6 +119,7 @@ inline constexpr auto condition_table = [] {
         {disk, "disk"},
         {clock, "clock"},
         {flood, "flood"},
+        {overloaded, "overloaded"},
         {absent_signers, "absent_signers"},
         {undone_blocks, "undone_blocks"},
         {silent_server, "silent_server"},
@@ -135,7 +127,6 @@ inline constexpr auto condition_table = [] {
         {untried, "untried"},
         {only_copy, "only_copy"},
         {lone_signer, "lone_signer"},
-        {overloaded, "overloaded"},
     });
 }();
 
@@ -143,7 +134,7 @@ static_assert(
     [] {
         for (std::size_t i = 0; i < condition_table.size(); ++i)
             if (std::to_underlying(condition_table[i].kind) != i) return false;
-        return condition_table.back().kind == overloaded;
+        return condition_table.back().kind == ConditionKind::lone_signer;
     }(),
     "the table has one row for each kind, in their order");
 

@@ -255,19 +255,19 @@ void NodeLog::note_conditions(const std::vector<ConditionReport>& conditions) {
         auto before = earlier.extract({each.kind, each.machines});
         Streak seen = before ? before.mapped() : Streak{};
         if (!seen.is_logged && ++seen.count >= looks_to_begin) {
-            log.log(is_node_problem(each.kind) ? spdlog::level::warn : spdlog::level::info,
-                    "{}: {}", label_of(each.kind), each.advice);
+            log.log(is_problem(each.kind) ? spdlog::level::warn : spdlog::level::info, "{}: {}",
+                    label_of(each.kind), each.advice);
             seen.is_logged = true;
-            has_logged_problem_ = has_logged_problem_ || is_node_problem(each.kind);
+            has_logged_problem_ = has_logged_problem_ || is_problem(each.kind);
         }
         conditions_[{each.kind, each.machines}] = seen.is_logged ? Streak{0, true} : seen;
     }
     for (auto& [key, seen] : earlier)
         if (seen.is_logged && ++seen.count < looks_to_end) conditions_[key] = seen;
-    const bool has_problem =
-        std::ranges::any_of(conditions, is_node_problem, &ConditionReport::kind) ||
-        std::ranges::any_of(conditions_,
-                            [](const auto& each) { return is_node_problem(each.first.first); });
+    const bool has_problem = std::ranges::any_of(conditions, is_problem, &ConditionReport::kind) ||
+                             std::ranges::any_of(conditions_, [](const auto& each) {
+                                 return is_problem(each.first.first);
+                             });
     if (!has_problem && std::exchange(has_logged_problem_, false)) log.info("all is well again");
 }
 

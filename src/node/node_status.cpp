@@ -207,10 +207,9 @@ std::vector<ConditionReport> conditions_of(const Participant& participant, const
         if (is_stall(status.stall)) all.push_back({status.stall, {}, status.advice});
         if (faults.is_low) all.push_back({ConditionKind::disk, {}, advice_on_disk("this machine")});
     }
-    if (faults.is_overloaded) all.push_back({overloaded, {}, std::string{advice_on_overload}});
-    std::ranges::stable_sort(all, {}, [](const ConditionReport& each) {
-        return std::pair{!is_node_problem(each.kind), each.kind};
-    });
+    if (faults.is_overloaded)
+        all.push_back({ConditionKind::overloaded, {}, std::string{advice_on_overload}});
+    std::ranges::stable_sort(all, {}, &ConditionReport::kind);
     return all;
 }
 

@@ -52,6 +52,7 @@ enum class ConditionKind : std::uint8_t {
     disk,   ///< these have little room left
     clock,  ///< this one's clock differs from the signers'
     flood,  ///< free payments are held
+    overloaded,  ///< this node has lately refused a wallet as busy; only the driver knows that
 
     // Notes: payments go on, and nothing has to be done.
     absent_signers,  ///< these do not answer, and others may still fail

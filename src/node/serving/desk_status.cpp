@@ -81,9 +81,8 @@ system::HttpResponse DeskStatus::answer(ByteView body) {
         return {.status = 403, .body = "only the club's treasurer may ask this\n"};
     json::array conditions;
     for (const node::ConditionReport& each : node_.conditions())
-        conditions.push_back({{"name", each.name()},
-                              {"problem", node::is_node_problem(each.kind)},
-                              {"advice", each.advice}});
+        conditions.push_back(
+            {{"name", each.name()}, {"problem", is_problem(each.kind)}, {"advice", each.advice}});
     return {.content_type = "application/json", .body = json_text(conditions)};
 }
 

@@ -58,9 +58,8 @@ void add_conditions(Page& page, const std::vector<node::ConditionReport>& condit
         page.sample(std::ranges::count(conditions, name, &node::ConditionReport::name) > 0 ? 1 : 0,
                     fmt::format(R"({{name="{}"}})", name));
     }
-    page.gauge(
-        "problems", "Conditions that stop or endanger payments now.",
-        std::ranges::count_if(conditions, node::is_node_problem, &node::ConditionReport::kind));
+    page.gauge("problems", "Conditions that stop or endanger payments now.",
+               std::ranges::count_if(conditions, is_problem, &node::ConditionReport::kind));
 }
 
 void add_signers(Page& page, const SignedChain& chain) {

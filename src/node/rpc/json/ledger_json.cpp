@@ -156,7 +156,7 @@ json::array conditions_in_json(const node::RunningNode& node) {
         json::array machines;
         for (const MachineId id : each.machines) machines.emplace_back(machine_id_text(id));
         all.push_back({{"name", each.name()},
-                       {"problem", node::is_node_problem(each.kind)},
+                       {"problem", is_problem(each.kind)},
                        {"machines", std::move(machines)},
                        {"advice", each.advice}});
     }
