@@ -40,7 +40,7 @@ Result<ClubPayment> payment_of_sign(const Register& book, const Register::Sign& 
 ClubPayment payment_of_dues(const Treasury& treasury, const Address& payee,
                             const MemberAccount& account, const WalletStatement& statement) {
     const ClubIdentity& club = treasury.books().club;
-    const Register::Charge& charge = treasury.book().charges.at(payee.topic);
+    const Register::Charge& charge = treasury.club_register().charges.at(payee.topic);
     Cents debt = 0;
     for (const auto& [request, amount] : account.debts)
         if (request.topic == payee.topic) debt = cents_of(amount);
@@ -79,7 +79,7 @@ std::optional<PublicKeyHash> present_card_of(const Register& book, const PublicK
 Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee, Amount amount,
                                  std::uint32_t quantity,
                                  const std::function<WalletStatement()>& statement) {
-    const Register& book = treasury.book();
+    const Register& book = treasury.club_register();
     const PublicKeyHash& own = treasury.books().club.own;
     if (const auto sign = book.signs.find(payee); sign != book.signs.end()) {
         if (payee.owner != own) return payment_of_sign(book, sign->second, amount, quantity);
@@ -108,7 +108,7 @@ Result<ClubPayment> club_payment(const Treasury& treasury, const Address& payee,
 
 std::vector<std::pair<Address, ClubPayment>> own_dues(
     const Treasury& treasury, const std::function<WalletStatement()>& statement) {
-    const Register& book = treasury.book();
+    const Register& book = treasury.club_register();
     const auto own = book.member_at.find(treasury.books().club.own);
     std::vector<std::pair<Address, ClubPayment>> all;
     if (own == book.member_at.end() || book.members.at(own->second).address != own->first ||

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// Fetches a club's payments for a browser, one request at a time: first the register,
+// then what the wallet's role needs (BooksScope). `chain_` caches them, and `books_` derives
+// register and journal from them. A server that fails rests for 10 s.
 #include "club/club_reader.hpp"
 
 #include <algorithm>
@@ -21,11 +24,11 @@ ClubReader::ClubReader(ClubIdentity club, ClubChain cached)
     : club_(std::move(club)), chain_(std::move(cached)), books_(club_, chain_) {
     treasury_.emplace(books_, RegisterKeys{}, DeviceRecords{});
     booked_ = {chain_.revision, chain_.payments.size()};
-    stored_ = {chain_.tip.height, treasury_->book().head};
+    stored_ = {chain_.tip.height, treasury_->club_register().head};
 }
 
 BooksScope ClubReader::scope() const {
-    const Register& book = treasury_->book();
+    const Register& book = treasury_->club_register();
     if (book.is_office(club_.own)) return BooksScope::everybody;
     const auto own = book.member_at.find(club_.own);
     const bool was_charged =
@@ -71,7 +74,7 @@ void ClubReader::read_books() {
 // sees a sign of that begins anew, once, and asks another server first.
 void ClubReader::finish_update() {
     update_.reset();
-    const bool has_gap = treasury_->book().has_unlinked_entry ||
+    const bool has_gap = treasury_->club_register().has_unlinked_entry ||
                          (scope() > BooksScope::board && treasury_->books().has_gap);
     if (has_gap && !std::exchange(has_begun_anew_, true)) {
         resting_[server_] = {};
@@ -81,10 +84,10 @@ void ClubReader::finish_update() {
     }
     failure_.reset();
     is_whole_ = true;
-    if (treasury_->book().head == stored_.second && chain_.tip.height >= stored_.first &&
+    if (treasury_->club_register().head == stored_.second && chain_.tip.height >= stored_.first &&
         chain_.tip.height.value - stored_.first.value < unstored_blocks_max)
         return;
-    stored_ = {chain_.tip.height, treasury_->book().head};
+    stored_ = {chain_.tip.height, treasury_->club_register().head};
     has_changed_ = true;
 }
 

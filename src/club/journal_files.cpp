@@ -52,9 +52,10 @@ std::string name_of(Account account) {
 std::string account_of(const JournalRow& row, bool is_debit, const Treasury& treasury) {
     const Account account = is_debit ? row.debit() : row.credit();
     if (account > Account::lost_wallets && account != Account::dues_owed) return name_of(account);
-    const MemberId member = account == Account::dues_owed
-                                ? row.member
-                                : treasury.book().member_at.at(is_debit ? row.payer : row.payee);
+    const MemberId member =
+        account == Account::dues_owed
+            ? row.member
+            : treasury.club_register().member_at.at(is_debit ? row.payer : row.payee);
     return name_of(account) + ':' + hledger_text(treasury.name_of(member));
 }
 

@@ -176,8 +176,8 @@ Result<void> check_named(std::span<const ListedPayout> table, const WalletStatem
 
 /// Returns a row of a recent run that has paid these rows, or two or more of them and no others;
 /// nothing if there is none, or if a part of the table is paid.
-std::optional<StatementRow> twin_run_of(std::span<const ListedPayout> table, const TablePlan& plan,
-                                        const WalletStatement& statement, const RunFacts& facts) {
+std::optional<StatementRow> equal_run_of(std::span<const ListedPayout> table, const TablePlan& plan,
+                                         const WalletStatement& statement, const RunFacts& facts) {
     constexpr std::size_t run_id_bytes = 8;
     using Rows = std::multiset<std::pair<Address, Amount>>;
     if (plan.rows.size() < table.size()) return std::nullopt;
@@ -300,9 +300,9 @@ Result<TablePlan> plan_table(std::span<const ListedPayout> table, const WalletSt
                              : check_named(table, statement, earlier, run.may_repeat, facts, plan);
     if (!checked) return unexpected{checked.error()};
     const bool is_new_run = plan.rows.size() == table.size() && !run.name.empty();
-    if (is_new_run) plan.twin = similar_run_of(run.name, statement);
-    plan.is_twin_by_name = plan.twin.has_value();
-    if (!plan.twin) plan.twin = twin_run_of(table, plan, statement, facts);
+    if (is_new_run) plan.similar_run = similar_run_of(run.name, statement);
+    plan.is_similar_by_name = plan.similar_run.has_value();
+    if (!plan.similar_run) plan.similar_run = equal_run_of(table, plan, statement, facts);
     sort_for_paying(plan, table, facts);
     if (facts.currency) plan.ids = ids_of_unpaid(table, plan, statement, run.name);
     if (facts.has_undone_blocks && !facts.currency)

@@ -51,8 +51,8 @@ struct TablePlan {
     std::string remarks;  ///< lines about rows that are skipped or in the table twice
     /// A payout of another run that has a similar name, or that has paid only rows of this table in
     /// the last 20 days. A person must confirm that she has not just named that run in another way.
-    std::optional<StatementRow> twin{};
-    bool is_twin_by_name = false;
+    std::optional<StatementRow> similar_run{};
+    bool is_similar_by_name = false;
     /// The time of a skipped row's payout that is too old for a repeat of its named run, or
     /// without a name older than a day; otherwise empty. The table may be that of a new week or
     /// year, or the block misdated, so a person must decide.

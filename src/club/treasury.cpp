@@ -73,7 +73,7 @@ bool Treasury::may_enter() const {
     const auto is_open = [](const ClubBooks::Funding& each) { return !each.is_back; };
     const auto is_due = [](const RequestReport& each) { return !each.member.empty(); };
     return is_treasurer() &&
-           (!book().entries.empty() ||
+           (!club_register().entries.empty() ||
             (members_.all().empty() && std::ranges::none_of(books_.vouchers, is_open) &&
              std::ranges::none_of(device_.requests, is_due)));
 }
@@ -83,12 +83,12 @@ std::string Treasury::text_of(const Address& address) const {
 }
 
 Result<const StatementRow*> Treasury::check(const WalletStatement& statement) const {
-    if (is_treasurer() && book().needs_later_version)
+    if (is_treasurer() && club_register().needs_later_version)
         return unexpected{
             input_error(phrase("a later version of this program has written into the register"),
                         phrase("update it"))};
     const auto missing = missing_in(books_, statement);
-    const Address board{book().board};
+    const Address board{club_register().board};
     const StatementRow* pending = nullptr;
     bool has_gap = books_.has_gap;
     for (const StatementRow& row : statement) {
@@ -113,8 +113,8 @@ std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) con
     const auto is_zone = [](const RegisterRecord& each) {
         return std::holds_alternative<ZoneRecord>(each);
     };
-    if (!book().strict_from && std::ranges::none_of(records, is_zone)) {
-        const bool is_new = book().entries.empty() && may_enter();
+    if (!club_register().strict_from && std::ranges::none_of(records, is_zone)) {
+        const bool is_new = club_register().entries.empty() && may_enter();
         records.insert(records.begin(), ZoneRecord{is_new ? device_.zone : ""});
     }
     const auto place = [](const auto& record) -> std::pair<int, MemberId> {
@@ -127,13 +127,14 @@ std::vector<Payout> Treasury::entry_of(std::vector<RegisterRecord>& records) con
     };
     std::ranges::stable_sort(records, {},
                              [&](const RegisterRecord& each) { return std::visit(place, each); });
-    const EntryRows entry = entry_after(book().head, records);
+    const EntryRows entry = entry_after(club_register().head, records);
     records.erase(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(entry.records));
     std::vector<Payout> payouts;
     payouts.reserve(entry.rows.size());
     for (const auto& [topic, id] : entry.rows)
-        payouts.push_back(
-            {.address = text_of({book().board, topic}), .amount = entry_row_amount, .id = id});
+        payouts.push_back({.address = text_of({club_register().board, topic}),
+                           .amount = entry_row_amount,
+                           .id = id});
     return payouts;
 }
 
@@ -152,13 +153,13 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
     const KnownMember* const person = members_.with_id(charge.line.member);
     const std::string name = person != nullptr ? person->shown() : "";
     const std::string text =
-        charge.booking ? text_of(book().bookings.at(*charge.booking).record) : "";
+        charge.booking ? text_of(club_register().bookings.at(*charge.booking).record) : "";
     const Cents asked = cents_of(charge.line.amount);
     RequestState state = paid > 0 ? RequestState::paid_in_part : RequestState::open;
     if (charge.withdrawn_at) state = RequestState::withdrawn;
     if (paid >= asked && !charge.withdrawn_at)
         state = paid - asked < smallest ? RequestState::paid : RequestState::paid_more_than_once;
-    return {.owner = book().treasurer(),
+    return {.owner = club_register().treasurer(),
             .request = {charge.line.amount, false, charge.time, {}},
             .note = note_of_dues(charge.note, charge.booking ? text : charge.run, name),
             .state = state,
@@ -171,7 +172,7 @@ RequestReport Treasury::report_on(const Register::Charge& charge) const {
 
 void Treasury::list_requests() {
     const std::map<PaymentTopic, Register::Charge> none;
-    const auto& charges = is_treasurer() ? book().charges : none;
+    const auto& charges = is_treasurer() ? club_register().charges : none;
     std::set<const Register::Charge*> listed;
     std::set<std::string> charged;  // is filled on demand, because few requests need it
     const auto is_charged = [&](const std::string& key) {
@@ -200,8 +201,9 @@ void Treasury::list_requests() {
                 request.state = RequestState::withdrawn;
             request.note.resize(request.note.size() - request.member.size());
             request.note += request.member = person->shown();
-        } else if (const auto sign = book().signs.find(request.address());
-                   is_treasurer() && sign != book().signs.end() && sign->second.is_withdrawn) {
+        } else if (const auto sign = club_register().signs.find(request.address());
+                   is_treasurer() && sign != club_register().signs.end() &&
+                   sign->second.is_withdrawn) {
             request.state = RequestState::withdrawn;
         }
         requests_.push_back(std::move(request));
@@ -217,8 +219,8 @@ void Treasury::list_requests() {
 }
 
 const KnownMember* Treasury::debtor_of(const RequestReport& request) const {
-    const auto charge = book().charges.find(request.topic);
-    if (is_treasurer() && charge != book().charges.end())
+    const auto charge = club_register().charges.find(request.topic);
+    if (is_treasurer() && charge != club_register().charges.end())
         return members_.with_id(charge->second.line.member);
     return members_.debtor_of(request);
 }
@@ -231,14 +233,14 @@ void Treasury::settle_accounts() {
         accounts_[&each] = settled(dues[&each], books_.paid_ahead_by(each.id.value_or(MemberId{})));
     // A write-off settles a request, but nobody has received it.
     for (RequestReport& request : requests_)
-        if (const auto charge = book().charges.find(request.topic);
-            is_treasurer() && charge != book().charges.end())
+        if (const auto charge = club_register().charges.find(request.topic);
+            is_treasurer() && charge != club_register().charges.end())
             request.received = amount_of(cents_of(request.received) - charge->second.written_off);
 }
 
 MemberAccount Treasury::account_of(const MemberId& member) const {
     std::vector<const Register::Charge*> charges;
-    for (const auto& [topic, charge] : book().charges)
+    for (const auto& [topic, charge] : club_register().charges)
         if (charge.line.member == member) charges.push_back(&charge);
     std::ranges::sort(charges, is_charged_earlier);
     std::deque<RequestReport> reports;
@@ -251,7 +253,7 @@ MemberAccount Treasury::account_of(const MemberId& member) const {
 Amount Treasury::stranded_of(const KnownMember& member) const {
     Amount sum;
     if (!member.id) return sum;
-    for (const PublicKeyHash& owner : book().members.at(*member.id).addresses)
+    for (const PublicKeyHash& owner : club_register().members.at(*member.id).addresses)
         if (owner != member.address) add(sum, books_.balance_of(owner));
     return sum;
 }
@@ -266,9 +268,9 @@ bool Treasury::is_settled(const KnownMember& member) const {
 std::map<MemberId, Amount> Treasury::rates() const {
     std::map<MemberId, Amount> rates;
     std::map<MemberId, ChainPlace> since;
-    for (const auto& [id, member] : book().members)
+    for (const auto& [id, member] : club_register().members)
         if (member.rate) std::tie(rates[id], since[id]) = std::tie(*member.rate, member.rated_at);
-    for (const auto& [topic, charge] : book().charges) {
+    for (const auto& [topic, charge] : club_register().charges) {
         const auto& [id, amount, link] = charge.line;
         if (!charge.booking && !charge.withdrawn_at && charge.place > since[id])
             std::tie(rates[id], since[id]) = std::tie(amount, charge.place);
@@ -286,7 +288,7 @@ std::vector<RequestReport> Treasury::requests_of_run(const std::string& run) con
 }
 
 RequestReport Treasury::cash_out(Amount amount, std::string_view key) const {
-    return {.owner = book().treasurer(),
+    return {.owner = club_register().treasurer(),
             .request = {amount, false, 0, {}},
             .note = "Cash out",
             .topic = topic_of(TopicKind::cash_out, key)};
@@ -303,7 +305,7 @@ RequestTerms Treasury::dues_of(const Due& due, const std::string& note, const Ru
     for (const std::string& name : names) {
         const std::string released = terms_of({{}, name, {}}, note, run, true).key;
         const auto paid = books_.paid_for(topic_of(TopicKind::request, released));
-        if (paid.empty() || paid.front()->height >= book().opened) continue;
+        if (paid.empty() || paid.front()->height >= club_register().opened) continue;
         terms.key = released;
         return terms;
     }
@@ -344,20 +346,22 @@ std::string Treasury::name_of(const MemberId& member) const {
 std::string Treasury::text_of(const JournalRow& row) const {
     if (row.refunds > 0) return text_of(books_.journal[row.refunds]);
     const auto& [topic, id] = row.reference;
-    if (const auto sign = book().signs.find({row.payee, topic}); sign != book().signs.end())
+    if (const auto sign = club_register().signs.find({row.payee, topic});
+        sign != club_register().signs.end())
         return sign->second.record.note;
-    if (const auto purpose = book().purposes.find(id);
-        row.kind == RowKind::expense && purpose != book().purposes.end())
+    if (const auto purpose = club_register().purposes.find(id);
+        row.kind == RowKind::expense && purpose != club_register().purposes.end())
         return keys_.open(id_of_purpose(id), purpose->second).value_or("");
     std::vector<std::string> parts;
-    if (const auto charge = book().charges.find(topic);
-        row.kind >= RowKind::dues && charge != book().charges.end()) {
+    if (const auto charge = club_register().charges.find(topic);
+        row.kind >= RowKind::dues && charge != club_register().charges.end()) {
         const Register::Charge& dues = charge->second;
-        parts = {dues.note == dues_note ? "" : dues.note,
-                 dues.booking ? text_of(book().bookings.at(*dues.booking).record) : dues.run};
+        parts = {
+            dues.note == dues_note ? "" : dues.note,
+            dues.booking ? text_of(club_register().bookings.at(*dues.booking).record) : dues.run};
     }
-    if (const auto booking = book().bookings.find(row.booking());
-        is_booking(row.kind) && booking != book().bookings.end())
+    if (const auto booking = club_register().bookings.find(row.booking());
+        is_booking(row.kind) && booking != club_register().bookings.end())
         parts.push_back(text_of(booking->second.record));
     std::erase(parts, "");
     return fmt::to_string(fmt::join(parts, ", "));
@@ -367,7 +371,8 @@ MemberId Treasury::member_id(const std::string& name) const {
     const KnownMember* const person = members_.called(name);
     if (person != nullptr && person->id) return *person->id;
     for (std::uint32_t number = 0;; ++number)
-        if (const MemberId id = keys_.member_id(folded(name), number); !book().members.contains(id))
+        if (const MemberId id = keys_.member_id(folded(name), number);
+            !club_register().members.contains(id))
             return id;
 }
 

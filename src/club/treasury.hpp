@@ -52,16 +52,18 @@ public:
     Treasury(const ClubBooks& books, RegisterKeys keys, DeviceRecords device);
 
     [[nodiscard]] const ClubBooks& books() const { return books_; }
-    [[nodiscard]] const Register& book() const { return books_.book; }
+    [[nodiscard]] const Register& club_register() const { return books_.book; }
     [[nodiscard]] const MemberList& members() const { return members_; }
-    [[nodiscard]] bool is_treasurer() const { return book().treasurer() == books_.club.own; }
+    [[nodiscard]] bool is_treasurer() const {
+        return club_register().treasurer() == books_.club.own;
+    }
     [[nodiscard]] bool has_handed_over() const {
-        return !is_treasurer() && book().is_office(books_.club.own);
+        return !is_treasurer() && club_register().is_office(books_.club.own);
     }
     /// Whether commands write into the register. In a club that has had members without one, they
     /// do not until the treasurer has entered those (`drafts`).
     [[nodiscard]] bool may_enter() const;
-    [[nodiscard]] bool has_keys() const { return keys_.are_current(books_.club, book()); }
+    [[nodiscard]] bool has_keys() const { return keys_.are_current(books_.club, club_register()); }
 
     /// Fails unless the books have all that the wallet's statement shows as confirmed. A server
     /// that hides the newest entries could otherwise have a replaced address paid. It returns an

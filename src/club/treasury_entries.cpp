@@ -27,7 +27,7 @@ void Treasury::add_name(const MemberId& id, const std::string& name, RegisterCha
 MemberId Treasury::enrol(const std::string& name, RegisterChange& change) const {
     const KnownMember* const person = members_.called(name);
     const MemberId id = member_id(name);
-    if (book().members.contains(id)) return id;
+    if (club_register().members.contains(id)) return id;
     const auto is_hers = [&](const RegisterRecord& each) {
         return std::holds_alternative<NameRecord>(each) && std::get<NameRecord>(each).member == id;
     };
@@ -53,11 +53,11 @@ RegisterChange Treasury::admit(std::span<const VoucherOrder> people) const {
 }
 
 Result<void> Treasury::check_address(const PublicKeyHash& owner, const KnownMember* person) const {
-    const auto member = book().member_at.find(owner);
-    if (book().is_free(owner) ||
-        (member != book().member_at.end() && person != nullptr && person->id == member->second))
+    const auto member = club_register().member_at.find(owner);
+    if (club_register().is_free(owner) || (member != club_register().member_at.end() &&
+                                           person != nullptr && person->id == member->second))
         return {};
-    const std::string holder = member == book().member_at.end()
+    const std::string holder = member == club_register().member_at.end()
                                    ? "the bar or a treasurer"
                                    : members_.with_id(member->second)->shown();
     return unexpected{input_error(
@@ -71,7 +71,7 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
     const KnownMember* const holder = members_.at(owner);
     const bool is_known = person != nullptr;
     if (!is_known && !is_misused) person = holder;
-    if (holder != nullptr && holder != person && !is_misused && book().is_free(owner))
+    if (holder != nullptr && holder != person && !is_misused && club_register().is_free(owner))
         return unexpected{input_error(
             fmt::format("this address is proposed for {}", holder->shown()),
             fmt::format("check it; if it is not hers, add --not {}", shell_word(holder->shown())))};
@@ -83,11 +83,11 @@ Result<RegisterChange> Treasury::name_address(const MemberName& name, const Publ
     if (person != nullptr && (person->name != name.text() || person->has_left)) {
         add_name(id, name.text(), change);
     }
-    if (const auto known = book().members.find(id);
-        known == book().members.end() || known->second.address != owner) {
+    if (const auto known = club_register().members.find(id);
+        known == club_register().members.end() || known->second.address != owner) {
         const bool has_other = person != nullptr && person->address && person->address != owner;
         // A proposed wallet may have bought and been paid as hers, and may now be a thief's.
-        if (has_other && !person->is_confirmed && book().is_free(*person->address))
+        if (has_other && !person->is_confirmed && club_register().is_free(*person->address))
             change.records.emplace_back(PayeeRecord{id, *person->address});
         change.records.emplace_back(PayeeRecord{id, owner});
     }
@@ -106,10 +106,10 @@ std::vector<Warning> Treasury::doubts_about(const MemberName& name, const Public
                                             bool is_misused) const {
     const KnownMember* const holder = members_.at(owner);
     const KnownMember* const named = members_.called(name.text());
-    const auto member = book().member_at.find(owner);
+    const auto member = club_register().member_at.find(owner);
     std::vector<Warning> doubts = doubts_about(name, holder);
-    if (is_treasurer() && member != book().member_at.end() &&
-        book().members.at(member->second).address != owner && !is_misused &&
+    if (is_treasurer() && member != club_register().member_at.end() &&
+        club_register().members.at(member->second).address != owner && !is_misused &&
         (named == nullptr || named == holder))
         doubts.push_back(
             {phrase("That wallet was reported as lost, or was replaced."), Doubt::lost_wallet});
@@ -119,10 +119,10 @@ std::vector<Warning> Treasury::doubts_about(const MemberName& name, const Public
 Result<PayeeChanges> Treasury::label_address(const MemberName& name,
                                              const PublicKeyHash& owner) const {
     const KnownMember* const person = members_.called(name.text());
-    const auto member = book().member_at.find(owner);
-    const bool is_present =
-        member != book().member_at.end() && book().members.at(member->second).address == owner;
-    if (is_treasurer() && !book().is_free(owner) &&
+    const auto member = club_register().member_at.find(owner);
+    const bool is_present = member != club_register().member_at.end() &&
+                            club_register().members.at(member->second).address == owner;
+    if (is_treasurer() && !club_register().is_free(owner) &&
         (!is_present || (person != nullptr && person->id != member->second)))
         return unexpected{
             input_error("the register has this address for somebody else, or has replaced it",
@@ -131,7 +131,7 @@ Result<PayeeChanges> Treasury::label_address(const MemberName& name,
     if (person != nullptr && person->is_confirmed && person->address != owner)
         changes.emplace_back(person->address.value(), AddressEntry{.mark = AddressMark::replaced});
     for (const auto& [other, entry] : device_.payees) {
-        if (other != owner && (!is_treasurer() || book().is_free(other)) &&
+        if (other != owner && (!is_treasurer() || club_register().is_free(other)) &&
             (folded(entry.name) == name.key() ||
              (person != nullptr && members_.at(other) == person)))
             changes.emplace_back(other, AddressEntry{});
@@ -158,7 +158,7 @@ RegisterChange Treasury::lose_wallet(const KnownMember& person) const {
     const MemberId id = enrol(person.name, change);
     if (person.address && !person.is_confirmed)
         change.records.emplace_back(PayeeRecord{id, *person.address});
-    if (!person.address && !(person.id && book().members.at(id).address)) return change;
+    if (!person.address && !(person.id && club_register().members.at(id).address)) return change;
     change.records.emplace_back(PayeeRecord{id, {}});
     return change;
 }
@@ -189,8 +189,8 @@ void Treasury::add_charges(std::span<const RequestReport> requests, RegisterChan
     std::map<std::pair<std::string, std::string>, std::vector<ChargeRecord::Line>> runs;
     std::vector<WithdrawalRecord> withdrawals;
     for (const RequestReport& request : requests) {
-        const auto known = book().charges.find(request.topic);
-        const bool is_charged = known != book().charges.end();
+        const auto known = club_register().charges.find(request.topic);
+        const bool is_charged = known != club_register().charges.end();
         const bool is_withdrawn = request.state == RequestState::withdrawn;
         if (request.member.empty() || request.request.is_standing ||
             request.request.amount == Amount{})
@@ -234,11 +234,11 @@ RegisterChange Treasury::charge(std::span<const RequestReport> requests) const {
 }
 
 RegisterChange Treasury::withdraw(const Address& request) const {
-    const auto charge = book().charges.find(request.topic);
-    const auto sign = book().signs.find(request);
-    const bool is_charge = charge != book().charges.end() && book().is_office(request.owner) &&
-                           !charge->second.withdrawn_at;
-    if (!is_charge && (sign == book().signs.end() || sign->second.is_withdrawn))
+    const auto charge = club_register().charges.find(request.topic);
+    const auto sign = club_register().signs.find(request);
+    const bool is_charge = charge != club_register().charges.end() &&
+                           club_register().is_office(request.owner) && !charge->second.withdrawn_at;
+    if (!is_charge && (sign == club_register().signs.end() || sign->second.is_withdrawn))
         return RegisterChange{};
     return RegisterChange{{WithdrawalRecord{request}}, "the request is withdrawn\n"};
 }
@@ -246,16 +246,18 @@ RegisterChange Treasury::withdraw(const Address& request) const {
 Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
                                           const std::optional<SignRecord>& sign) const {
     RegisterChange change;
-    const bool is_known = !book().bars.empty() && book().bars.back().owner == bar.owner &&
-                          (bar.name.empty() || book().bars.back().name == bar.name);
+    const bool is_known = !club_register().bars.empty() &&
+                          club_register().bars.back().owner == bar.owner &&
+                          (bar.name.empty() || club_register().bars.back().name == bar.name);
     if (!is_known && bar.owner != books_.club.own) {
-        if (auto free = check_address(bar.owner, nullptr); !free && !book().is_bar(bar.owner))
+        if (auto free = check_address(bar.owner, nullptr);
+            !free && !club_register().is_bar(bar.owner))
             return unexpected{free.error()};
         // An entry is for ever, and would make her money the club's.
         const KnownMember* const holder = members_.at(bar.owner);
         const bool has_used_voucher = std::ranges::any_of(
             books_.vouchers, [&](const auto& voucher) { return voucher.user == bar.owner; });
-        if (book().is_free(bar.owner) && (holder != nullptr || has_used_voucher)) {
+        if (club_register().is_free(bar.owner) && (holder != nullptr || has_used_voucher)) {
             return unexpected{input_error(
                 fmt::format("this wallet is proposed for {}, and the bar needs one of its own",
                             holder != nullptr ? holder->shown() : "a member"),
@@ -264,8 +266,9 @@ Result<RegisterChange> Treasury::name_bar(const BarRecord& bar,
         change.records.emplace_back(bar);
     }
     if (!sign) return change;
-    const auto listed = book().signs.find({sign->owner, standing_topic(sign->price, sign->note)});
-    if (listed != book().signs.end() && !listed->second.is_withdrawn) return change;
+    const auto listed =
+        club_register().signs.find({sign->owner, standing_topic(sign->price, sign->note)});
+    if (listed != club_register().signs.end() && !listed->second.is_withdrawn) return change;
     change.records.emplace_back(*sign);
     describe(change, fmt::format("the sign {} asks for {}", json_text(json::value(sign->note)),
                                  sign->price > Amount{} ? to_text(sign->price) : "any amount"));
@@ -278,7 +281,8 @@ RegisterChange Treasury::booking(BookingRecord record, const std::string& text) 
 }
 
 RegisterChange Treasury::explain(const OrderId& expense, const std::string& text) const {
-    if (text.empty() || !light::check_note(text) || book().purposes.contains(expense)) return {};
+    if (text.empty() || !light::check_note(text) || club_register().purposes.contains(expense))
+        return {};
     return {{PurposeRecord{expense, keys_.seal(id_of_purpose(expense), text)}},
             fmt::format("an expense was for {}\n", json_text(json::value(text)))};
 }
@@ -290,7 +294,7 @@ RegisterChange Treasury::explain(std::span<const StatementRow> rows) const {
         if (!row.is_outgoing || has_failed(row.status) || row.ids.empty() || row.note.empty())
             continue;
         const auto& [owner, topic] = row.address;
-        if (!book().is_club(owner) &&
+        if (!club_register().is_club(owner) &&
             kind_of_spending({topic, row.ids.front()}) == RowKind::expense)
             notes[row.ids.front()] = row.note;
     }
@@ -324,8 +328,9 @@ Result<RegisterChange> Treasury::drafts(const WalletStatement& statement) const 
     }
     add_charges(requests_, *change);
     for (const RequestReport& each : requests_) {
-        const auto listed = book().signs.find(each.address());
-        const bool is_listed = listed != book().signs.end() && !listed->second.is_withdrawn;
+        const auto listed = club_register().signs.find(each.address());
+        const bool is_listed =
+            listed != club_register().signs.end() && !listed->second.is_withdrawn;
         if (!each.request.is_standing ||
             each.topic != standing_topic(each.request.amount, each.note) ||
             is_listed == (each.state != RequestState::withdrawn))
@@ -346,7 +351,8 @@ Result<RegisterChange> Treasury::hand_over(const PublicKey& successor, const Sec
     if (owner == books_.club.own)
         return unexpected{input_error(phrase("this is the code of this wallet"),
                                       phrase("ask your successor for hers"))};
-    if (!book().is_office(owner) && (!book().is_free(owner) || members_.at(owner) != nullptr)) {
+    if (!club_register().is_office(owner) &&
+        (!club_register().is_free(owner) || members_.at(owner) != nullptr)) {
         return unexpected{input_error(
             phrase("this is the wallet of a member or of the bar, and the club's money needs "
                    "one of its own"),

@@ -73,9 +73,9 @@ Result<void> Treasury::read_vouchers(VoucherBook& vouchers,
 }
 
 Address Treasury::first_address_of(const Address& address) const {
-    const auto member = book().member_at.find(address.owner);
-    if (!is_treasurer() || member == book().member_at.end()) return address;
-    return {book().members.at(member->second).addresses.front(), address.topic};
+    const auto member = club_register().member_at.find(address.owner);
+    if (!is_treasurer() || member == club_register().member_at.end()) return address;
+    return {club_register().members.at(member->second).addresses.front(), address.topic};
 }
 
 Result<TablePlan> Treasury::plan_rows(std::vector<ListedPayout> table,
@@ -111,15 +111,15 @@ Result<PublicKeyHash> Treasury::refund_owner(const PublicKeyHash& payer) const {
     const KnownMember* const person = members_.at(payer);
     if (person != nullptr && person->id)
         return person->address ? Result<PublicKeyHash>{*person->address} : refusal(lost);
-    if (const auto member = book().member_at.find(payer);
-        member != book().member_at.end() && book().is_bar(books_.club.own)) {
-        const auto& present = book().members.at(member->second).address;
+    if (const auto member = club_register().member_at.find(payer);
+        member != club_register().member_at.end() && club_register().is_bar(books_.club.own)) {
+        const auto& present = club_register().members.at(member->second).address;
         return present ? Result<PublicKeyHash>{*present} : refusal(lost);
     }
     // It may have been stolen before the treasurer had confirmed it, or never have been hers.
     for (const ClubBooks::Funding& voucher : books_.vouchers) {
         const KnownMember* const holder =
-            voucher.user == payer && person == nullptr && book().is_free(payer)
+            voucher.user == payer && person == nullptr && club_register().is_free(payer)
                 ? members_.holder_of(voucher.coin)
                 : nullptr;
         if (holder != nullptr && holder->address) {

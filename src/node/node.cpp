@@ -252,7 +252,7 @@ void Node::report_end(const PeerReport& peer, const CloseReason& why) {
 /// The wallet may have given up a payment after the pool was saved.
 void Node::restore_pool() {
     const auto is_wanted = [this](const TransactionId& id) {
-        const PaymentFacts* const known = wallet_ ? wallet_->live().graph().find(id) : nullptr;
+        const PaymentFacts* const known = wallet_ ? wallet_->scanner().graph().find(id) : nullptr;
         return known == nullptr || !known->is_abandoned;
     };
     pool_.emplace(*driver_, std::filesystem::path{about_.data_folder} / "pool");

@@ -12,7 +12,7 @@
 
 namespace bezant::web::wallet {
 
-OpenWallet& Call::wallet() const {
+LoadedWallet& Call::wallet() const {
     CHECK(open, "the page opens a wallet before it asks about one");
     return *open;
 }
@@ -45,7 +45,7 @@ Answer take_turn(const Call& call) {
     const auto next = light.source().next_request_at();
     return json::value{{"requests", std::move(requests)},
                        {"isChanged", light.source().take_changed()},
-                       {"zone", call.club ? call.club->treasury().book().zone : ""},
+                       {"zone", call.club ? call.club->treasury().club_register().zone : ""},
                        {"areBooksChanged", call.club && call.club->take_changed()},
                        {"isSettled", light.source().is_settled()},
                        {"nextAt", next ? json::value(next->microseconds / 1'000) : json::value()}};
@@ -163,7 +163,7 @@ namespace bezant::web {
 // server's reply. That of "/load" and the answers to "/save" and "/saveBooks" are files. All others
 // are JSON.
 Reply module_reply(std::string_view target, std::string_view body) {
-    static std::optional<wallet::OpenWallet> open;
+    static std::optional<wallet::LoadedWallet> open;
     static std::optional<light::ClubReader> club;
     const std::string_view path = path_of(target);
     const auto now = static_cast<std::int64_t>(number_of(target, "now"));

@@ -20,8 +20,8 @@ namespace bezant::web::wallet {
 // Amounts travel as text, because a number of JavaScript cannot hold them all.
 
 /// A wallet file and the light wallet of its keys.
-struct OpenWallet {
-    OpenWallet(keys::WalletFile opened, light::StoredState stored, keys::Keyring keyring)
+struct LoadedWallet {
+    LoadedWallet(keys::WalletFile opened, light::StoredState stored, keys::Keyring keyring)
         : file(std::move(opened)), light(std::move(stored), std::move(keyring)) {}
 
     keys::WalletFile file;  ///< its keys may be older than those of `light`
@@ -30,7 +30,7 @@ struct OpenWallet {
 
 /// One request of the page.
 struct Call {
-    std::optional<OpenWallet>& open;
+    std::optional<LoadedWallet>& open;
     /// The books of the open wallet's club, if it has one. They outlast loading the same wallet
     /// again.
     std::optional<light::ClubReader>& club;
@@ -38,7 +38,7 @@ struct Call {
     Time now;
 
     /// A wallet must be open.
-    [[nodiscard]] OpenWallet& wallet() const;
+    [[nodiscard]] LoadedWallet& wallet() const;
     [[nodiscard]] light::LightWallet& light() const { return wallet().light; }
     [[nodiscard]] UserWallet decider() const { return light().at(now); }
     [[nodiscard]] const Parameters& parameters() const { return light().stored().parameters; }

@@ -43,7 +43,7 @@ Result<void> await_club(const Call& call, bool whole) {
 
 Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount) {
     if (!call.club) return ClubPayment{.amount = amount};
-    const bool is_dues = call.club->treasury().book().charges.contains(payee.topic);
+    const bool is_dues = call.club->treasury().club_register().charges.contains(payee.topic);
     if (is_dues) call.club->follow_dues();
     const auto read = await_club(call, is_dues);
     if (!read && read.error().kind == ErrorKind::interrupted) return unexpected{read.error()};
@@ -65,7 +65,7 @@ TimeZone zone_of(const Call& call) {
 json::value club_json(const Call& call) {
     if (!call.club) return {};
     const Treasury& treasury = call.club->treasury();
-    const Register& book = treasury.book();
+    const Register& book = treasury.club_register();
     const PublicKeyHash& own = call.club->club().own;
     const auto present = present_card_of(book, own);
     std::string_view role = book.is_bar(own) ? "bar" : "member";
@@ -113,7 +113,7 @@ Answer read_other_card(const Call& call) {
     if (const auto read = await_club(call, false);
         card != own && !read && read.error().kind == ErrorKind::interrupted)
         return unexpected{read.error()};
-    const Register& book = call.club->treasury().book();
+    const Register& book = call.club->treasury().club_register();
     std::string_view kind = "other";
     if (book.is_bar(card) && present_card_of(book, card) == card) kind = "bar";
     if (present_card_of(book, own) == card) kind = "replacement";

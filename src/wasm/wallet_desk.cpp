@@ -229,7 +229,7 @@ Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& s
     if (step.kind == done || (step.kind == merge && !is_agreed)) return std::nullopt;
     SendOrder order = order_for(step.payouts, call.parameters().address_prefix);
     if (step.kind == pass_on) {
-        order.outputs = {{{}, call.club->treasury().book().treasurer()}};
+        order.outputs = {{{}, call.club->treasury().club_register().treasurer()}};
         order.meaning = keys::AmountMeaning::all;
         order.label = handover_label;
     }
@@ -302,8 +302,9 @@ Answer desk_step(const Call& call) {
         {"says", std::move(says)},
         {"warnings", std::move(warnings)},
         {"address", party.is_zero() ? "" : call.text_of({party})},
-        {"head", to_hex(has_entered ? (*paid)->payment.view()
-                                    : order->head.value_or(treasury->book().head).view())}};
+        {"head",
+         to_hex(has_entered ? (*paid)->payment.view()
+                            : order->head.value_or(treasury->club_register().head).view())}};
 }
 
 // The padding hides how long a name is.

@@ -28,13 +28,14 @@ json::array members_json(const Call& call, const Treasury& treasury) {
         json::array debts;
         for (const auto& [request, amount] : account.debts) {
             add(owes, amount);
-            const Register::Charge& charge = treasury.book().charges.at(request.topic);
+            const Register::Charge& charge = treasury.club_register().charges.at(request.topic);
             debts.push_back(
                 {{"run", request.run},
                  {"title", charge.note},
-                 {"text", charge.booking ? treasury.text_of(
-                                               treasury.book().bookings.at(*charge.booking).record)
-                                         : ""},
+                 {"text", charge.booking
+                              ? treasury.text_of(
+                                    treasury.club_register().bookings.at(*charge.booking).record)
+                              : ""},
                  {"amount", to_text(amount)},
                  {"request", call.text_of(request.address())}});
         }
@@ -152,7 +153,7 @@ json::object row_json(const Call& call, const Treasury& treasury, const JournalR
             {"output", row.coin.index},
             {"time", row.time},
             {"day", row.day},
-            {"cancellation", cancellation_json(call, treasury.book(), row)},
+            {"cancellation", cancellation_json(call, treasury.club_register(), row)},
             {"kind", phrase_json(phrase(row.name()))},
             {"note", text},
             {"amount", cents_text(row.amount)},
@@ -214,16 +215,17 @@ Result<std::pair<Treasury, Period>> books_for_period(const Call& call) {
 std::string_view role_of(const Treasury& treasury) {
     if (treasury.is_treasurer()) return treasury.may_enter() ? "treasurer" : "unregistered";
     if (treasury.has_handed_over()) return "former";
-    return treasury.book().is_free(treasury.books().club.own) ? "successor" : "unfit";
+    return treasury.club_register().is_free(treasury.books().club.own) ? "successor" : "unfit";
 }
 
 }  // namespace
 
 Answer desk_view(const Call& call) {
     const auto treasury = named_treasury(call);
-    auto signs = treasury ? signs_json(call, treasury->book()) : unexpected{treasury.error()};
+    auto signs =
+        treasury ? signs_json(call, treasury->club_register()) : unexpected{treasury.error()};
     if (!signs) return unexpected{signs.error()};
-    const Register& book = treasury->book();
+    const Register& book = treasury->club_register();
     const JournalSums sums = sums_of(treasury->books());
     json::value bar;
     if (!book.bars.empty()) {

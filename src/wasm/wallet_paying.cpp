@@ -72,7 +72,7 @@ Result<CheckedOrder> order_of(const Call& call) {
 /// not tick it. So no server can stop these two by withholding the register.
 Result<void> await_payee(const Call& call, const Address& payee) {
     if (!call.club) return {};
-    const Register& book = call.club->treasury().book();
+    const Register& book = call.club->treasury().club_register();
     const bool is_sign =
         is_kind(payee.topic, TopicKind::standing) && !book.member_at.contains(payee.owner);
     return is_sign || book.is_office(payee.owner) ? Result<void>{} : await_club(call, false);
@@ -137,8 +137,8 @@ std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
         if (item && item->payment.counterparts.size() == 1)
             names.emplace(likeness_of(name), item->payment.counterparts[0].owner);
     }
-    if (call.club && !call.club->treasury().book().bars.empty()) {
-        const BarRecord& bar = call.club->treasury().book().bars.back();
+    if (call.club && !call.club->treasury().club_register().bars.empty()) {
+        const BarRecord& bar = call.club->treasury().club_register().bars.back();
         names.emplace(likeness_of(bar.name), bar.owner);
     }
     return names;

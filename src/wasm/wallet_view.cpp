@@ -112,7 +112,7 @@ std::uint64_t quantity_of(Amount amount, Amount price) {
 
 /// Names a payment by the register, so that a restored wallet has the same history.
 void name_by_register(const Call& call, const PaymentFacts& named, json::object& entry) {
-    const Register& book = call.club->treasury().book();
+    const Register& book = call.club->treasury().club_register();
     const Address paid = address_paid_by(named.transaction, 0);
     const bool is_own = paid.owner == call.club->club().own;
     const std::vector<Input>& inputs = named.transaction.inputs;
@@ -152,9 +152,9 @@ json::value total_json(const DayTotal& day) {
 json::value till_json(const Call& call, std::size_t count) {
     const light::LightWallet& light = call.light();
     const Register none{.board = {}, .head = {}};
-    const Till till =
-        till_of(light.books(), light.keyring(), light.stored().records,
-                (call.club ? call.club->treasury().book() : none), zone_of(call), call.now, count);
+    const Till till = till_of(light.books(), light.keyring(), light.stored().records,
+                              (call.club ? call.club->treasury().club_register() : none),
+                              zone_of(call), call.now, count);
     json::array sales;
     for (const Sale& sale : till.newest) {
         json::object entry = entry_of(call, *sale.payment).as_object();

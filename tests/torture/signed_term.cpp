@@ -38,7 +38,7 @@ public:
         for (std::size_t i = 0; i < keys_.size(); ++i) make_key(i);
     }
 
-    void live() {
+    void scanner() {
         constexpr std::array accidents{&SignedTerm::put_backup_back, &SignedTerm::double_key,
                                        &SignedTerm::lose_record,     &SignedTerm::set_clock,
                                        &SignedTerm::lose_disk,       &SignedTerm::crash_at_writes};
@@ -258,6 +258,6 @@ private:
 
 }  // namespace
 
-void live_signed_term(World& world) { SignedTerm{world}.live(); }
+void live_signed_term(World& world) { SignedTerm{world}.scanner(); }
 
 }  // namespace bezant::torture

@@ -25,7 +25,7 @@ public:
           keeper_(keeper),
           interval_(seconds(world.plan.parameters.block_interval_seconds)) {}
 
-    void live() {
+    void scanner() {
         constexpr std::array events{&Term::fast_miner_leaves, &Term::first_peer_leaves,
                                     &Term::clock_is_slow, &Term::clock_is_fast,
                                     &Term::neighbour_is_banned};
@@ -264,6 +264,6 @@ private:
 
 }  // namespace
 
-void live_term(World& world, Shopkeeper& keeper) { Term{world, keeper}.live(); }
+void live_term(World& world, Shopkeeper& keeper) { Term{world, keeper}.scanner(); }
 
 }  // namespace bezant::torture

@@ -9,7 +9,7 @@
 #include "cli/common/fitted_text.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/club/dues_asking.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
@@ -126,7 +126,7 @@ Result<void> list_requests(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::read);
     if (!wallet) return unexpected{wallet.error()};
     const auto club = (*wallet)->currency()
-                          ? ClubWallet::open(**wallet, location, ClubWallet::Use::glance)
+                          ? ClubDriver::open(**wallet, location, ClubDriver::Use::glance)
                           : nullptr;
     if (!club) print_warning("this list may lack dues of the register: " + club.error().what);
     const auto all = requests_of(**wallet, club ? club->get() : nullptr);

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/club/club_payee.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/payment_state.hpp"

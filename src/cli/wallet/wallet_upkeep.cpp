@@ -7,7 +7,7 @@
 #include "cli/common/fitted_text.hpp"
 #include "cli/network/chosen_network.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -115,7 +115,7 @@ Result<void> rescan(const WalletLocation& location) {
     if (!wallet) return unexpected{wallet.error()};
     if ((*wallet)->currency())
         if (const auto club = (*wallet)->identity())
-            ClubWallet{**wallet, location, ClubWallet::Use::glance, *club}.forget_chain();
+            ClubDriver{**wallet, location, ClubDriver::Use::glance, *club}.forget_chain();
     const auto height = (*wallet)->rescan();
     if (!height) return unexpected{height.error()};
     print_result(location.is_json, json::object{{"height", *height}},

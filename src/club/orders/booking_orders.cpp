@@ -168,7 +168,7 @@ private:
     }
 
     /// Whether the register has got such a booking for its day, or else within `retyped_time`.
-    [[nodiscard]] bool has_twin() const {
+    [[nodiscard]] bool is_booked_already() const {
         const BookingRecord wanted = blank();
         std::map<ChainPlace, Amount> sums;
         for (const auto& [id, booking] : book_.bookings) {
@@ -219,7 +219,7 @@ private:
                         {{"before", cents_text(before)}}),
                  Doubt::repeat);
         }
-        if (may_be_retyped() && has_twin()) {
+        if (may_be_retyped() && is_booked_already()) {
             warn(phrase("You have booked the same amount for that day. Go on only if this is other "
                         "money."),
                  Doubt::repeat);

@@ -117,9 +117,10 @@ Result<std::vector<Arrival>> arrivals_of(std::span<const Newcomer> people,
             return unexpected{input_error(phrase("{name} is now called {other}", values),
                                           phrase("choose another name"))};
         Arrival& arrival = all.emplace_back(Arrival{member});
-        arrival.needs_card = member == nullptr ||
-                             (!member->has_left && !member->address &&
-                              (!member->id || treasury.book().members.at(id).addresses.empty()));
+        arrival.needs_card =
+            member == nullptr ||
+            (!member->has_left && !member->address &&
+             (!member->id || treasury.club_register().members.at(id).addresses.empty()));
         arrival.is_left_out =
             !arrival.needs_card && (is_renamed || member->has_left || !member->is_confirmed);
         if (opened.contains(id)) arrival.opened = opened.at(id);
@@ -127,7 +128,7 @@ Result<std::vector<Arrival>> arrivals_of(std::span<const Newcomer> people,
         arrival.needs_rate = person.rate && !rates.contains(id);
         if (!arrival.opened) credits += std::max<Cents>(person.balance, 0);
     }
-    if (amount_of(credits) <= treasury.books().balance_of(treasury.book().treasurer()) &&
+    if (amount_of(credits) <= treasury.books().balance_of(treasury.club_register().treasurer()) &&
         credits <= cents_of(Amount{UINT64_MAX}))
         return all;
     return unexpected{input_error(phrase("these credits are more than all of the club's money"),

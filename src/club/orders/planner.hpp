@@ -16,7 +16,7 @@ public:
         : order_(order),
           facts_(facts),
           treasury_(facts.treasury),
-          book_(treasury_.book()),
+          book_(treasury_.club_register()),
           people_(std::move(people)),
           member_(people_.empty() ? nullptr : people_.front()),
           amount_(amount_of(std::abs(order.amount))) {}

@@ -61,9 +61,9 @@ NodeWallet::NodeWallet(const boost::asio::any_io_executor& executor, Driver& dri
 
 NodeWallet::~NodeWallet() {
     driver_.remove_listener(*this);
-    if (!live_) return;
+    if (!scanner_) return;
     if (system::stamp_of(path_) != file_stamp_) read_file();
-    std::ignore = live_->add({});
+    std::ignore = scanner_->add({});
     update_store();
 }
 
@@ -86,15 +86,15 @@ Result<void> NodeWallet::open_database() {
     if (*imported) content = database_->read();
     if (!content) return unexpected{content.error()};
     keyring_.note_issued(issued_in_store());
-    live_.emplace(*std::move(content), *database_, keyring_, driver_, options_.limits,
-                  [this](const WalletNotice& notice) { tell(notice); });
+    scanner_.emplace(*std::move(content), *database_, keyring_, driver_, options_.limits,
+                     [this](const WalletNotice& notice) { tell(notice); });
     for (const PaymentFacts& payment : *received)
-        if (live_->graph().find(payment.id) == nullptr) live_->learn(payment);
+        if (scanner_->graph().find(payment.id) == nullptr) scanner_->learn(payment);
     is_database_old_ = stored && (is_missing || stored->texts > text_count());
     if (keyring_.has_old_gap_limit())
         options_.warn(light::problem_of(light::ProblemKind::old_gap_limit, {}).text);
     if (const auto warning = database_warning()) options_.warn(*warning);
-    std::ignore = live_->add({});
+    std::ignore = scanner_->add({});
     update_store();
     return {};
 }
@@ -138,7 +138,7 @@ void NodeWallet::tell(const WalletNotice& notice) {
 void NodeWallet::noticed(const Notice& notice, Time /*now*/) {
     const bool has_moved = std::holds_alternative<TipMoved>(notice);
     is_pool_due_ = is_pool_due_ || has_moved;
-    if (live_->noticed(notice, options_.clock()) || has_moved) following_.begin();
+    if (scanner_->noticed(notice, options_.clock()) || has_moved) following_.begin();
 }
 
 /// The timer stands still while the machine sleeps, so the time of day is checked, too.
@@ -146,8 +146,8 @@ void NodeWallet::update() {
     const Time now = options_.clock();
     if (locks_at_ && now >= *locks_at_) lock();
     if (system::stamp_of(path_) != file_stamp_) read_file();
-    live_->update(now);
-    if (std::exchange(told_audit_, live_->audit()) != live_->audit())
+    scanner_->update(now);
+    if (std::exchange(told_audit_, scanner_->audit()) != scanner_->audit())
         if (const auto warning = audit_warning()) options_.warn(*warning);
     const WalletState present = state();
     if (present == WalletState::catching_up) was_up_to_date_ = false;
@@ -173,7 +173,7 @@ void NodeWallet::watch() {
 }
 
 void NodeWallet::rescan() {
-    live_->rescan();
+    scanner_->rescan();
     is_pool_due_ = true;
     following_.begin();
 }
@@ -181,17 +181,17 @@ void NodeWallet::rescan() {
 /// Does a part of the work that follows a change. Returns true when all is done. While the node has
 /// less work than the wallet has seen, the books are brought up to date only on request.
 bool NodeWallet::follow() {
-    const auto is_synced = [&] { return live_->state() == WalletState::up_to_date; };
-    if (database_->is_locked()) std::ignore = live_->add({});
-    live_->read_blocks(options_.clock());
-    if (live_->state() == WalletState::scanning) return false;
+    const auto is_synced = [&] { return scanner_->state() == WalletState::up_to_date; };
+    if (database_->is_locked()) std::ignore = scanner_->add({});
+    scanner_->read_blocks(options_.clock());
+    if (scanner_->state() == WalletState::scanning) return false;
     if (is_synced()) update();  // which may find new keys in the file
     if (is_synced() && std::exchange(is_pool_due_, false)) {
         tend_pool();
         update();
     }
     share_keys();
-    return is_synced() ? !is_pool_due_ : live_->state() != WalletState::scanning;
+    return is_synced() ? !is_pool_due_ : scanner_->state() != WalletState::scanning;
 }
 
 /// Submits the waiting payments that the pool lacks, and removes those that have waited too long.
@@ -199,7 +199,7 @@ bool NodeWallet::follow() {
 /// they may have been confirmed.
 void NodeWallet::tend_pool() {
     const Mempool& pool = driver_.participant().mempool();
-    const std::vector<WalletBooks::Payment> offered = live_->offered(options_.clock());
+    const std::vector<WalletBooks::Payment> offered = scanner_->offered(options_.clock());
     tended_state_ = state();
     tended_floors_ = driver_.participant().fee_floors_of_peers();
     if (tended_state_ == WalletState::up_to_date) {
@@ -232,7 +232,8 @@ Result<void, PaymentError> NodeWallet::submit(Transaction payment, const ChangeS
     const Participant& participant = driver_.participant();
     const auto fee = participant.mempool().consider(index, participant.chain().tip());
     if (!fee) return unexpected{fee.error()};
-    if (changes != nullptr && !live_->add(*changes)) return unexpected{SendError::database_locked};
+    if (changes != nullptr && !scanner_->add(*changes))
+        return unexpected{SendError::database_locked};
     driver_.handle(PaymentSubmitted{index});
     if (participant.mempool().find(id)) return {};
     return unexpected{Refusal{PoolFull{}}};
@@ -247,7 +248,7 @@ Result<void> NodeWallet::unlock(const SecretBytes<64>& seed, Duration length) {
     locking_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (!cancelled && *alive) lock();
     });
-    live_->update(options_.clock());
+    scanner_->update(options_.clock());
     following_.begin();
     return {};
 }
@@ -278,12 +279,13 @@ void NodeWallet::share_keys() {
 }
 
 Result<Address> NodeWallet::issue_address(UserWallet::AddressUse use) {
-    if (now().currency()) return now().address_for(new_topic(options_.clock(), key_or_random({})));
+    if (decider().currency())
+        return decider().address_for(new_topic(options_.clock(), key_or_random({})));
     has_new_changes_ = true;
     CHECK(!has_unread_blocks(state()), "the wallet knows which keys the chain has used");
     auto owner = node::issue_address(path_, &*database_, keyring_, [&] {
         keyring_.note_issued(issued_in_store());
-        return now().next_address(use);
+        return decider().next_address(use);
     });
     update_store();
     if (!owner) return unexpected{owner.error()};
@@ -297,28 +299,28 @@ Result<RequestReport> NodeWallet::request(RequestTerms terms) {
     Decided<RequestReport> made{};
     const auto changed =
         change_wallet(path_, &*database_, keyring_, [&](keys::WalletFile& file) -> Result<void> {
-            auto decided = now().request(terms);
+            auto decided = decider().request(terms);
             if (!decided) return unexpected{decided.error()};
             made = *std::move(decided);
             if (made.changes.issued) file.keys.front().issued = made.changes.issued->index + 1;
             return {};
         });
     if (!changed) return unexpected{changed.error()};
-    if (auto added = live_->add(made.changes); !added) return unexpected{added.error()};
+    if (auto added = scanner_->add(made.changes); !added) return unexpected{added.error()};
     update_store();
     return made.value;
 }
 
 Result<void> NodeWallet::withdraw(const Address& request) {
-    const auto changes = now().withdraw(request);
+    const auto changes = decider().withdraw(request);
     if (!changes) return unexpected{changes.error()};
     has_new_changes_ = true;
-    return live_->add(*changes);
+    return scanner_->add(*changes);
 }
 
 std::optional<Address> NodeWallet::address_with(std::string_view label) const {
     std::map<std::uint32_t, Address> found;  // of one key's topics, the oldest comes first
-    for (const auto& [subject, text] : live_->content().records.labels) {
+    for (const auto& [subject, text] : scanner_->content().records.labels) {
         if (subject.first != LabelKind::address || text != label) continue;
         const Address address = address_of_record({subject.second}, keyring_);
         if (const auto path = keyring_.path_of(address.owner)) found.emplace(path->index, address);
@@ -330,7 +332,7 @@ Result<void> NodeWallet::set_label(const LabelSubject& subject, std::string text
     if (subject.first == LabelKind::address) return set_entry({subject.second}, {std::move(text)});
     if (label(subject) == text) return {};
     has_new_changes_ = true;
-    return live_->add({.records = {.labels = {{subject, std::move(text)}}}});
+    return scanner_->add({.records = {.labels = {{subject, std::move(text)}}}});
 }
 
 Result<void> NodeWallet::set_entry(const PublicKeyHash& key, const AddressEntry& entry) {
@@ -338,7 +340,7 @@ Result<void> NodeWallet::set_entry(const PublicKeyHash& key, const AddressEntry&
     const auto is_stored = [&](const auto& each) { return label(each.first) == each.second; };
     if (std::ranges::all_of(changes.labels, is_stored)) return {};
     has_new_changes_ = true;
-    return live_->add({.records = std::move(changes)});
+    return scanner_->add({.records = std::move(changes)});
 }
 
 }  // namespace bezant::node

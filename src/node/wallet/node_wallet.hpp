@@ -14,8 +14,8 @@
 #include "node/lifetime.hpp"
 #include "node/node_status.hpp"
 #include "node/portioned_work.hpp"
-#include "node/wallet/live_wallet.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
+#include "node/wallet/wallet_scanner.hpp"
 #include "system/file_lock.hpp"
 #include "system/wall_clock.hpp"
 #include "wallet/books/payment_plan.hpp"
@@ -60,8 +60,8 @@ public:
     /// Reads the chain again, in the background.
     void rescan();
 
-    [[nodiscard]] const LiveWallet& live() const { return *live_; }
-    [[nodiscard]] const WalletBooks& books() const { return live_->books(); }
+    [[nodiscard]] const WalletScanner& scanner() const { return *scanner_; }
+    [[nodiscard]] const WalletBooks& books() const { return scanner_->books(); }
     [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
     [[nodiscard]] bool has_secret() const { return file_.secret.has_value(); }
 
@@ -69,7 +69,7 @@ public:
 
     [[nodiscard]] WalletState state() const;
     /// Says why the wallet is not up to date, and what to do.
-    [[nodiscard]] std::optional<std::string> doubt() const;
+    [[nodiscard]] std::optional<std::string> sync_warning() const;
     /// Returns whether it knows which of its addresses were paid: it is up to date, or has been
     /// with a peer, and has heard of no missing block since.
     [[nodiscard]] bool knows_its_addresses() const;
@@ -108,7 +108,7 @@ public:
         UserWallet::AddressUse use = UserWallet::AddressUse::any);
     [[nodiscard]] Result<RequestReport> request(RequestTerms terms);
     [[nodiscard]] Result<void> withdraw(const Address& request);
-    [[nodiscard]] const WalletRecords& records() const { return live_->content().records; }
+    [[nodiscard]] const WalletRecords& records() const { return scanner_->content().records; }
     [[nodiscard]] std::string label(const LabelSubject& subject) const {
         return records().label(subject);
     }
@@ -124,8 +124,8 @@ public:
 
     using Paid = Result<Receipt, PaymentError>;
     /// Returns what makes the decisions. The functions below carry out those of the same name.
-    [[nodiscard]] UserWallet now();
-    [[nodiscard]] Paid pay(const SendOrder& order) { return carry_out(now().pay(order)); }
+    [[nodiscard]] UserWallet decider();
+    [[nodiscard]] Paid pay(const SendOrder& order) { return carry_out(decider().pay(order)); }
     [[nodiscard]] Paid bump(const TransactionId& payment, const FeeOrder& fee);
     [[nodiscard]] Paid merge(Amount amount_max, const FeeOrder& fee);
     [[nodiscard]] Result<keys::UnsignedPayment, SendError> prepare(const SendOrder& order);
@@ -143,7 +143,7 @@ private:
     [[nodiscard]] bool follow();
     void tend_pool();
     [[nodiscard]] NodeStatus node_status() const;
-    [[nodiscard]] bool has_own_doubt() const;
+    [[nodiscard]] bool has_own_sync_warning() const;
     [[nodiscard]] std::optional<Obstacle> refusal_by_peers(const PaymentFacts& payment,
                                                            bool by_all = false) const;
     [[nodiscard]] std::optional<Obstacle> obstacle_of_offered(const PaymentFacts& payment) const;
@@ -173,10 +173,10 @@ private:
     PublicKeyHash id_;  ///< the owner of the first address
     std::filesystem::path database_path_;
     std::optional<WalletDatabase> database_;
-    std::optional<LiveWallet> live_;
+    std::optional<WalletScanner> scanner_;
     bool is_database_old_ = false;
     bool was_up_to_date_ = false;  ///< see knows_its_addresses
-    LiveWallet::Audit told_audit_{};
+    WalletScanner::Audit told_audit_{};
     bool has_told_of_lock_ = false;
     bool has_new_changes_ = false;  ///< since the last call of `watch`
     bool is_pool_due_ = true;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node's wallet knows of the network, and what it advises its owner.
+// Says whether a node's wallet is up to date, what it warns of, and why a payment is stuck (its
+// Obstacle). `scanner_` reads the node's chain into the wallet. WalletState is ordered from best to
+// worst, so `max` takes the worse of the wallet's and the node's.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,7 +19,7 @@ NodeStatus NodeWallet::node_status() const {
 /// A node on a network for tests is the whole network, unless it was told of another.
 WalletState NodeWallet::state() const {
     if (driver_.participant().lacks_blocks())
-        return std::max(live_->state(), WalletState::catching_up);
+        return std::max(scanner_->state(), WalletState::catching_up);
     const NodeStatus node = node_status();
     const SignedChain* const signing = driver_.participant().signed_chain();
     // A payment made now could take the coins of a final one that this node does not have.
@@ -25,28 +27,28 @@ WalletState NodeWallet::state() const {
         (signing != nullptr && signing->voter().signs_alone() && signing->voter().is_suspended()) ||
         (signing != nullptr && signing->recovery().start() != StartWait::over &&
          node.stall != ConditionKind::no_peer))
-        return std::max(live_->state(), WalletState::catching_up);
+        return std::max(scanner_->state(), WalletState::catching_up);
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());
-    return std::max(live_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
+    return std::max(scanner_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
 }
 
 /// Whether the wallet has a reason not to be up to date that the node's advice does not give.
-bool NodeWallet::has_own_doubt() const {
-    return live_->state() == WalletState::scanning ||
-           (live_->state() != WalletState::up_to_date && !driver_.participant().lacks_blocks());
+bool NodeWallet::has_own_sync_warning() const {
+    return scanner_->state() == WalletState::scanning ||
+           (scanner_->state() != WalletState::up_to_date && !driver_.participant().lacks_blocks());
 }
 
-std::optional<std::string> NodeWallet::doubt() const {
+std::optional<std::string> NodeWallet::sync_warning() const {
     const WalletState present = state();
     if (present == WalletState::up_to_date) return std::nullopt;
     const std::string start = "the wallet is not up to date: ";
     if (present == WalletState::scanning)
         return fmt::format("{}blocks are still being read, now at height {}", start,
-                           live_->scanned_height().value);
+                           scanner_->scanned_height().value);
     if (driver_.participant().lacks_blocks())
         return start + "the node has not downloaded all blocks yet; " + node_status().advice;
-    if (!has_own_doubt()) return start + node_status().advice;
+    if (!has_own_sync_warning()) return start + node_status().advice;
     return start +
            "it has seen a chain with more work than the node has; wait until the node has "
            "downloaded it or, if that chain no longer exists, run 'bezant wallet rescan'";
@@ -63,14 +65,14 @@ bool NodeWallet::knows_its_addresses() const {
 
 std::vector<std::string> NodeWallet::warnings(Warnings which) const {
     std::vector<std::string> all;
-    if (auto text = doubt(); text && (which == Warnings::all || has_own_doubt()))
+    if (auto text = sync_warning(); text && (which == Warnings::all || has_own_sync_warning()))
         all.push_back(*std::move(text));
     if (const NodeStatus node = node_status();
         which == Warnings::all && (node.only_waits() || (node.is_disputed && !node.needs_operator)))
         all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (has_held_payment()) all.emplace_back(held_payment_warning);
-    if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
+    if (keyring_.lacks_keys() && scanner_->state() != WalletState::scanning) {
         all.emplace_back(
             has_secret() ? "there may be more money: keys are missing that this wallet may have "
                            "used; unlock it with walletpassphrase to find them"
@@ -78,11 +80,11 @@ std::vector<std::string> NodeWallet::warnings(Warnings which) const {
                            "used, and it has no secret; export it again with 'bezant wallet export "
                            "--keys' and more keys than it has used and its gap limit together");
     }
-    if (auto text = audit_warning(); text && live_->audit() != LiveWallet::Audit::mended)
+    if (auto text = audit_warning(); text && scanner_->audit() != WalletScanner::Audit::mended)
         all.push_back(*std::move(text));
     Stuck own = stuck();
     std::erase_if(own, [&](const auto& each) {
-        return !concerns({}, live_->graph().find(each.first)->spent, keyring_);
+        return !concerns({}, scanner_->graph().find(each.first)->spent, keyring_);
     });
     if (!own.empty()) all.push_back(advice_on(own.begin()->first, own.begin()->second));
     if (own.size() > 1)
@@ -92,12 +94,12 @@ std::vector<std::string> NodeWallet::warnings(Warnings which) const {
 }
 
 std::optional<std::string> NodeWallet::audit_warning() const {
-    using enum LiveWallet::Audit;
-    if (live_->audit() == mending)
+    using enum WalletScanner::Audit;
+    if (scanner_->audit() == mending)
         return "the wallet's coins differ from the ledger's, as when its database is an old copy; "
                "it reads the chain again";
-    if (live_->audit() == mended) return "the wallet's coins agree with the ledger again";
-    if (live_->audit() != failed) return std::nullopt;
+    if (scanner_->audit() == mended) return "the wallet's coins agree with the ledger again";
+    if (scanner_->audit() != failed) return std::nullopt;
     return fmt::format(
         "the balance is wrong: the wallet's coins differ from the ledger's, although it has read "
         "the chain again; stop the node, move {} away, and put a backup back with 'bezant wallet "
@@ -122,7 +124,7 @@ NodeWallet::Stuck NodeWallet::stuck() const {
 /// Returns what the owner was told of a payment, if it still holds.
 std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) const {
     const auto told = stuck_.find(payment);
-    const PaymentFacts* const facts = live_->graph().find(payment);
+    const PaymentFacts* const facts = scanner_->graph().find(payment);
     if (told == stuck_.end() || books().status_of(facts) != PaymentStatus::waiting)
         return std::nullopt;
     if (told->second.kind != Obstacle::Kind::expired) return obstacle_of_offered(*facts);
@@ -187,7 +189,7 @@ std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment
     if (!concerns({}, payment.spent, keyring_) || driver_.archive().parameters().currency)
         return std::nullopt;
     const MempoolLimits& own = driver_.participant().mempool().limits();
-    const WalletPayment meaning = meaning_of(payment, live_->graph(), keyring_);
+    const WalletPayment meaning = meaning_of(payment, scanner_->graph(), keyring_);
     if (meaning.kind != PaymentKind::ours) return std::nullopt;
     const Amount smallest =
         std::ranges::min(payment.transaction.outputs, {}, &Output::amount).amount;

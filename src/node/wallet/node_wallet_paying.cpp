@@ -7,42 +7,42 @@
 
 namespace bezant::node {
 
-UserWallet NodeWallet::now() {
+UserWallet NodeWallet::decider() {
     const Mempool& pool = driver_.participant().mempool();
     const auto is_on_its_way = [this, &pool](const PaymentFacts& payment) {
         return pool.find(payment.id) && !refusal_by_peers(payment) &&
-               std::ranges::count(live_->offered(options_.clock()), &payment) > 0;
+               std::ranges::count(scanner_->offered(options_.clock()), &payment) > 0;
     };
-    const std::set<TransactionId>& found = live_->content().found;
-    return {live_->books(),
+    const std::set<TransactionId>& found = scanner_->content().found;
+    return {scanner_->books(),
             keyring_,
             records(),
             {.state = state(),
              .now = options_.clock(),
-             .lacks_seen_blocks = live_->state() != WalletState::up_to_date,
+             .lacks_seen_blocks = scanner_->state() != WalletState::up_to_date,
              .dust_limit = pool.limits().dust_limit,
              .found = [&found] { return std::vector(found.begin(), found.end()); },
              .is_on_its_way = is_on_its_way}};
 }
 
 Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& order) {
-    auto decided = now().prepare(order);
+    auto decided = decider().prepare(order);
     if (!decided) return unexpected{decided.error()};
-    std::ignore = live_->add(decided->changes);  // at worst, a key for change is used again
+    std::ignore = scanner_->add(decided->changes);  // at worst, a key for change is used again
     return std::move(decided->value);
 }
 
 NodeWallet::Paid NodeWallet::bump(const TransactionId& payment, const FeeOrder& fee) {
-    if (const auto* const known = live_->graph().find(payment);
+    if (const auto* const known = scanner_->graph().find(payment);
         known != nullptr && driver_.participant().mempool().find(payment) &&
         refusal_by_peers(*known, true))
         return unexpected{SendError::not_relayed};
-    const UserWallet wallet = now();
+    const UserWallet wallet = decider();
     return carry_out(wallet.sign(wallet.planner().bump(payment, fee, keyring_)));
 }
 
 NodeWallet::Paid NodeWallet::merge(Amount amount_max, const FeeOrder& fee) {
-    const UserWallet wallet = now();
+    const UserWallet wallet = decider();
     return carry_out(wallet.sign(wallet.planner().merge(amount_max, fee)));
 }
 
@@ -53,17 +53,17 @@ NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
     has_new_changes_ = true;
     // An ancestor that the wallet lacks is a sweep to its lasting key, which it may always send.
     for (const PaymentFacts& ancestor : changes.payments) {
-        if (live_->graph().find(ancestor.id) != nullptr) continue;
+        if (scanner_->graph().find(ancestor.id) != nullptr) continue;
         if (auto swept = submit(ancestor.transaction); !swept) return unexpected{swept.error()};
     }
     const auto sent = submit(changes.made->transaction, &changes);
-    const PaymentFacts* const stored = live_->graph().find(receipt.payment);
+    const PaymentFacts* const stored = scanner_->graph().find(receipt.payment);
     // A full pool can evict a payment at once, after it was stored.
     if (!sent && stored != nullptr) {
         PaymentFacts withdrawn = *stored;
         withdrawn.is_abandoned = true;
-        live_->learn(withdrawn);
-        std::ignore = live_->add({});
+        scanner_->learn(withdrawn);
+        std::ignore = scanner_->add({});
     }
     update();
     if (!sent) return unexpected{sent.error()};
@@ -72,9 +72,9 @@ NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
 }
 
 Result<void> NodeWallet::abandon(const TransactionId& payment) {
-    const auto changes = now().abandon(payment);
+    const auto changes = decider().abandon(payment);
     if (!changes) return unexpected{changes.error()};
-    if (auto added = live_->add(*changes); !added) return added;
+    if (auto added = scanner_->add(*changes); !added) return added;
     has_new_changes_ = true;
     if (const auto held = driver_.participant().mempool().find(payment))
         driver_.handle(PaymentExpired{*held});

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// Chooses the coins for an order. A lost or abandoned payment may still be confirmed, so its repeat
+// *excludes* it: it spends a coin that no chain lets both have, unless an order id does that.
+// `of_key` are the earlier payments with the order's idempotency key.
 #include "wallet/books/orders.hpp"
 
 #include <algorithm>

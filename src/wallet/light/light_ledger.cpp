@@ -9,13 +9,13 @@
 
 namespace bezant::light {
 
-void LightLedger::update(const Hearsay& hearsay, bool is_behind, Time now) {
+void LightLedger::update(const MempoolReports& reports, bool is_behind, Time now) {
     const HeaderChain& chain = stored_.chain;
     height_ = chain.tip().work < stored_.least_work ? Height{0} : chain.firm_height();
     remove_unconfirmed();
     const std::size_t known = confirmed_count_;
-    std::vector<Pending> pending = add_stored(hearsay.accepted, now);
-    for (const Transaction* payment : hearsay.waiting)
+    std::vector<Pending> pending = add_stored(reports.accepted, now);
+    for (const Transaction* payment : reports.waiting)
         pending.push_back({transaction_id(*payment), payment});
     add_pending(std::move(pending), now);
     if (books_) {

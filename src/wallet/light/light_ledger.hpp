@@ -11,7 +11,7 @@
 namespace bezant::light {
 
 /// What servers say of their mempools.
-struct Hearsay {
+struct MempoolReports {
     std::vector<const Transaction*> waiting;
     std::set<TransactionId> accepted;  ///< further stored payments that a server has taken
 };
@@ -34,7 +34,7 @@ public:
     void note(const PaymentFacts& stored) { unconfirmed_.push_back(&stored); }
     /// Follows the stored chain, the keys and the noted payments. It invalidates pointers to
     /// payments. `is_behind` is as for WalletBooks::update.
-    void update(const Hearsay& hearsay, bool is_behind, Time now);
+    void update(const MempoolReports& reports, bool is_behind, Time now);
 
     [[nodiscard]] WalletBooks& books() { return *books_; }
     /// Whether a pending payment may spend crumbs that the wallet ignores, so that it cannot check

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// The driver's side of a Synchronizer: it makes requests, takes replies, and keeps proved payments.
+// Each server has a Session with at most one open request. A *waiting* request is a long poll, and
+// a *rest* is the pause before the next request, which doubles with each failure, up to 32 s.
 #include "wallet/light/synchronizer.hpp"
 
 #include <algorithm>

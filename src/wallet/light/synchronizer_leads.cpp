@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// How a wallet whose servers are all off finds the signers' servers through a link.
+// A *lead* is an untrusted server that a link names. If its own servers are silent, a wallet of a
+// signed network asks each lead who signs now (GetStatus), and then for their URLs (GetServers).
+// It tells a lead no address, and adds only URLs that those signers have signed.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a light wallet knows, and what is wrong.
+// Derives a light wallet's state, problems, fee rate and books from its stored facts and sessions.
+// A server is *synced* if the wallet lately had its tip and all its payments. Mempools have no
+// proofs, so they count only as MempoolReports. `ledger()` and `told_below` are caches.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -14,9 +16,9 @@ constexpr std::uint32_t spreading_blocks = 1;
 
 // A payment that was given up comes back only if all servers hold it, also the `unheard` ones that
 // the owner has added. A signer's server is not missed, because one of them is often off.
-Hearsay mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
-                   const StoredState& stored) {
-    Hearsay all;
+MempoolReports mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
+                          const StoredState& stored) {
+    MempoolReports all;
     std::map<TransactionId, std::set<const Session*>> holders;
     const auto counts = [&](const TransactionId& id, const Session* holder) {
         const auto kept = stored.payments.find(id);

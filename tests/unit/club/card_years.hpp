@@ -63,7 +63,8 @@ protected:
         if (kind == dues_by_bank && random_.chance(1, 3))
             std::tie(order.kind, order.text, order.rates) =
                 std::tuple{ClubOrder::Kind::tick_off, some_run(), std::vector{bezants(5)}};
-        if (const auto& all = at.treasury->book().bookings; !all.empty() && random_.chance(1, 5)) {
+        if (const auto& all = at.treasury->club_register().bookings;
+            !all.empty() && random_.chance(1, 5)) {
             order = {.kind = ClubOrder::Kind::cancel,
                      .cancelled = std::next(all.begin(),
                                             static_cast<std::ptrdiff_t>(random_.below(all.size())))
@@ -116,7 +117,7 @@ protected:
                                    given.order.kind != ClubOrder::Kind::withdraw &&
                                    given.order.kind != ClubOrder::Kind::move_in &&
                                    random_.chance(1, 2);
-        if (is_read_again) given.order.head = treasurer().treasury->book().head;
+        if (is_read_again) given.order.head = treasurer().treasury->club_register().head;
         const bool has_paid = carry_out(given);
         expect(!is_done || !has_paid || given.order.kind == ClubOrder::Kind::move_in,
                "an order is done twice");
@@ -171,7 +172,7 @@ protected:
     void audit_phones() {
         const ClubSitting at = treasurer();
         const Treasury& desk = phone_of(at);
-        expect(desk.book().head == at.treasury->book().head &&
+        expect(desk.club_register().head == at.treasury->club_register().head &&
                    figures_of(desk, {}) == figures_of(*at.treasury, {}),
                "the desk and the terminal disagree");
     }
@@ -193,7 +194,7 @@ private:
 
     void begin(Given given) {
         if (given.order.key.empty()) given.order.key = fmt::format("random-{}", story_.size());
-        given.order.head = treasurer().treasury->book().head;
+        given.order.head = treasurer().treasury->club_register().head;
         orders_.push_back(given);
         if (random_.chance(7, 8)) carry_out(given);
     }
@@ -232,7 +233,7 @@ private:
             }
             const bool is_typed = is_alike && random_.chance(1, 2);
             const auto& step = steps.at(is_typed ? 1 : 0);
-            const bool is_stale = given.order.head != desk.treasury->book().head;
+            const bool is_stale = given.order.head != desk.treasury->club_register().head;
             if (!step && is_stale) seen.insert("stale order");
             if (step && step->kind == OrderStep::Kind::done && is_known(given, desk)) {
                 for (const auto& [topic, due] : model_.charges)
@@ -306,7 +307,8 @@ private:
         if (order.kind == rename) return {{Kind::name, person, order.text}};
         if (order.kind == expense) return {};
         std::vector<Intent> all = bookings_in(payment, person, treasury);
-        if (order.kind == move_in && payment.outputs.at(0).owner != treasury.book().board) {
+        if (order.kind == move_in &&
+            payment.outputs.at(0).owner != treasury.club_register().board) {
             seen.insert("opening credit");
             return {{Kind::opening,
                      person,

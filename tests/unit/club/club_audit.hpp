@@ -48,7 +48,7 @@ public:
         for (const KnownMember& each : treasury.members().all()) listed.insert(each.shown());
         for (const auto& [person, name] : model_.names) wanted.insert(name);
         expect(listed == wanted, fmt::format("the members are {}, and not {}", listed, wanted));
-        expect(of_device.head == treasury.book().head, "two devices disagree");
+        expect(of_device.head == treasury.club_register().head, "two devices disagree");
         for (const auto& [person, name] : model_.names) {
             const KnownMember* const member = treasury.members().find(name).value_or(nullptr);
             if (member == nullptr || member->name != name)
@@ -68,7 +68,7 @@ public:
             expect(debt == model_.debt_of(person) && booked == debt, "a debt is wrong");
         }
         audit_report(treasury);
-        audit_secrecy(treasury.book());
+        audit_secrecy(treasury.club_register());
     }
 
 private:
@@ -78,7 +78,7 @@ private:
 
     void audit_report(const Treasury& treasury) {
         const JournalSums all = sums_of(treasury.books());
-        std::set<PublicKeyHash> club{club_keys(bar_wallet).owner, treasury.book().board};
+        std::set<PublicKeyHash> club{club_keys(bar_wallet).owner, treasury.club_register().board};
         for (const std::size_t wallet : model_.treasurers) club.insert(club_keys(wallet).owner);
         Cents owed = 0;
         for (const auto& [coin, output] : chain_.coins)
@@ -113,10 +113,10 @@ private:
         std::map<PublicKeyHash, Cents> held;
         for (const auto& [coin, output] : chain_.coins)
             held[output.owner] += cents_of(output.amount);
-        for (const auto& [owner, member] : treasury.book().member_at)
+        for (const auto& [owner, member] : treasury.club_register().member_at)
             expect(cents_of(treasury.books().balance_of(owner)) == held[owner],
                    "a balance is wrong");
-        expect(all[Account::treasurer] == held[treasury.book().treasurer()],
+        expect(all[Account::treasurer] == held[treasury.club_register().treasurer()],
                "the reserve is wrong");
         for (const JournalRow& row : treasury.books().journal)
             expect(row.kind != RowKind::expense || row.amount != explained_expense ||

@@ -28,7 +28,7 @@ public:
         ClubSitting at{club, treasurer};
         ASSERT_TRUE(club.confirm(at.sign(at.step_of(given).value().payouts).value()));
     }
-    Register entered() { return ClubSitting{club, treasurer}.treasury->book(); }
+    Register entered() { return ClubSitting{club, treasurer}.treasury->club_register(); }
     static Address beer(Cents cents) {
         return {club_keys(1).owner, standing_topic(amount_of(cents), "Beer")};
     }
@@ -57,7 +57,7 @@ TEST(ClubWithoutBar, ASignOfTheTreasurerNeverReachedTheTillOfTheFirstCard) {
             .value();
     EXPECT_EQ(step.warnings.size(), 1U);
     ASSERT_TRUE(club.confirm(at.sign(step.payouts).value()));
-    const Register book = ClubSitting{club, treasurer}.treasury->book();
+    const Register book = ClubSitting{club, treasurer}.treasury->club_register();
     EXPECT_TRUE(book.signs.at(sign_of(0)).is_withdrawn);
     EXPECT_FALSE(book.signs.at(sign_of(1)).is_withdrawn);
 }
@@ -71,12 +71,12 @@ TEST_F(ClubWithBar, AnEntryThatOneServerHidesComesFromAnother) {
             std::erase_if(page->payments, [](const auto& each) { return each.height.value == 5; });
     };
     server.serve(reader, {"liar", "honest"}, hide);
-    EXPECT_FALSE(reader.treasury().book().signs.at(beer(200)).is_withdrawn);
+    EXPECT_FALSE(reader.treasury().club_register().signs.at(beer(200)).is_withdrawn);
     order({.kind = price, .text = "Cola", .amount = 100});
     server.follow(club);
     server.serve(reader, {"liar", "honest"}, hide);
-    EXPECT_EQ(reader.treasury().book().head, entered().head);
-    EXPECT_TRUE(reader.treasury().book().signs.at(beer(200)).is_withdrawn);
+    EXPECT_EQ(reader.treasury().club_register().head, entered().head);
+    EXPECT_TRUE(reader.treasury().club_register().signs.at(beer(200)).is_withdrawn);
 }
 
 TEST_F(ClubWithBar, AnEntryOfAnotherChainIsRefused) {
@@ -94,7 +94,7 @@ TEST_F(ClubWithBar, AnEntryOfAnotherChainIsRefused) {
         light::ClubReader phone{reader.club(), is_new ? ClubChain{} : reader.chain()};
         server.serve(phone, {"liar"}, graft);
         EXPECT_TRUE(phone.failure() && !phone.has_register());
-        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+        EXPECT_FALSE(phone.treasury().club_register().signs.contains(beer(900)));
         server.serve(phone, {"liar", "honest"}, graft);
         EXPECT_TRUE(phone.is_at(server.node.tip().name()) && !phone.failure());
     }
@@ -128,7 +128,7 @@ std::size_t requests_to_open(ClubServer server, const ClubIdentity& club,
         reader.answered(request->number, reply, server.now);
     }
     EXPECT_TRUE(reader.is_at(tip) && !reader.failure());
-    EXPECT_EQ(reader.treasury().book().signs.size(), 1U);
+    EXPECT_EQ(reader.treasury().club_register().signs.size(), 1U);
     return count;
 }
 
@@ -237,7 +237,7 @@ TEST_F(ClubWithBar, CheckedHeadersProveNoPaymentInAnotherBlock) {
         light::ClubReader phone{reader.club(), is_new ? ClubChain{} : reader.chain()};
         serve_beside(headers_of(server), server, phone, graft);
         EXPECT_TRUE(phone.failure() && !phone.has_register());
-        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+        EXPECT_FALSE(phone.treasury().club_register().signs.contains(beer(900)));
     }
 }
 
@@ -249,7 +249,7 @@ TEST_F(ClubWithBar, CheckedHeadersDoNotHideThatBlocksWereUndone) {
     server.node.mine_to(7);
     serve_beside(headers_of(server), server, desk);
     EXPECT_TRUE(desk.is_at(server.node.tip().name()));
-    EXPECT_TRUE(desk.treasury().book().signs.empty());
+    EXPECT_TRUE(desk.treasury().club_register().signs.empty());
     EXPECT_EQ(std::ranges::count(desk.treasury().books().undone, 2'000, &JournalRow::amount), 1);
 }
 
@@ -272,7 +272,7 @@ TEST_F(ClubWithBar, PagesOfTwoBranchesAreNotJoined) {
         };
         EXPECT_EQ(serve_beside(checked, server, phone, graft), 1U);
         EXPECT_TRUE(phone.failure());
-        EXPECT_FALSE(phone.treasury().book().signs.contains(beer(900)));
+        EXPECT_FALSE(phone.treasury().club_register().signs.contains(beer(900)));
     }
 }
 

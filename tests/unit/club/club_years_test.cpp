@@ -243,8 +243,9 @@ private:
         const bool is_to_board = random_.chance(1, 10);
         SendOrder order{
             .outputs = {}, .fee = {}, .idempotency_key = fmt::format("random-{}", story_.size())};
-        order.add_payee({is_to_board ? at.treasury->book().board : club_keys(payee).owner, topic},
-                        bezants(2));
+        order.add_payee(
+            {is_to_board ? at.treasury->club_register().board : club_keys(payee).owner, topic},
+            bezants(2));
         Intent intent{Kind::asks_for_cash, person, {}, 200, payee, topic};
         if (is_kind(topic, TopicKind::request))
             intent.kind = payee == bar_wallet ? Kind::sale : Kind::dues;
@@ -345,7 +346,7 @@ private:
 
     void audit() {
         ClubAudit audit{chain_, model_};
-        audit.compare_with(treasurer().treasury->book());
+        audit.compare_with(treasurer().treasury->club_register());
         expect(audit.breach.empty(), audit.breach);
         audit_phones();
         if (model_.treasurers.size() > 1 && !model_.charges.empty()) seen.insert("successor");

@@ -205,8 +205,8 @@ public:
     }
 
     [[nodiscard]] Till till() const {
-        return till_of(*books_, keys.keyring, device.records, treasury->book(), {}, facts().now,
-                       100);
+        return till_of(*books_, keys.keyring, device.records, treasury->club_register(), {},
+                       facts().now, 100);
     }
 
     ClubDevice& device;

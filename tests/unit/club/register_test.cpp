@@ -140,11 +140,12 @@ TEST(Register, ADamagedEntryCountsAndHarmsNoReader) {
         const ClubChain followed{.payments = {entry_paying(chain, rows, 1)}};
         const ClubBooks books{club, followed};
         const Treasury treasury{books, RegisterKeys::of(club_keys(0).seed, club, books.book), {}};
-        ASSERT_EQ(treasury.book().entries.size(), 1U) << seed;
+        ASSERT_EQ(treasury.club_register().entries.size(), 1U) << seed;
         for (const KnownMember& each : treasury.members().all())
-            ASSERT_LE(treasury.account_of(each).debts.size(), treasury.book().charges.size())
+            ASSERT_LE(treasury.account_of(each).debts.size(),
+                      treasury.club_register().charges.size())
                 << seed;
-        if (!treasury.book().needs_later_version || !treasury.is_treasurer()) continue;
+        if (!treasury.club_register().needs_later_version || !treasury.is_treasurer()) continue;
         has_essential_kind = true;
         ASSERT_THAT(treasury.check({}).error().what, testing::HasSubstr("later version"));
     }

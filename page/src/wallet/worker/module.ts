@@ -101,8 +101,9 @@ export class Module {
     try {
       reply = this.instance.answer(`/${name}?now=${Date.now()}${parameters}`, body);
     } catch (error) {
-      const lacksMemory = error instanceof ProgramError && error.failure === noMemory;
-      this.trap = new Error(lacksMemory ? "out of memory" : String(error).replace(/.*The simulation (stopped: )?/, ""));
+      const failure = error instanceof ProgramError ? error.failure : undefined;
+      const cause = failure === noMemory ? "out of memory" : failure?.phrases?.[0].values.error;
+      this.trap = new Error(typeof cause === "string" ? cause : String(error));
       throw this.trap;
     }
     if (reply.status !== 200) throw new ProgramError(JSON.parse(new TextDecoder().decode(reply.body)) as Failure, reply.status);

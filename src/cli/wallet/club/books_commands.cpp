@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/common/flag_values.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/period_flags.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/zones.hpp"
@@ -24,18 +24,18 @@ struct BooksFlags {
 /// Opens the whole books, and reads the period in the club's time zone.
 Result<std::pair<OpenClub, Period>> open_period(const BooksFlags& flags) {
     if (const auto valid = flags.period.read(); !valid) return unexpected{valid.error()};
-    auto opened = open_club(flags.location, WalletUse::read, ClubWallet::Use::report);
+    auto opened = open_club(flags.location, WalletUse::read, ClubDriver::Use::report);
     if (!opened) return unexpected{opened.error()};
     const Treasury& treasury = opened->club->treasury();
     if (const auto whole = treasury.check({}); !whole) return unexpected{whole.error()};
-    const std::string name = flags.zone.empty() ? treasury.book().zone : flags.zone;
+    const std::string name = flags.zone.empty() ? treasury.club_register().zone : flags.zone;
     auto zone = zone_named(name.empty() ? "UTC" : name);
     if (!zone && flags.zone.empty()) zone.error().advice += "; or count other days with --zone";
     const auto period = zone ? flags.period.read(*zone) : unexpected{zone.error()};
     if (!period) return unexpected{period.error()};
-    if (treasury.book().needs_later_version)
+    if (treasury.club_register().needs_later_version)
         print_warning("a later version has written into the register, so these books lack rows");
-    if (treasury.book().entries.empty()) {
+    if (treasury.club_register().entries.empty()) {
         print_warning(
             "this club has no register yet, so the books know no member, bar or dues; 'bezant "
             "wallet register' starts one");
@@ -104,14 +104,14 @@ Result<void> choose_zone(const BooksFlags& flags) {
     if (const auto known = zone_named(only_shows ? "UTC" : flags.zone); !known)
         return unexpected{known.error()};
     const auto opened = open_club(flags.location, only_shows ? WalletUse::read : WalletUse::pay,
-                                  only_shows ? ClubWallet::Use::board : ClubWallet::Use::decide);
+                                  only_shows ? ClubDriver::Use::board : ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
     if (!only_shows) {
         const auto done =
             opened->club->carry_out({.kind = ClubOrder::Kind::zone, .text = flags.zone});
         if (!done) return unexpected{done.error()};
     }
-    const std::string& zone = opened->club->treasury().book().zone;
+    const std::string& zone = opened->club->treasury().club_register().zone;
     print_result(flags.location.is_json, json::object{{"zone", zone}},
                  zone.empty() ? "the club has no time zone yet, so its days are those of UTC\n"
                               : fmt::format("the club's days are those of {}\n", zone));

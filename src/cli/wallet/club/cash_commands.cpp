@@ -8,7 +8,7 @@
 
 #include "cli/client/qr_code.hpp"
 #include "cli/common/terminal.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/period_flags.hpp"
 #include "cli/wallet/typed_amount.hpp"
@@ -38,7 +38,7 @@ struct CashFlags {
 
 /// Opens the books, and reads the amount, which is 0 if the flags have none.
 Result<std::pair<OpenClub, Amount>> open_with_amount(const CashFlags& flags, WalletUse use) {
-    auto opened = open_club(flags.location, use, ClubWallet::Use::decide);
+    auto opened = open_club(flags.location, use, ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
     const auto amount =
         flags.amount.empty() ? Amount{} : typed_cents(flags.amount, opened->wallet->currency());
@@ -49,7 +49,7 @@ Result<std::pair<OpenClub, Amount>> open_with_amount(const CashFlags& flags, Wal
 /// Carries out an order that pays once. `doing` and `done` are the verbs for its line.
 Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_json,
                       std::string_view doing, std::string_view done) {
-    const auto outcome = opened.club->carry_out(order, ClubWallet::Asking::never);
+    const auto outcome = opened.club->carry_out(order, ClubDriver::Asking::never);
     if (!outcome) return unexpected{outcome.error()};
     const SinglePayout& plan = outcome->single.value();
     const bool is_repeated = !outcome->paid;
@@ -66,7 +66,7 @@ Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_js
 }
 
 /// Returns the one output of a payment that another wallet has paid to this one.
-Result<OutPoint> sale_in(const ClubWallet& club, const CashFlags& flags) {
+Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
     const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
     std::vector<OutPoint> sales;
     for (const StatementRow& row : club.treasury().with_history(club.statement())) {
@@ -115,7 +115,7 @@ Result<OutPoint> await_payment(const OpenClub& opened, const Address& request, s
 }
 
 /// Books the cash for a payment, and returns its amount.
-Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubWallet& club,
+Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
                            const CashFlags& flags) {
     if (!payment) return unexpected{payment.error()};
     const std::size_t undone = club.treasury().books().undone.size();
@@ -150,7 +150,7 @@ Result<void> cash_out(const CashFlags& flags) {
         open_with_amount(flags, waits || flags.amount.empty() ? WalletUse::pay : WalletUse::write);
     if (!begun) return unexpected{begun.error()};
     const auto& [opened, amount] = *begun;
-    ClubWallet& club = *opened.club;
+    ClubDriver& club = *opened.club;
     if (flags.amount.empty()) {
         const auto paid = pay_cash_for(sale_in(club, flags), club, flags);
         return paid ? Result<void>{} : unexpected{paid.error()};

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "club/club_payment.hpp"
 
@@ -14,7 +14,7 @@ namespace bezant::cli {
 namespace {
 
 Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, Payee& payee) {
-    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::decide);
+    const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::decide);
     if (!club) return unexpected{club.error()};
     const Treasury& treasury = (*club)->treasury();
     const auto member = treasury.members().payee(payee.address);
@@ -57,7 +57,7 @@ Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, 
 /// Pays no more of dues than the books say is left.
 Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                         const Address& address) {
-    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::glance);
+    const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::glance);
     const auto statement = club ? wallet.statement() : unexpected{club.error()};
     if (!statement) return doubt_unread_books(wallet, payee, location.doubts, statement.error());
     const Amount amount = amount_from_text(payee.amount).value_or(payee.requested);
@@ -85,7 +85,7 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     const bool is_request =
         payee.requested > Amount{} && is_kind(address->topic, TopicKind::request);
     const bool is_sign = is_kind(address->topic, TopicKind::standing);
-    const auto club = ClubWallet::open(wallet, location, ClubWallet::Use::board);
+    const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::board);
     if (!club && is_request)
         return doubt_unread_books(wallet, payee, location.doubts, club.error());
     if (!club && is_sign && club.error().kind == ErrorKind::environment) return {};
@@ -94,20 +94,22 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
                                       "for a new payment, use a new key")};
-    if (payee.amount == "all" && treasury.is_treasurer() && !treasury.book().entries.empty() &&
-        address->owner != treasury.book().treasurer())
+    if (payee.amount == "all" && treasury.is_treasurer() &&
+        !treasury.club_register().entries.empty() &&
+        address->owner != treasury.club_register().treasurer())
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
     if (!is_sign &&
-        present_card_of(treasury.book(), address->owner).value_or(address->owner) != address->owner)
+        present_card_of(treasury.club_register(), address->owner).value_or(address->owner) !=
+            address->owner)
         return location.doubts.settle(Doubt::lost_wallet,
                                       "the payee's wallet was reported as lost, or was replaced",
                                       "Pay anyway?");
-    if (is_request && treasury.book().needs_later_version)
+    if (is_request && treasury.club_register().needs_later_version)
         return doubt_unread_books(wallet, payee, location.doubts,
                                   input_error("they need a later version of this program", {}));
-    if (is_request && treasury.book().charges.contains(address->topic))
+    if (is_request && treasury.club_register().charges.contains(address->topic))
         return check_dues(wallet, location, payee, *address);
     const auto bill = is_sign ? club_payment(treasury, *address, {}, 1, {}) : ClubPayment{};
     return bill ? Result<void>{} : unexpected{bill.error()};

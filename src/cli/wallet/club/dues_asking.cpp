@@ -18,7 +18,7 @@ void warn_of_draft() {
 
 /// Gives each row its member's present name. It refuses a name that the wallet does not know,
 /// unless it knows none, as after the restoration of a wallet without a register.
-Result<void> find_debtors(std::vector<Due>& dues, ClubWallet& club) {
+Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
     const bool can_enter = club.can_enter();
     if (can_enter)
         if (auto ready = club.prepare_entry(); !ready) return ready;
@@ -40,12 +40,12 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubWallet& club) {
                 Error{due.where, due.member + " is in the list twice", "remove one row"}};
         people.push_back({{}, due.member, {}});
     }
-    return can_enter ? club.enter(club.treasury().admit(people), ClubWallet::Asking::never)
+    return can_enter ? club.enter(club.treasury().admit(people), ClubDriver::Asking::never)
                      : Result<void>{};
 }
 
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
-                                                 ClubWallet* club, const Doubts& doubts,
+                                                 ClubDriver* club, const Doubts& doubts,
                                                  bool is_second_look) {
     auto all = requests_of(wallet, club);
     if (!all) return all;
@@ -102,7 +102,7 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
 
 }  // namespace
 
-Result<std::vector<ListedRequest>> requests_of(WalletBackend& wallet, ClubWallet* club) {
+Result<std::vector<ListedRequest>> requests_of(WalletBackend& wallet, ClubDriver* club) {
     if (club == nullptr || !club->treasury().is_treasurer()) return wallet.requests();
     std::vector<ListedRequest> requests;
     for (const RequestReport& each : club->treasury().requests())
@@ -117,9 +117,9 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
         return unexpected{usage_error("on this network, each list of dues needs the name of a run",
                                       "add one, such as --run June")};
     const auto opened =
-        currency ? ClubWallet::open(wallet, location, ClubWallet::Use::decide) : nullptr;
+        currency ? ClubDriver::open(wallet, location, ClubDriver::Use::decide) : nullptr;
     if (!opened) return unexpected{opened.error()};
-    ClubWallet* const club = opened->get();
+    ClubDriver* const club = opened->get();
     if (auto found = club != nullptr ? find_debtors(list.dues, *club) : Result<void>{}; !found)
         return unexpected{found.error()};
     Amount sum;
@@ -130,13 +130,13 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
     if (!requests || club == nullptr || !club->treasury().may_enter()) return requests;
     std::vector<RequestReport> unentered;
     for (const ListedRequest& each : *requests)
-        if (!club->treasury().book().charges.contains(each.report().topic))
+        if (!club->treasury().club_register().charges.contains(each.report().topic))
             unentered.push_back(each.report());
     if (unentered.empty()) return requests;
     // The links work without the register, also while the signers are away.
     const auto entered = club->can_enter()
                              ? std::optional{club->enter(club->treasury().charge(unentered),
-                                                         ClubWallet::Asking::never)}
+                                                         ClubDriver::Asking::never)}
                              : std::nullopt;
     if (entered && !*entered) print_warning(to_text(entered->error()));
     if (!entered || !*entered) warn_of_draft();
@@ -144,9 +144,9 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
 }
 
 Result<std::size_t> withdraw_run(const std::string& run, const WalletLocation& location) {
-    const auto opened = open_club(location, WalletUse::pay, ClubWallet::Use::list);
+    const auto opened = open_club(location, WalletUse::pay, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
-    ClubWallet& club = *opened->club;
+    ClubDriver& club = *opened->club;
     const std::vector<RequestReport> open = club.treasury().requests_of_run(run);
     if (auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .text = run}); !done)
         return unexpected{done.error()};
@@ -159,10 +159,10 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
                                  const WalletLocation& location) {
     const auto request = address_from_text(address, prefix_of_address(address));
     if (!request || !wallet.currency()) return wallet.withdraw(address);
-    const auto opened = ClubWallet::open(wallet, location, ClubWallet::Use::list);
+    const auto opened = ClubDriver::open(wallet, location, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
-    ClubWallet& club = **opened;
-    const Register& book = club.treasury().book();
+    ClubDriver& club = **opened;
+    const Register& book = club.treasury().club_register();
     if (!club.treasury().is_treasurer() ||
         (!book.charges.contains(request->topic) && !book.signs.contains(*request)))
         return wallet.withdraw(address);
@@ -174,7 +174,7 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
         return done;
     }
     const auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .request = *request},
-                                     ClubWallet::Asking::never);
+                                     ClubDriver::Asking::never);
     if (!done) return unexpected{done.error()};
     // Only the device that has made a request has a record of it, for its programs.
     std::ignore = wallet.withdraw(address);

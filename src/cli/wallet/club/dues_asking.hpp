@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 
 namespace bezant::cli {
 
 /// Returns the wallet's requests, newest first. The treasurer's include the register's charges.
 /// `club` is null without a currency.
 [[nodiscard]] Result<std::vector<ListedRequest>> requests_of(WalletBackend& wallet,
-                                                             ClubWallet* club);
+                                                             ClubDriver* club);
 
 struct DuesList {
     std::vector<Due> dues;

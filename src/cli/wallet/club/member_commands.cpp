@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/typed_amount.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
@@ -27,7 +27,7 @@ struct MemberFlags {
 };
 
 /// Adds a member to both forms of the list. Her balance is that of the wallet at which she is paid.
-void add_member(const KnownMember& member, ClubWallet& club, json::array& list, std::string& text) {
+void add_member(const KnownMember& member, ClubDriver& club, json::array& list, std::string& text) {
     const ClubBooks& books = club.treasury().books();
     const std::string address =
         member.address ? address_of(*member.address, books.club.prefix) : "";
@@ -69,7 +69,7 @@ void add_member(const KnownMember& member, ClubWallet& club, json::array& list, 
 }
 
 Result<void> list_members(const WalletLocation& location) {
-    const auto opened = open_club(location, WalletUse::write, ClubWallet::Use::list);
+    const auto opened = open_club(location, WalletUse::write, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
     if (!opened->club->first_reading()) return opened->club->first_reading();
     const Treasury& treasury = opened->club->treasury();
@@ -104,7 +104,7 @@ Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) 
 /// Without the password, or while the signers are away, only this device learns the name.
 Result<void> name_address(const MemberFlags& flags, const MemberName& name,
                           const OpenClub& opened) {
-    ClubWallet& club = *opened.club;
+    ClubDriver& club = *opened.club;
     const auto given = foreign_address(flags.address, *opened.wallet);
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
@@ -154,10 +154,10 @@ Result<void> name_member(const MemberFlags& flags) {
         return unexpected{
             usage_error("no address is named",
                         "write it after the name, as in: bezant wallet name Mia ADDRESS")};
-    const auto opened = open_club(flags.location, WalletUse::write, ClubWallet::Use::list);
+    const auto opened = open_club(flags.location, WalletUse::write, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
     if (!flags.address.empty()) return name_address(flags, *name, *opened);
-    ClubWallet& club = *opened->club;
+    ClubDriver& club = *opened->club;
     using enum ClubOrder::Kind;
     const bool is_rename = !flags.former_name.empty();
     const auto kind = flags.has_left ? leave : lose;
@@ -171,8 +171,8 @@ Result<void> name_member(const MemberFlags& flags) {
     return {};
 }
 
-void print_bar(const ClubWallet& club, bool is_json) {
-    const Register& book = club.treasury().book();
+void print_bar(const ClubDriver& club, bool is_json) {
+    const Register& book = club.treasury().club_register();
     const std::string& prefix = club.treasury().books().club.prefix;
     const std::string bar = book.bars.empty() ? "" : address_of(book.bars.back().owner, prefix);
     std::string text = bar.empty() ? "the register has no wallet of the bar\n"
@@ -194,9 +194,9 @@ void print_bar(const ClubWallet& club, bool is_json) {
 Result<void> name_bar(const MemberFlags& flags) {
     const bool only_lists = flags.address.empty();
     const auto opened = open_club(flags.location, only_lists ? WalletUse::read : WalletUse::pay,
-                                  only_lists ? ClubWallet::Use::glance : ClubWallet::Use::list);
+                                  only_lists ? ClubDriver::Use::glance : ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
-    ClubWallet& club = *opened->club;
+    ClubDriver& club = *opened->club;
     if (!only_lists) {
         const auto link = looks_like_link(flags.address)
                               ? light::link_from_text(flags.address)
@@ -224,9 +224,9 @@ Result<void> name_bar(const MemberFlags& flags) {
 }
 
 Result<void> enter_drafts(const MemberFlags& flags) {
-    const auto opened = open_club(flags.location, WalletUse::pay, ClubWallet::Use::decide);
+    const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
-    ClubWallet& club = *opened->club;
+    ClubDriver& club = *opened->club;
     const auto cash =
         flags.cash.empty() ? Amount{} : typed_cents(flags.cash, opened->wallet->currency());
     if (!cash) return unexpected{cash.error()};
@@ -240,7 +240,7 @@ Result<void> enter_drafts(const MemberFlags& flags) {
                                 .kind = RowKind::opening_cash,
                                 .is_reversal = missing < 0,
                                 .amount = amount_of(std::abs(missing))};
-    if (missing != 0 && club.treasury().book().bookings.contains(opening.id))
+    if (missing != 0 && club.treasury().club_register().bookings.contains(opening.id))
         return unexpected{
             input_error("the register has an opening sum",
                         "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
@@ -252,7 +252,7 @@ Result<void> enter_drafts(const MemberFlags& flags) {
     }
     const std::size_t count = change->records.size();
     if (auto done = club.enter(
-            change, flags.is_agreed ? ClubWallet::Asking::told : ClubWallet::Asking::always);
+            change, flags.is_agreed ? ClubDriver::Asking::told : ClubDriver::Asking::always);
         !done)
         return done;
     print_result(flags.location.is_json, json::object{{"records", count}},

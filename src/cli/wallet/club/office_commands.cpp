@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 
@@ -21,7 +21,7 @@ struct OfficeFlags {
 
 // The password proves that the successor can open the wallet that is to get all money.
 Result<void> print_code(const OfficeFlags& flags) {
-    const auto opened = open_club(flags.location, WalletUse::pay, ClubWallet::Use::glance);
+    const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::glance);
     if (!opened) return unexpected{opened.error()};
     const auto seed = opened->club->unlock();
     if (!seed) return unexpected{seed.error()};
@@ -30,7 +30,7 @@ Result<void> print_code(const OfficeFlags& flags) {
     if (treasury.is_treasurer())
         return unexpected{input_error("this is the treasurer's wallet already",
                                       "run this command with the wallet of the successor")};
-    if (!treasury.book().is_free(club.own) && !treasury.has_handed_over()) {
+    if (!treasury.club_register().is_free(club.own) && !treasury.has_handed_over()) {
         return unexpected{
             input_error("this is the wallet of a member or of the bar, and the club's money needs "
                         "one of its own",
@@ -47,9 +47,9 @@ Result<void> print_code(const OfficeFlags& flags) {
 
 /// It first enters all drafts, because they would stay behind on this device.
 Result<void> hand_over(const OfficeFlags& flags) {
-    const auto opened = open_club(flags.location, WalletUse::pay, ClubWallet::Use::glance);
+    const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::glance);
     if (!opened) return unexpected{opened.error()};
-    ClubWallet& club = *opened->club;
+    ClubDriver& club = *opened->club;
     const auto successor = key_in_code(flags.code, club.treasury().books().club.genesis);
     if (!successor && (!flags.code.empty() || club.treasury().is_treasurer()))
         return unexpected{
@@ -66,11 +66,11 @@ Result<void> hand_over(const OfficeFlags& flags) {
         drafts
             ? club.carry_out(
                   {.kind = ClubOrder::Kind::hand_over, .successor = successor},
-                  flags.is_agreed ? ClubWallet::Asking::told : ClubWallet::Asking::always, *drafts)
+                  flags.is_agreed ? ClubDriver::Asking::told : ClubDriver::Asking::always, *drafts)
             : unexpected{drafts.error()};
     if (!outcome) return unexpected{outcome.error()};
-    const std::string address =
-        address_of(club.treasury().book().treasurer(), club.treasury().books().club.prefix);
+    const std::string address = address_of(club.treasury().club_register().treasurer(),
+                                           club.treasury().books().club.prefix);
     const std::optional<MadePayment>& paid = outcome->paid;
     const Amount moved = paid ? paid->amount : Amount{};
     print_result(

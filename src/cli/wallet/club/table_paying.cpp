@@ -6,7 +6,7 @@
 #include <map>
 
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/payment_state.hpp"
 #include "core/base/hex.hpp"
@@ -22,7 +22,7 @@ PublicKeyHash owner_in(const std::string& address) {
 }
 
 /// Gives each row that has only a member's name her address.
-Result<void> find_members(std::vector<ListedRow>& rows, ClubWallet& club) {
+Result<void> find_members(std::vector<ListedRow>& rows, ClubDriver& club) {
     for (ListedRow& row : rows) {
         if (row.member.empty()) continue;
         const auto member = club.treasury().members().payee(row.member);
@@ -35,7 +35,7 @@ Result<void> find_members(std::vector<ListedRow>& rows, ClubWallet& club) {
 
 /// Only unpaid rows can be in doubt, so a repeat passes.
 Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan& plan,
-                             ClubWallet& club) {
+                             ClubDriver& club) {
     std::vector<std::string> names;
     for (const std::size_t position : plan.rows)
         if (!rows[position].member.empty()) names.push_back(rows[position].member);
@@ -77,7 +77,7 @@ Payout payout_of(const ListedRow& row) {
 
 /// Compares the rows with the wallet's statement as it is now.
 Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& wallet,
-                            ClubWallet* club, const RunTerms& run) {
+                            ClubDriver* club, const RunTerms& run) {
     if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
         return unexpected{settled.error()};
     const auto statement = club != nullptr ? club->statement() : wallet.statement();
@@ -113,16 +113,16 @@ Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signe
                         plan.old_time),
             "Is this still that run?");
     }
-    if (settled && plan.twin) {
-        const std::string run = plan.twin->run.empty()
+    if (settled && plan.similar_run) {
+        const std::string run = plan.similar_run->run.empty()
                                     ? "another run"
-                                    : "the run " + json_text(json::value(plan.twin->run));
-        settled = doubts.settle(
-            Doubt::repeat,
-            fmt::format("{} has {} on {} UTC", run,
-                        plan.is_twin_by_name ? "a similar name, and has paid" : "paid these rows",
-                        statement_time(plan.twin->time)),
-            "Is this a new run?");
+                                    : "the run " + json_text(json::value(plan.similar_run->run));
+        settled = doubts.settle(Doubt::repeat,
+                                fmt::format("{} has {} on {} UTC", run,
+                                            plan.is_similar_by_name ? "a similar name, and has paid"
+                                                                    : "paid these rows",
+                                            statement_time(plan.similar_run->time)),
+                                "Is this a new run?");
     }
     if (settled && !other_signers.empty())
         settled = doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
@@ -181,7 +181,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
     const auto club =
-        currency ? ClubWallet::open(wallet, flags.location, ClubWallet::Use::decide) : nullptr;
+        currency ? ClubDriver::open(wallet, flags.location, ClubDriver::Use::decide) : nullptr;
     if (!club) return unexpected{club.error()};
     if (auto found = currency ? find_members(*all, **club) : Result<void>{}; !found) return found;
     const auto rows = foreign_rows(*all, wallet);

@@ -4,7 +4,7 @@
 #include <thread>
 #include "cli/common/fitted_text.hpp"
 #include "cli/wallet/backend/wallet_backend.hpp"
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 #include "cli/wallet/club/sheet.hpp"
 #include "cli/wallet/club/table_file.hpp"
 #include "cli/wallet/club/wallet_server.hpp"
@@ -39,7 +39,7 @@ struct Issuer {
     light::Link invitation;
     std::string prefix;  ///< of addresses
     std::optional<Currency> currency;
-    std::unique_ptr<ClubWallet> club;  ///< null without a currency
+    std::unique_ptr<ClubDriver> club;  ///< null without a currency
     std::vector<VoucherOrder> orders{};
 
     Result<void> read() {
@@ -84,7 +84,7 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
     const auto facts = (*wallet)->run_facts();
     if (!facts) return unexpected{facts.error()};
     auto club =
-        facts->currency ? ClubWallet::open(**wallet, location, ClubWallet::Use::decide) : nullptr;
+        facts->currency ? ClubDriver::open(**wallet, location, ClubDriver::Use::decide) : nullptr;
     if (!club) return unexpected{club.error()};
     const auto seed = *club ? (*club)->unlock() : (*wallet)->seed();
     if (!seed) return unexpected{seed.error()};
@@ -145,7 +145,7 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
     if (auto agreed = ask_to_go_on("Pay for them?"); !agreed) return agreed;
     if (issuer.club && issuer.club->treasury().may_enter()) {
         if (auto entered = issuer.club->enter(issuer.club->treasury().admit(orders),
-                                              ClubWallet::Asking::never);
+                                              ClubDriver::Asking::never);
             !entered)
             return entered;
     }

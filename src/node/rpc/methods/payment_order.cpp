@@ -77,7 +77,7 @@ bool is_set(const Arguments& arguments, std::string_view name) {
 /// The id of the payment, or, if `verbose` is set, an object with amount and fee, too.
 Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const Receipt& receipt,
                        bool is_repeated) {
-    const PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
+    const PaymentFacts* const payment = wallet.scanner().graph().find(receipt.payment);
     const PaymentStatus status = wallet.books().status_of(payment);
     const bool is_stuck = status != PaymentStatus::confirmed &&
                           wallet.state() == WalletState::up_to_date &&
@@ -93,7 +93,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
     if (status != PaymentStatus::confirmed && wallet.has_held_payment())
         call.afterwards.warn(std::string{held_payment_warning});
     if (status != PaymentStatus::confirmed)
-        warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
+        warn_unless_synced(call, wallet, "the fate of this payment is not known yet");
     if (const auto warning = wallet.database_warning(); warning &&
                                                         call.arguments.find("idempotency_key") &&
                                                         !call.node.archive().parameters().currency)
@@ -241,10 +241,11 @@ boost::asio::awaitable<Answer> pay(const Call& call, const SendOrder& order) {
         // Peers may have told their least fees while the call waited.
         SendOrder present = order;
         present.fee = fee_order_of(call).value_or(order.fee);
-        const std::size_t known = wallet.live().graph().all().size();
+        const std::size_t known = wallet.scanner().graph().all().size();
         const auto receipt = wallet.pay(present);
         if (!receipt) return unexpected{payment_error(call, receipt.error(), present)};
-        return receipt_in_json(call, wallet, *receipt, known == wallet.live().graph().all().size());
+        return receipt_in_json(call, wallet, *receipt,
+                               known == wallet.scanner().graph().all().size());
     };
     co_return co_await with_passphrase(call, paying);
 }
@@ -261,7 +262,7 @@ RpcError payment_error(const Call& call, const node::PaymentError& error, const 
                             "elsewhere",
                             to_text(why))};
     }
-    return {code_of(why), to_text(explain_refusal(why, order, wallet.now(), FrontEnd::rpc))};
+    return {code_of(why), to_text(explain_refusal(why, order, wallet.decider(), FrontEnd::rpc))};
 }
 
 std::vector<ErrorCase> sending_errors() {

@@ -56,8 +56,8 @@ awaitable<Answer> get_new_address(const Call& call) {
     }
     if (has_unread_blocks((*wallet)->state())) co_return unexpected{not_up_to_date(**wallet)};
     if (!(*wallet)->knows_its_addresses())
-        warn_of_doubt(call, **wallet,
-                      "a restored wallet may hand out an address that was paid before");
+        warn_unless_synced(call, **wallet,
+                           "a restored wallet may hand out an address that was paid before");
     co_return new_address(call, **wallet, UserWallet::AddressUse::any);
 }
 

@@ -42,7 +42,8 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
         object["blocktime"] = item.block->time;
     }
     if (item.status == PaymentStatus::waiting)
-        object["trusted"] = wallet.books().is_trusted(wallet.live().graph().find(item.payment.id));
+        object["trusted"] =
+            wallet.books().is_trusted(wallet.scanner().graph().find(item.payment.id));
     if (item.payment.kind == PaymentKind::coinbase) object["generated"] = true;
     object["walletconflicts"] = message_json(item.rivals);
     for (const auto& [name, kind] :
@@ -54,7 +55,7 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
 
 std::vector<json::object> details_of(const Call& call, const node::NodeWallet& wallet,
                                      const HistoryItem& item) {
-    const PaymentFacts* const payment = wallet.live().graph().find(item.payment.id);
+    const PaymentFacts* const payment = wallet.scanner().graph().find(item.payment.id);
     const std::vector<Output>& outputs = payment->transaction.outputs;
     const bool is_paying = item.payment.sent > Amount{};
     std::vector<json::object> sent;

@@ -26,7 +26,8 @@ json::value noted_payment(const node::NodeWallet& wallet, const PaymentFacts& fa
 Result<const PaymentFacts*, RpcError> payment_named(const Call& call,
                                                     const node::NodeWallet& wallet,
                                                     std::size_t argument) {
-    const auto* payment = wallet.live().graph().find(call.arguments.hash<TransactionId>(argument));
+    const auto* payment =
+        wallet.scanner().graph().find(call.arguments.hash<TransactionId>(argument));
     if (wallet.books().item_of(payment)) return payment;
     return fail(ErrorCode::invalid_address_or_key, "the wallet has no payment with this id");
 }

@@ -59,11 +59,11 @@ boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const
 
 RpcError not_up_to_date(const node::NodeWallet& wallet) {
     return {ErrorCode::wallet_error,
-            wallet.doubt().value_or("the wallet was not up to date") + "; call again later"};
+            wallet.sync_warning().value_or("the wallet was not up to date") + "; call again later"};
 }
 
-void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string_view risk) {
-    if (const auto doubt = wallet.doubt())
+void warn_unless_synced(const Call& call, const node::NodeWallet& wallet, std::string_view risk) {
+    if (const auto doubt = wallet.sync_warning())
         call.afterwards.warn(fmt::format("{}, because {}", risk, *doubt));
 }
 
@@ -78,7 +78,8 @@ LabelSubject subject_of(const node::NodeWallet& wallet, const Address& address) 
 }
 
 Address address_of_coin(const node::NodeWallet& wallet, const OutPoint& coin) {
-    return address_paid_by(wallet.live().graph().find(coin.transaction)->transaction, coin.index);
+    return address_paid_by(wallet.scanner().graph().find(coin.transaction)->transaction,
+                           coin.index);
 }
 
 std::string label_of(const node::NodeWallet& wallet, const Address& address) {

@@ -23,7 +23,7 @@ namespace bezant::rpc {
 /// The refusal of a wallet that is not up to date.
 [[nodiscard]] RpcError not_up_to_date(const node::NodeWallet& wallet);
 /// Names a risk in the call's warning, unless the wallet is up to date.
-void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string_view risk);
+void warn_unless_synced(const Call& call, const node::NodeWallet& wallet, std::string_view risk);
 /// Stores a label, and answers with null.
 [[nodiscard]] Answer keep_label(node::NodeWallet& wallet, const LabelSubject& subject,
                                 std::string text);

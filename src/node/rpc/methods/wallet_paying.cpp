@@ -29,7 +29,7 @@ boost::asio::awaitable<Answer> abandon_transaction(const Call& call) {
                            : ErrorCode::invalid_address_or_key,
                        to_text(given_up.error()));
     }
-    warn_of_doubt(call, **wallet, "the payment may have been confirmed");
+    warn_unless_synced(call, **wallet, "the payment may have been confirmed");
     co_return json::value(nullptr);
 }
 

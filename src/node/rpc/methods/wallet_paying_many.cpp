@@ -206,7 +206,7 @@ boost::asio::awaitable<Answer> get_statement(const Call& call) {
     for (bool is_open = true; is_open; is_open = co_await call.watch.yield()) {
         const auto wallet = co_await awaited_wallet(call);
         if (!wallet) co_return unexpected{wallet.error()};
-        if ((*wallet)->doubt()) co_return unexpected{not_up_to_date(**wallet)};
+        if ((*wallet)->sync_warning()) co_return unexpected{not_up_to_date(**wallet)};
         auto statement = co_await statement_in_steps(call);
         if (statement) co_return *std::move(statement);
     }

@@ -36,7 +36,7 @@ WalletPayments removed_since(const Call& call, const node::NodeWallet& wallet, B
     for (; !call.node.participant().chain().is_on_best_chain(block); block = blocks[block].parent) {
         const BlockNode& stale = blocks[block];
         for (const auto& seen :
-             std::views::reverse(wallet.live().graph().seen(stale.height, next(stale.height)))) {
+             std::views::reverse(wallet.scanner().graph().seen(stale.height, next(stale.height)))) {
             const Sighting here{stale.height, seen.position, stale.hash, stale.header.time};
             if (seen.payment->sightings.contains(here) && wallet.books().item_of(seen.payment))
                 payments.push_back(seen.payment);
@@ -78,7 +78,7 @@ Answer list_since_block(const Call& call) {
               : known.error().code == ErrorCode::invalid_address_or_key;
     const WalletState state = wallet.state();
     const bool lacks_blocks =
-        state == WalletState::catching_up || wallet.live().state() == WalletState::unsure;
+        state == WalletState::catching_up || wallet.scanner().state() == WalletState::unsure;
     if (state == WalletState::scanning || (lacks_blocks && is_elsewhere))
         return unexpected{not_up_to_date(wallet)};
     if (!known) return unexpected{known.error()};

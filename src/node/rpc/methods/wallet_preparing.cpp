@@ -13,7 +13,7 @@ boost::asio::awaitable<Answer> quote_payment(const Call& call) {
     if (!wallet) co_return unexpected{wallet.error()};
     const auto order = order_of(call);
     if (!order) co_return unexpected{order.error()};
-    const auto choice = (*wallet)->now().quote(*order);
+    const auto choice = (*wallet)->decider().quote(*order);
     if (!choice) co_return unexpected{payment_error(call, choice.error(), *order)};
     co_return message_json(QuotedPayment{choice->paid, choice->fee});
 }
@@ -30,7 +30,7 @@ boost::asio::awaitable<Answer> prepare_payment(const Call& call) {
     if (!order) co_return unexpected{order.error()};
     const auto payment = (*wallet)->prepare(*order);
     if (!payment) co_return unexpected{payment_error(call, payment.error(), *order)};
-    warn_of_doubt(call, **wallet, "its coins may have been spent");
+    warn_unless_synced(call, **wallet, "its coins may have been spent");
     co_return message_json(QuotedPayment{paid_to(order->outputs.front().owner, *payment),
                                          keys::fee_of(*payment).value_or(Amount{}),
                                          keys::to_hex_text(*payment)});

@@ -42,7 +42,7 @@ boost::asio::awaitable<Answer> create_request(const Call& call) {
     const auto made = (*wallet)->request(terms);
     if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
     if (!(*wallet)->knows_its_addresses() && !made->address().has_topic())
-        warn_of_doubt(call, **wallet, "another device may have used this address");
+        warn_unless_synced(call, **wallet, "another device may have used this address");
     co_return message_json(listed_request(*made, own_invitation(call),
                                           call.node.archive().parameters().address_prefix));
 }
@@ -60,7 +60,7 @@ Answer withdraw_request(const Call& call) {
 Answer list_requests(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    return message_json(listed_requests((*wallet)->now().requests(), own_invitation(call),
+    return message_json(listed_requests((*wallet)->decider().requests(), own_invitation(call),
                                         call.node.archive().parameters().address_prefix));
 }
 

@@ -25,7 +25,7 @@ boost::asio::awaitable<Answer> rescan_blockchain(const Call& call) {
     }
     for (const std::string& warning : (*wallet)->warnings()) call.afterwards.warn(warning);
     co_return json::object{{"start_height", 0},
-                           {"stop_height", (*wallet)->live().scanned_height().value}};
+                           {"stop_height", (*wallet)->scanner().scanned_height().value}};
 }
 
 Answer get_wallet_info(const Call& call) {
@@ -33,7 +33,7 @@ Answer get_wallet_info(const Call& call) {
     if (!found) return unexpected{found.error()};
     node::NodeWallet& wallet = **found;
     const SignedChain* const chain = call.node.participant().signed_chain();
-    const UserWallet decider = wallet.now();
+    const UserWallet decider = wallet.decider();
     const auto with_database = [&](std::vector<std::string> warnings) {
         if (const auto warning = wallet.database_warning()) warnings.push_back(*warning);
         return warnings;
@@ -41,7 +41,7 @@ Answer get_wallet_info(const Call& call) {
     WalletInfo info{.keypoolsize = wallet.keyring().key_count(),
                     .gap_limit = wallet.keyring().gap_limit(),
                     .private_keys_enabled = wallet.has_secret(),
-                    .scanned_height = wallet.live().scanned_height().value,
+                    .scanned_height = wallet.scanner().scanned_height().value,
                     .scanning = wallet.state() == WalletState::scanning,
                     .state = std::string{to_text(wallet.state())},
                     .warnings = with_database(wallet.warnings()),

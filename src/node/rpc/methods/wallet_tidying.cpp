@@ -20,7 +20,7 @@ boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
         if (!receipt)
             return unexpected{payment_error(call, receipt.error(), {.outputs = {}, .fee = *fee})};
         for (const std::string& warning : wallet.warnings()) call.afterwards.warn(warning);
-        const Transaction& made = wallet.live().graph().find(receipt->payment)->transaction;
+        const Transaction& made = wallet.scanner().graph().find(receipt->payment)->transaction;
         return message_json(payment_to_itself(*receipt, *fee, made));
     };
     co_return co_await with_passphrase(call, paying);

@@ -113,7 +113,7 @@ public:
     PublicKeyHash request(const RequestTerms& terms) override {
         return host_.wallet().request(terms).value().owner;
     }
-    Shown shown() override { return shown_by(host_.books(), host_.wallet().now()); }
+    Shown shown() override { return shown_by(host_.books(), host_.wallet().decider()); }
     void restart() override {
         host_.close_wallet();
         // A node opens its wallet before it reads its saved mempool.

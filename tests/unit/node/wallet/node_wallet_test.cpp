@@ -237,10 +237,11 @@ TEST(NodeWallet, ReadsTheChainInPortionsAndOnlyOnce) {
     EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("still being read")));
     EXPECT_THAT(host.wallet().warnings(NodeWallet::Warnings::own),
                 ElementsAre(testing::HasSubstr("still being read")));
-    EXPECT_EQ(host.wallet().now().quote(host.order_of(bezants(1))).error(), SendError::scanning);
+    EXPECT_EQ(host.wallet().decider().quote(host.order_of(bezants(1))).error(),
+              SendError::scanning);
     while (host.wallet().state() == WalletState::scanning) continue;
     host.restart();
-    EXPECT_NE(host.wallet().live().state(), WalletState::scanning);
+    EXPECT_NE(host.wallet().scanner().state(), WalletState::scanning);
 }
 
 TEST(NodeWallet, KeepsOnlySoManyWaitingPaymentsOfOthers) {

@@ -18,7 +18,7 @@ protected:
     }
     static Transaction pay(WalletHost& host, const SendOrder& order) {
         const TransactionId id = host.wallet().pay(order).value().payment;
-        return host.wallet().live().graph().find(id)->transaction;
+        return host.wallet().scanner().graph().find(id)->transaction;
     }
 };
 

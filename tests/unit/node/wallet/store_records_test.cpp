@@ -50,17 +50,17 @@ TEST_F(ReleasedRecords, AreImportedOnce) {
     put(key_of(3, id.view()), shown("wallet_pending"));
     put(key.view(), shown("wallet_keyed"));
     host.restart();
-    const PaymentFacts facts = *host.wallet().live().graph().find(id);
+    const PaymentFacts facts = *host.wallet().scanner().graph().find(id);
     EXPECT_EQ(facts.transaction, payment);
     EXPECT_EQ(facts.seen_at, from_unix_seconds(example_ledger().block.header.time));
-    EXPECT_EQ(host.wallet().live().content().records.orders.find(key)->second.receipt,
+    EXPECT_EQ(host.wallet().scanner().content().records.orders.find(key)->second.receipt,
               (Receipt{id, bezants(3), Amount{10'000}}));
     EXPECT_EQ(host.wallet().issue_address().value().owner, WalletHost::address(2));
     host.mine();
     host.is_lazy = true;
     host.restart();
-    EXPECT_EQ(*host.wallet().live().graph().find(id), facts);
-    EXPECT_EQ(host.wallet().live().content().imports.size(), 1U);
+    EXPECT_EQ(*host.wallet().scanner().graph().find(id), facts);
+    EXPECT_EQ(host.wallet().scanner().content().imports.size(), 1U);
 }
 
 TEST_F(ReleasedRecords, KeepAnIdempotencyKeyFromPayingAgain) {
@@ -103,7 +103,7 @@ TEST_F(ReleasedRecords, OfAnotherWalletAreLeftAlone) {
     put(key_of(0), shown("wallet_position"));
     put(key_of(3, id.view(), WalletHost::address(1)), shown("wallet_pending"));
     host.restart();
-    EXPECT_EQ(host.wallet().live().graph().find(id), nullptr);
+    EXPECT_EQ(host.wallet().scanner().graph().find(id), nullptr);
 }
 
 TEST_F(ReleasedRecords, KeepTheHistoryOfABranchThatLeftWhileTheWalletWasAway) {
@@ -115,7 +115,7 @@ TEST_F(ReleasedRecords, KeepTheHistoryOfABranchThatLeftWhileTheWalletWasAway) {
     host.replace(1, {host.strangers_payment(0, {})});
     host.restart();
     EXPECT_EQ(host.status_of(deposit), PaymentStatus::lost);
-    EXPECT_EQ(host.wallet().live().graph().find(deposit)->sightings.begin()->block, tip);
+    EXPECT_EQ(host.wallet().scanner().graph().find(deposit)->sightings.begin()->block, tip);
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 

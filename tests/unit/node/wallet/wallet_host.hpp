@@ -214,7 +214,7 @@ public:
         return payments;
     }
     [[nodiscard]] std::optional<HistoryItem> item_of(const TransactionId& id) {
-        return books().item_of(wallet().live().graph().find(id));
+        return books().item_of(wallet().scanner().graph().find(id));
     }
     [[nodiscard]] std::optional<PaymentStatus> status_of(const TransactionId& id) {
         return item_of(id).transform([](const HistoryItem& item) { return item.status; });

@@ -33,7 +33,7 @@ public:
             SCOPED_TRACE(step);
             // Several things may happen before the wallet has its turn.
             host_.is_lazy = random_.chance(1, 4);
-            for (std::uint64_t left = host_.is_lazy ? 3 : 1; left > 0; --left) live();
+            for (std::uint64_t left = host_.is_lazy ? 3 : 1; left > 0; --left) scanner();
             host_.is_lazy = false;
             host_.run();
             ASSERT_NO_FATAL_FAILURE(expect_right());
@@ -42,7 +42,7 @@ public:
     }
 
 private:
-    void live() {
+    void scanner() {
         static constexpr std::array actions{&WalletLife::restart,
                                             &WalletLife::lose_something,
                                             &WalletLife::reorganise,
@@ -103,7 +103,7 @@ private:
         if (!host_.wallet().keyring().is_unlocked()) host_.unlock();
         for (std::uint64_t left = 1 + random_.below(8); left > 0; --left) {
             SendOrder order = host_.order_of({});
-            const std::uint64_t payable = host_.wallet().now().planner().payable(order).value;
+            const std::uint64_t payable = host_.wallet().decider().planner().payable(order).value;
             if (payable <= 2 * least_payment) break;
             const std::uint64_t most = random_.chance(1, 4) ? payable - least_payment : payable / 4;
             order.outputs.front().amount = Amount{least_payment + random_.below(most)};
@@ -124,7 +124,7 @@ private:
     std::optional<TransactionId> note_made(const NodeWallet::Paid& paid) {
         if (!paid) return std::nullopt;
         EXPECT_TRUE(host_.pool().find(paid->payment));
-        world_.push_back(host_.wallet().live().graph().find(paid->payment)->transaction);
+        world_.push_back(host_.wallet().scanner().graph().find(paid->payment)->transaction);
         made_.insert(paid->payment);
         return paid->payment;
     }
@@ -142,7 +142,7 @@ private:
     void abandon(const TransactionId& payment) {
         if (!host_.wallet().abandon(payment)) return;
         ++rarities_["given up"];
-        const PaymentGraph& graph = host_.wallet().live().graph();
+        const PaymentGraph& graph = host_.wallet().scanner().graph();
         Ids gone{payment};
         for (const Transaction& each : world_) {
             const auto is_gone = [&](const Input& input) {
@@ -243,7 +243,7 @@ private:
 
     void expect_right() {
         ASSERT_FALSE(testing::Test::HasFailure());
-        const LiveWallet& live = host_.wallet().live();
+        const WalletScanner& live = host_.wallet().scanner();
         ASSERT_EQ(live.state(), WalletState::up_to_date);
         NaiveWallet::Inputs inputs = host_.chain_alone();
         inputs.owners = owners_of(host_.wallet().keyring().keys());

@@ -26,7 +26,7 @@ protected:
         return order;
     }
     const Transaction& transaction_of(const TransactionId& id) {
-        return host.wallet().live().graph().find(id)->transaction;
+        return host.wallet().scanner().graph().find(id)->transaction;
     }
     /// Expects that the payments in the pool together pay exactly this rate.
     void expect_rate_of_pool(std::uint64_t rate) {
@@ -52,15 +52,15 @@ TEST_F(WalletPaying, PaysUntilAllChainsAreFull) {
     for (std::size_t i = 0; i < 3 * MempoolLimits{}.ancestors_max; ++i)
         ASSERT_TRUE(host.pay(Amount{10'000})) << i;
     EXPECT_EQ(error(host.order_of(Amount{10'000})), SendError::chain_too_long);
-    EXPECT_EQ(host.wallet().now().planner().payable(all()), Amount{});
+    EXPECT_EQ(host.wallet().decider().planner().payable(all()), Amount{});
     host.mine();
     EXPECT_TRUE(host.pay(Amount{10'000}));
 }
 
 TEST_F(WalletPaying, PaysItsWholeBalanceWithItsChange) {
     ASSERT_TRUE(host.pay(bezants(5)));
-    const Amount most = host.wallet().now().planner().payable(all());
-    EXPECT_EQ(host.wallet().now().quote(all())->paid, most);
+    const Amount most = host.wallet().decider().planner().payable(all());
+    EXPECT_EQ(host.wallet().decider().quote(all())->paid, most);
     EXPECT_EQ(host.wallet().pay(all())->paid, most);
     EXPECT_EQ(host.books().balance(), WalletBalance{});
     EXPECT_EQ(error(all()), SendError::insufficient_funds);

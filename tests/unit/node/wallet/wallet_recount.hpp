@@ -15,7 +15,7 @@ public:
     WalletRecount(WalletHost& host, const NaiveWallet::Inputs& inputs)
         : host_(host),
           books_(host.books()),
-          graph_(host.wallet().live().graph()),
+          graph_(host.wallet().scanner().graph()),
           naive_(inputs),
           known_(inputs.known),
           height_(static_cast<std::uint32_t>(inputs.chain.size()) - 1) {}

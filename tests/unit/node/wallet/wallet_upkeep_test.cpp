@@ -81,9 +81,9 @@ TEST_F(WalletUpkeep, TakesANewPasswordAndGapLimitFromItsFileAndReadsOnByItself) 
     write(file);
     const NodeWallet& wallet = host.wallet();
     EXPECT_TRUE(unsealed_seed(wallet.file(), "another"));
-    EXPECT_EQ(wallet.live().state(), WalletState::scanning);
+    EXPECT_EQ(wallet.scanner().state(), WalletState::scanning);
     host.run();
-    EXPECT_NE(wallet.live().state(), WalletState::scanning);
+    EXPECT_NE(wallet.scanner().state(), WalletState::scanning);
 }
 
 TEST_F(WalletUpkeep, NeitherPaysNorGivesUpWhileItReadsBlocks) {
@@ -92,12 +92,12 @@ TEST_F(WalletUpkeep, NeitherPaysNorGivesUpWhileItReadsBlocks) {
     NodeWallet& wallet = host.wallet();
     host.is_lazy = true;
     host.grow(host.tip(), {}, {});
-    EXPECT_EQ(error_of(wallet.now().quote(host.order_of(bezants(1)))), SendError::scanning);
+    EXPECT_EQ(error_of(wallet.decider().quote(host.order_of(bezants(1)))), SendError::scanning);
     EXPECT_EQ(std::get<SendError>(error_of(wallet.merge(bezants(10), {1})).value()),
               SendError::scanning);
     EXPECT_THAT(error_of(wallet.abandon(id)).value().what, HasSubstr("has not read all blocks"));
     ASSERT_TRUE(wallet.unlock(keys::secret_of(7).seed(), seconds(1'000)));
-    EXPECT_NE(wallet.live().state(), WalletState::scanning) << "unlocking brings it up to date";
+    EXPECT_NE(wallet.scanner().state(), WalletState::scanning) << "unlocking brings it up to date";
 }
 
 TEST_F(WalletUpkeep, HasLabelledAndReportedAPaymentWhenTheCallReturns) {
@@ -255,7 +255,7 @@ TEST_F(WalletUpkeep, StoresAnIdempotencyKeyAsAHashOfTheWalletsIdAndTheKey) {
     Bytes named;
     Encoder{named}.raw(id.view());
     Encoder{named}.raw(as_bytes(order.idempotency_key));
-    EXPECT_TRUE(host.wallet().live().content().records.orders.contains(sha256(named)))
+    EXPECT_TRUE(host.wallet().scanner().content().records.orders.contains(sha256(named)))
         << "the keys that earlier releases stored must still be found";
 }
 
@@ -286,11 +286,11 @@ TEST_F(WalletUpkeep, MendsADatabaseThatLacksADepositOrASpending) {
                 .bind_bytes(id.view())
                 .run();
         host.restart();
-        EXPECT_EQ(host.wallet().live().audit(), LiveWallet::Audit::mended);
+        EXPECT_EQ(host.wallet().scanner().audit(), WalletScanner::Audit::mended);
         EXPECT_EQ(host.books().balance(), host.confirmed_balance());
     }
     host.restart();
-    EXPECT_EQ(host.wallet().live().audit(), LiveWallet::Audit::passed);
+    EXPECT_EQ(host.wallet().scanner().audit(), WalletScanner::Audit::passed);
 }
 
 TEST_F(WalletUpkeep, NamesADifferenceFromTheLedgerThatReadingAgainDoesNotMend) {

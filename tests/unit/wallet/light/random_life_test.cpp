@@ -141,11 +141,11 @@ private:
     void compare_with_new_books() const {
         const LightWallet& own = *world_.wallet;
         const WalletBooks& books = own.books();
-        Hearsay hearsay;
+        MempoolReports reports;
         for (const PaymentFacts& payment : books.graph().all())
-            if (books.ledger().holds(payment.id)) hearsay.waiting.push_back(&payment.transaction);
+            if (books.ledger().holds(payment.id)) reports.waiting.push_back(&payment.transaction);
         LightLedger twin{own.stored(), own.keyring()};
-        twin.update(hearsay, false, world_.now);
+        twin.update(reports, false, world_.now);
         if (own.source().state(world_.now) != WalletState::up_to_date ||
             own.source().progress().scanned != own.stored().chain.tip().height())
             return;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A live wallet, its books and its planner by themselves: the test gives each notice and the time.
-#include "node/wallet/live_wallet.hpp"
+#include "node/wallet/wallet_scanner.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -20,9 +20,9 @@ namespace {
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-class LiveWalletAlone : public testing::Test {
+class WalletScannerAlone : public testing::Test {
 protected:
-    explicit LiveWalletAlone(const WalletHost::Settings& settings = {}) : host(settings) {
+    explicit WalletScannerAlone(const WalletHost::Settings& settings = {}) : host(settings) {
         host.restart_without_wallet();
     }
 
@@ -50,12 +50,12 @@ protected:
     keys::Keyring keyring = keys::keyring_of(7);
     const std::string database_path = host.path() + ".alone";
     WalletDatabase database = WalletDatabase::open(database_path, host.path()).value();
-    std::optional<LiveWallet> live;
+    std::optional<WalletScanner> live;
     std::vector<WalletNotice> told;
     Time now = host.now;
 };
 
-TEST_F(LiveWalletAlone, ReadsAndStoresOnePortionOfBlocksOrTransactionsAtATime) {
+TEST_F(WalletScannerAlone, ReadsAndStoresOnePortionOfBlocksOrTransactionsAtATime) {
     for (int i = 0; i < 9; ++i) host.mine();
     start({.portion_blocks = 3});
     EXPECT_EQ(live->scanned_height(), Height{2});
@@ -73,7 +73,7 @@ TEST_F(LiveWalletAlone, ReadsAndStoresOnePortionOfBlocksOrTransactionsAtATime) {
     EXPECT_EQ(other.keys().front().used, 1U);
 }
 
-TEST_F(LiveWalletAlone, ReadsTheChainAgainOnlyForNewKeysWithinTheGapLimit) {
+TEST_F(WalletScannerAlone, ReadsTheChainAgainOnlyForNewKeysWithinTheGapLimit) {
     const keys::AccountKeys all = keyring.keys();
     keys::AccountKeys few = all;
     few.back().keys.resize(2);
@@ -87,7 +87,7 @@ TEST_F(LiveWalletAlone, ReadsTheChainAgainOnlyForNewKeysWithinTheGapLimit) {
     EXPECT_EQ(live->books().unspent().size(), 2U);
 }
 
-TEST_F(LiveWalletAlone, DoesNotWaitForBlocksThatWereSetAside) {
+TEST_F(WalletScannerAlone, DoesNotWaitForBlocksThatWereSetAside) {
     host.mine();
     const BlockHash second = host.mine();
     start();
@@ -98,7 +98,7 @@ TEST_F(LiveWalletAlone, DoesNotWaitForBlocksThatWereSetAside) {
     EXPECT_EQ(live->state(), WalletState::up_to_date);
 }
 
-TEST_F(LiveWalletAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
+TEST_F(WalletScannerAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
     std::vector<Transaction> deposits;
     for (std::uint32_t coin = 0; coin < 5; ++coin) deposits.push_back(deposit(coin));
     const BlockHash block = host.grow(host.tip(), deposits, {});
@@ -127,7 +127,7 @@ TEST_F(LiveWalletAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
     EXPECT_EQ(visits, 2U);
 }
 
-TEST_F(LiveWalletAlone, OffersAPaymentForTwoWeeksAndAsLongAsItsChild) {
+TEST_F(WalletScannerAlone, OffersAPaymentForTwoWeeksAndAsLongAsItsChild) {
     start();
     EXPECT_FALSE(announce(host.strangers_payment(1, {})));
     const Transaction parent = host.strangers_payment(0, host.stranger().owner);
@@ -145,7 +145,7 @@ TEST_F(LiveWalletAlone, OffersAPaymentForTwoWeeksAndAsLongAsItsChild) {
     EXPECT_THAT(live->offered(end), ElementsAre(known(parent), known(child)));
 }
 
-TEST_F(LiveWalletAlone, CountsEachWaitingPaymentOnceAgainstItsRoom) {
+TEST_F(WalletScannerAlone, CountsEachWaitingPaymentOnceAgainstItsRoom) {
     start({.waiting_bytes = 3 * encoded_size(deposit(0))});
     const Transaction parent = host.strangers_payment(0, host.stranger().owner);
     EXPECT_TRUE(live->add({.payments = {facts_of(parent, {}, {}, now)}}));
@@ -162,7 +162,7 @@ TEST_F(LiveWalletAlone, CountsEachWaitingPaymentOnceAgainstItsRoom) {
     EXPECT_TRUE(announce(deposit(3))) << "expired payments take no room";
 }
 
-TEST_F(LiveWalletAlone, StoresAtOnceWhatItsOwnerHasSignedElsewhere) {
+TEST_F(WalletScannerAlone, StoresAtOnceWhatItsOwnerHasSignedElsewhere) {
     start();
     const Transaction own = host.paid_elsewhere(live->books().unspent().front());
     announce(own);
@@ -172,7 +172,7 @@ TEST_F(LiveWalletAlone, StoresAtOnceWhatItsOwnerHasSignedElsewhere) {
     EXPECT_EQ(stored().records.labels, live->content().records.labels);
 }
 
-TEST_F(LiveWalletAlone, ReportsADoubleSpendThatPaysItEvenIfOneOfItsCoinsIsUnknown) {
+TEST_F(WalletScannerAlone, ReportsADoubleSpendThatPaysItEvenIfOneOfItsCoinsIsUnknown) {
     start();
     const TransactionId held = host.hand_in(host.strangers_payment(0, {}));
     Transaction rival = deposit(0);
@@ -186,7 +186,7 @@ TEST_F(LiveWalletAlone, ReportsADoubleSpendThatPaysItEvenIfOneOfItsCoinsIsUnknow
     EXPECT_THAT(told[0].item.rivals, ElementsAre(held));
 }
 
-TEST_F(LiveWalletAlone, SeesAKnownRewardOfAStrangerInItsBlock) {
+TEST_F(WalletScannerAlone, SeesAKnownRewardOfAStrangerInItsBlock) {
     start();
     const Transaction reward = host.branches().block(host.mine()).transactions.front();
     EXPECT_TRUE(live->add({.payments = {facts_of(reward, {}, Height{1}, now)}}));
@@ -194,7 +194,7 @@ TEST_F(LiveWalletAlone, SeesAKnownRewardOfAStrangerInItsBlock) {
     EXPECT_EQ(live->books().status_of(known(reward)), PaymentStatus::confirmed);
 }
 
-TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived) {
+TEST_F(WalletScannerAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived) {
     const BlockHash stale = host.grow(host.tip(), {}, WalletHost::address(1));
     start();
     EXPECT_EQ(live->books().restorable_keys(keys::KeyBranch::receiving), 2U);
@@ -208,7 +208,7 @@ TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived
     EXPECT_EQ(books.received_by({WalletHost::address(1)}, 1, true), Amount{});
 }
 
-TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
+TEST_F(WalletScannerAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
     start();
     ChangeSet changes;
     for (std::uint64_t fee = 0; fee < 12; ++fee)
@@ -222,7 +222,7 @@ TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
     EXPECT_TRUE(std::ranges::is_sorted(ids));
 }
 
-TEST_F(LiveWalletAlone, KeepsTheSignaturesWithTheLowerFullIdAndNoRewardAsASpender) {
+TEST_F(WalletScannerAlone, KeepsTheSignaturesWithTheLowerFullIdAndNoRewardAsASpender) {
     const Transaction one = deposit(0);
     Transaction other = one;
     other.inputs.front().signature = {};
@@ -234,7 +234,7 @@ TEST_F(LiveWalletAlone, KeepsTheSignaturesWithTheLowerFullIdAndNoRewardAsASpende
     EXPECT_TRUE(graph.spenders(reward.inputs.front().previous).empty());
 }
 
-TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
+TEST_F(WalletScannerAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     start();
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
     const ChangeSet changes{.records = {.labels = {{{}, "rent"}}}};
@@ -244,9 +244,9 @@ TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
 }
 
 /// Books of made-up payments, which need no signatures. The wallet has four coins.
-class BooksOfMadeUpPayments : public LiveWalletAlone {
+class BooksOfMadeUpPayments : public WalletScannerAlone {
 protected:
-    BooksOfMadeUpPayments() : LiveWalletAlone({.coins = 4}) { start(); }
+    BooksOfMadeUpPayments() : WalletScannerAlone({.coins = 4}) { start(); }
 
     /// Adds a payment of coins of the wallet. No two have the same amount.
     const PaymentFacts* spend(const std::vector<OutPoint>& coins,
@@ -337,10 +337,10 @@ TEST_F(BooksOfMadeUpPayments, FindChangeOfAKeyThatIsDerivedLaterAndCountNothingT
 }
 
 /// A payment may depend on three that wait. The wallet has four coins of 10 BZT.
-class PlansWithShortChains : public LiveWalletAlone {
+class PlansWithShortChains : public WalletScannerAlone {
 protected:
     PlansWithShortChains()
-        : LiveWalletAlone({.coins = 4, .participant = {.mempool = {.ancestors_max = 4}}}) {
+        : WalletScannerAlone({.coins = 4, .participant = {.mempool = {.ancestors_max = 4}}}) {
         start();
     }
 
@@ -417,9 +417,9 @@ TEST_F(PlansWithShortChains, HoldTheirLimitsToTheUnit) {
         << "it needs a second coin, which costs more";
 }
 
-class PlansWithManyCoins : public LiveWalletAlone {
+class PlansWithManyCoins : public WalletScannerAlone {
 protected:
-    PlansWithManyCoins() : LiveWalletAlone({.coins = 800}) { start(); }
+    PlansWithManyCoins() : WalletScannerAlone({.coins = 800}) { start(); }
 };
 
 TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
@@ -429,10 +429,10 @@ TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
     EXPECT_GT(encoded_size_of_transaction(merged + 1, 1), host.parameters().transaction_bytes_max);
 }
 
-class PlansWithSmallPayments : public LiveWalletAlone {
+class PlansWithSmallPayments : public WalletScannerAlone {
 protected:
     PlansWithSmallPayments()
-        : LiveWalletAlone({.coins = 8, .payment_bytes_max = encoded_size_of_transaction(7, 1)}) {
+        : WalletScannerAlone({.coins = 8, .payment_bytes_max = encoded_size_of_transaction(7, 1)}) {
         start();
     }
 };

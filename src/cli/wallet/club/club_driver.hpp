@@ -20,7 +20,7 @@ namespace bezant::cli {
 
 /// A wallet on a network with a currency, with its club's books. It brings the facts to a Treasury
 /// or an order, which decides, and makes the payments.
-class ClubWallet {
+class ClubDriver {
 public:
     enum class Use : std::uint8_t {
         board,   ///< it stores no label, asks and warns of nothing, and may lack the dues
@@ -32,7 +32,7 @@ public:
 
     /// Reads the books. For `list` and `decide` it refuses a wallet that has handed over. The
     /// wallet must outlive the result.
-    [[nodiscard]] static Result<std::unique_ptr<ClubWallet>> open(WalletBackend& wallet,
+    [[nodiscard]] static Result<std::unique_ptr<ClubDriver>> open(WalletBackend& wallet,
                                                                   const WalletLocation& location,
                                                                   Use use);
 
@@ -89,7 +89,7 @@ public:
     /// Does that, and settles the doubts that are left about these members.
     [[nodiscard]] Result<void> check_payees(const std::vector<std::string>& names);
 
-    ClubWallet(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
+    ClubDriver(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
 
 private:
     [[nodiscard]] bool can_unlock() const;
@@ -128,11 +128,11 @@ void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wall
 /// A wallet and its books.
 struct OpenClub {
     Backend wallet;
-    std::unique_ptr<ClubWallet> club;
+    std::unique_ptr<ClubDriver> club;
 };
 
 /// Opens both. It refuses a network without a currency.
 [[nodiscard]] Result<OpenClub> open_club(const WalletLocation& location, WalletUse wallet_use,
-                                         ClubWallet::Use use);
+                                         ClubDriver::Use use);
 
 }  // namespace bezant::cli

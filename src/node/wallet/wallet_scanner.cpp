@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/live_wallet.hpp"
+#include "node/wallet/wallet_scanner.hpp"
 
 #include <algorithm>
 
@@ -27,8 +27,9 @@ std::vector<Output> coins_spent(const TransactionFact& fact, const Archive& arch
 
 }  // namespace
 
-LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
-                       Driver& driver, const WalletLimits& limits, OnNotice on_notice)
+WalletScanner::WalletScanner(WalletContent content, WalletDatabase& database,
+                             keys::Keyring& keyring, Driver& driver, const WalletLimits& limits,
+                             OnNotice on_notice)
     : content_(std::move(content)),
       database_(database),
       keyring_(keyring),
@@ -53,13 +54,13 @@ LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Ke
 
 // The chain.
 
-WalletState LiveWallet::state() const {
+WalletState WalletScanner::state() const {
     const BlockNode& tip = driver_.archive().blocks()[ledger_.tip()];
     if (content_.progress.tip != tip.hash || must_read_again()) return WalletState::scanning;
     return tip.work < content_.progress.work ? WalletState::unsure : WalletState::up_to_date;
 }
 
-void LiveWallet::rescan() {
+void WalletScanner::rescan() {
     content_.progress = {.tip = {},
                          .reach = {},
                          .gap_limit = keyring_.gap_limit(),
@@ -68,7 +69,7 @@ void LiveWallet::rescan() {
 }
 
 /// Coins are named by hashes, so the sums of two different sets agree only by a chance of 2^-64.
-void LiveWallet::compare_with_ledger() {
+void WalletScanner::compare_with_ledger() {
     std::size_t difference = 0;
     const auto mark_of = [](const OutPoint& coin) {
         std::size_t mark = DigestHasher{}(coin.transaction);
@@ -88,7 +89,7 @@ void LiveWallet::compare_with_ledger() {
     if (audit_ == Audit::mending) content_.progress.tip = {};
 }
 
-Height LiveWallet::scanned_height() const {
+Height WalletScanner::scanned_height() const {
     const BlockTree& blocks = driver_.archive().blocks();
     return blocks.height_of(blocks.find(content_.progress.tip).value_or(genesis_index));
 }
@@ -96,7 +97,7 @@ Height LiveWallet::scanned_height() const {
 /// Returns whether blocks that were read may have coins of keys that were unknown then. Addresses
 /// beyond the gap limit were not issued that early, so this matters only once the limit passes the
 /// watched keys, or is raised.
-bool LiveWallet::must_read_again() const {
+bool WalletScanner::must_read_again() const {
     if (keyring_.gap_limit() > content_.progress.gap_limit) return true;
     for (std::size_t i = 0; i < keyring_.keys().size(); ++i) {
         const keys::BranchKeys& branch = keyring_.keys()[i];
@@ -107,12 +108,12 @@ bool LiveWallet::must_read_again() const {
     return false;
 }
 
-void LiveWallet::note_watched_keys() {
+void WalletScanner::note_watched_keys() {
     for (std::size_t i = 0; i < keyring_.keys().size(); ++i)
         content_.progress.watched[i] = keyring_.keys()[i].keys.size();
 }
 
-void LiveWallet::read_blocks(Time now) {
+void WalletScanner::read_blocks(Time now) {
     const BlockTree& blocks = driver_.archive().blocks();
     std::size_t transactions = 0;
     for (std::size_t count = 0; count < limits_.portion_blocks && state() == WalletState::scanning;
@@ -137,7 +138,7 @@ void LiveWallet::read_blocks(Time now) {
 
 /// Reads a block that has left the chain, for the ancestors of the wallet's payments: they wait
 /// again, or are lost. The wallet's own are known, unless released records were imported.
-void LiveWallet::step_back(BlockIndex block, Time now) {
+void WalletScanner::step_back(BlockIndex block, Time now) {
     const BlockNode& stale = driver_.archive().blocks()[block];
     const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
     for (auto i = static_cast<std::uint32_t>(body.transactions.size()); i-- > 0;) {
@@ -156,7 +157,7 @@ void LiveWallet::step_back(BlockIndex block, Time now) {
 }
 
 /// Reads a block of the stored chain, and returns the number of its transactions.
-std::size_t LiveWallet::step_forward(Height height, Time now) {
+std::size_t WalletScanner::step_forward(Height height, Time now) {
     const auto stored = store::read_stored_block(driver_.ledger(), driver_.archive(), height);
     auto coin = stored.spent.begin();
     std::vector<Output> spent;
@@ -184,15 +185,15 @@ std::size_t LiveWallet::step_forward(Height height, Time now) {
     return stored.block.transactions.size();
 }
 
-void LiveWallet::take_confirmed(const Transaction& transaction, std::vector<Output> spent,
-                                const Sighting& sighting, Time now) {
+void WalletScanner::take_confirmed(const Transaction& transaction, std::vector<Output> spent,
+                                   const Sighting& sighting, Time now) {
     PaymentFacts facts = facts_of(transaction, std::move(spent), sighting.height, now);
     facts.sightings.insert(sighting);
     facts.seen_at = std::min(now, from_unix_seconds(sighting.time));
     take(std::move(facts), now);
 }
 
-bool LiveWallet::is_known_or_rival(const Transaction& transaction) const {
+bool WalletScanner::is_known_or_rival(const Transaction& transaction) const {
     // Two blocks of one height can have the same coinbase.
     if (transaction.is_coinbase()) return graph().find(transaction_id(transaction)) != nullptr;
     return std::ranges::any_of(claims_of(transaction), [&](const OutPoint& claim) {
@@ -201,7 +202,7 @@ bool LiveWallet::is_known_or_rival(const Transaction& transaction) const {
 }
 
 /// A payment that is seen again gets a new time in the pool only if its last one is over.
-void LiveWallet::take(PaymentFacts facts, Time now, bool is_submitted) {
+void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
     if (known == nullptr && !is_submitted && concerns({}, facts.spent, keyring_))
@@ -209,7 +210,7 @@ void LiveWallet::take(PaymentFacts facts, Time now, bool is_submitted) {
     learn(std::move(facts));
 }
 
-void LiveWallet::learn(PaymentFacts facts) {
+void WalletScanner::learn(PaymentFacts facts) {
     const PaymentFacts* const known = graph().find(facts.id);
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
     if (changed != nullptr) unsaved_.insert(changed);
@@ -220,7 +221,7 @@ void LiveWallet::learn(PaymentFacts facts) {
 
 // The pool.
 
-bool LiveWallet::noticed(const Notice& notice, Time now) {
+bool WalletScanner::noticed(const Notice& notice, Time now) {
     // Before the first update, a local payment is one of the saved pool.
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
         return take_waiting(accepted->payment, now, !accepted->from && audit_ != Audit::due);
@@ -231,7 +232,7 @@ bool LiveWallet::noticed(const Notice& notice, Time now) {
     return false;
 }
 
-PaymentFacts LiveWallet::facts_in_archive(TransactionIndex payment, Time now) const {
+PaymentFacts WalletScanner::facts_in_archive(TransactionIndex payment, Time now) const {
     const Archive& archive = driver_.archive();
     const TransactionFact& fact = archive.transactions()[payment];
     return facts_of(fact.transaction, coins_spent(fact, archive),
@@ -239,7 +240,7 @@ PaymentFacts LiveWallet::facts_in_archive(TransactionIndex payment, Time now) co
 }
 
 /// Takes a payment that the pool has accepted, with its ancestors there, if it matters.
-bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submitted) {
+bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_submitted) {
     const Archive& archive = driver_.archive();
     const TransactionFact& fact = archive.transactions()[payment];
     const std::vector<Output> spent = coins_spent(fact, archive);
@@ -272,7 +273,7 @@ bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submit
     return true;
 }
 
-std::vector<WalletBooks::Payment> LiveWallet::offered(Time now) {
+std::vector<WalletBooks::Payment> WalletScanner::offered(Time now) {
     std::vector<WalletBooks::Payment> payments = payments_to_offer(books_, now);
     waiting_bytes_ = 0;
     for (const PaymentFacts* payment : payments)
@@ -280,7 +281,7 @@ std::vector<WalletBooks::Payment> LiveWallet::offered(Time now) {
     return payments;
 }
 
-void LiveWallet::update(Time now) {
+void WalletScanner::update(Time now) {
     const bool is_audit_due = audit_ == Audit::due || audit_ == Audit::mending;
     if (is_audit_due) driver_.flush();
     read_blocks(now);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/wallet/club/club_wallet.hpp"
+#include "cli/wallet/club/club_driver.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -30,8 +30,8 @@ unexpected<Error> changed_meanwhile() {
 }
 
 /// Prints what is about to be done, and asks as told.
-Result<void> agree(const std::string& lines, ClubWallet::Asking asking) {
-    using enum ClubWallet::Asking;
+Result<void> agree(const std::string& lines, ClubDriver::Asking asking) {
+    using enum ClubDriver::Asking;
     if (asking == never) return {};
     say_aside(lines);
     if (asking == always && !system::is_terminal(system::standard_input))
@@ -43,7 +43,7 @@ bool is_at_terminal() { return system::is_terminal(system::standard_input); }
 
 }  // namespace
 
-ClubWallet::ClubWallet(WalletBackend& wallet, const WalletLocation& location, Use use,
+ClubDriver::ClubDriver(WalletBackend& wallet, const WalletLocation& location, Use use,
                        ClubIdentity club)
     : wallet_(wallet),
       use_(use),
@@ -60,11 +60,11 @@ ClubWallet::ClubWallet(WalletBackend& wallet, const WalletLocation& location, Us
         cache_ = BooksCache::from_bytes(*bytes, club_);
 }
 
-Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
+Result<std::unique_ptr<ClubDriver>> ClubDriver::open(WalletBackend& wallet,
                                                      const WalletLocation& location, Use use) {
     auto identity = wallet.identity();
     if (!identity) return unexpected{identity.error()};
-    auto club = std::make_unique<ClubWallet>(wallet, location, use, *std::move(identity));
+    auto club = std::make_unique<ClubDriver>(wallet, location, use, *std::move(identity));
     club->first_reading_ = use == Use::decide ? club->settle() : club->read();
     const Result<void>& done = club->first_reading_;
     if (!done &&
@@ -79,10 +79,10 @@ Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
     }
     if (auto named = club->read_names(); !named) return unexpected{named.error()};
     const Treasury& treasury = club->treasury();
-    if (treasury.is_treasurer() && treasury.book().skipped > 0)
+    if (treasury.is_treasurer() && treasury.club_register().skipped > 0)
         print_warning(fmt::format(
             "this program skips {} of the register's records; a later version may know them",
-            treasury.book().skipped));
+            treasury.club_register().skipped));
     if (treasury.is_treasurer() && !treasury.may_enter())
         print_warning(
             "this club has no register yet, so only this device knows its members; 'bezant wallet "
@@ -90,35 +90,35 @@ Result<std::unique_ptr<ClubWallet>> ClubWallet::open(WalletBackend& wallet,
     return club;
 }
 
-bool ClubWallet::can_unlock() const {
+bool ClubDriver::can_unlock() const {
     return has_secret_ && (has_password_file_ || is_at_terminal());
 }
 
-Result<void> ClubWallet::read_names() {
+Result<void> ClubDriver::read_names() {
     if (!treasury().members().has_unread_names() || !can_unlock()) return {};
     const auto seed = unlock();
     return seed ? Result<void>{} : unexpected{seed.error()};
 }
 
-bool ClubWallet::can_enter() {
+bool ClubDriver::can_enter() {
     return treasury().may_enter() &&
            (can_unlock() || (treasury().has_keys() && wallet_.is_unlocked()));
 }
 
 // The file is only a cache, so a command works without it.
-void ClubWallet::save() {
+void ClubDriver::save() {
     if (file_.empty()) return;
     const auto written = system::write_private_file(books_file_of(file_), cache_.bytes(club_),
                                                     system::Existing::replace, file_);
     if (!written && use_ > Use::glance) print_warning(written.error().message());
 }
 
-void ClubWallet::forget_chain() {
+void ClubDriver::forget_chain() {
     cache_.chain = {.revision = cache_.chain.revision + 1, .undone = cache_.chain.undone};
     save();
 }
 
-Result<void> ClubWallet::follow(const DeviceRecords& device) {
+Result<void> ClubDriver::follow(const DeviceRecords& device) {
     const auto last = wallet_.known_block_from(Height{UINT32_MAX});
     if (!last) return unexpected{last.error()};
     ClubChain& chain = cache_.chain;
@@ -143,7 +143,7 @@ Result<void> ClubWallet::follow(const DeviceRecords& device) {
     return {};
 }
 
-Result<void> ClubWallet::read() {
+Result<void> ClubDriver::read() {
     const auto payees = wallet_.payees();
     const auto requests = payees ? wallet_.requests() : unexpected{payees.error()};
     if (!requests) return unexpected{requests.error()};
@@ -186,7 +186,7 @@ Result<void> ClubWallet::read() {
     return {};
 }
 
-Result<void> ClubWallet::settle() {
+Result<void> ClubDriver::settle() {
     for (const auto end = std::chrono::steady_clock::now() + entry_wait_max;
          std::chrono::steady_clock::now() < end;) {
         auto rows = wallet_.statement();
@@ -201,23 +201,23 @@ Result<void> ClubWallet::settle() {
     return pending_entry();
 }
 
-Result<SecretBytes<64>> ClubWallet::unlock() {
+Result<SecretBytes<64>> ClubDriver::unlock() {
     if (seed_) return *seed_;
     auto seed = wallet_.seed();
     if (!seed) return seed;
     seed_ = *seed;
     const bool had_keys = treasury().has_keys();
-    cache_.keys = RegisterKeys::of(*seed, club_, treasury().book());
+    cache_.keys = RegisterKeys::of(*seed, club_, treasury().club_register());
     if (!had_keys) save();
     if (auto known = read(); !known) return unexpected{known.error()};
     return seed;
 }
 
-Result<void> ClubWallet::prepare_entry() {
+Result<void> ClubDriver::prepare_entry() {
     if (!treasury().is_treasurer()) {
         return unexpected{input_error(
             fmt::format("only the treasurer can do this, whose wallet has the address {}",
-                        address_of(treasury().book().treasurer(), club_.prefix)),
+                        address_of(treasury().club_register().treasurer(), club_.prefix)),
             "name that wallet with --wallet FILE; 'bezant wallet hand-over' makes another one the "
             "treasurer's")};
     }
@@ -226,7 +226,7 @@ Result<void> ClubWallet::prepare_entry() {
     return settle();
 }
 
-ListedRequest ClubWallet::listed(const RequestReport& request) {
+ListedRequest ClubDriver::listed(const RequestReport& request) {
     if (!invitation_)
         invitation_ = wallet_.invitation().value_or(
             light::Link{.server = {}, .network = light::fingerprint_of(club_.genesis)});
@@ -234,15 +234,15 @@ ListedRequest ClubWallet::listed(const RequestReport& request) {
 }
 
 /// Returns when the entry counts.
-Result<TransactionId> ClubWallet::send_entry(std::span<const Payout> rows) {
-    const Hash256 head = treasury().book().head;
+Result<TransactionId> ClubDriver::send_entry(std::span<const Payout> rows) {
+    const Hash256 head = treasury().club_register().head;
     auto paid = wallet_.send_many(rows, {}, {}, {});
     const auto end = std::chrono::steady_clock::now() + entry_wait_max;
     const auto state = paid ? await_block(wallet_, *paid, end) : std::nullopt;
     if (!paid) wallet_.fetch_news(end);
     if (auto known = read(); !known) return unexpected{paid ? known.error() : paid.error()};
-    if (paid && std::ranges::count(treasury().book().entries, *paid) > 0) return paid;
-    if (treasury().book().head != head) return changed_meanwhile();
+    if (paid && std::ranges::count(treasury().club_register().entries, *paid) > 0) return paid;
+    if (treasury().club_register().head != head) return changed_meanwhile();
     if (!paid) {
         paid.error().advice +=
             fmt::format("{}the register lacks this change, so repeat the command",
@@ -254,23 +254,24 @@ Result<TransactionId> ClubWallet::send_entry(std::span<const Payout> rows) {
         "another device has paid at the same time, so nothing was entered", "repeat this command")};
 }
 
-Result<void> ClubWallet::enter(Result<RegisterChange> change, Asking asking) {
+Result<void> ClubDriver::enter(Result<RegisterChange> change, Asking asking) {
     if (!change) return unexpected{change.error()};
     if (change->records.empty()) return {};
     if (auto agreed = agree(change->description, asking); !agreed) return agreed;
     while (!change->records.empty()) {
         const auto entry = send_entry(treasury().entry_of(change->records));
         if (!entry) return unexpected{entry.error()};
-        if (!change->records.empty() && treasury().book().head.bytes != entry->bytes)
+        if (!change->records.empty() && treasury().club_register().head.bytes != entry->bytes)
             return changed_meanwhile();
     }
     return {};
 }
 
-Result<void> ClubWallet::take_step(const OrderStep& step, ClubOrder& order, Outcome& outcome) {
+Result<void> ClubDriver::take_step(const OrderStep& step, ClubOrder& order, Outcome& outcome) {
     using enum OrderStep::Kind;
     if (step.kind == pass_on) {
-        const std::string address = address_of(treasury().book().treasurer(), club_.prefix);
+        const std::string address =
+            address_of(treasury().club_register().treasurer(), club_.prefix);
         return wallet_.send({}, {address, "all", handover_label}, {},
                             [&](const MadePayment& made) { outcome.paid = made; });
     }
@@ -289,8 +290,8 @@ Result<void> ClubWallet::take_step(const OrderStep& step, ClubOrder& order, Outc
 }
 
 // A club of 0.4.0 has no time zone. Either answer enters one, so the question comes once.
-Result<void> ClubWallet::ask_for_zone() {
-    const Register& book = treasury().book();
+Result<void> ClubDriver::ask_for_zone() {
+    const Register& book = treasury().club_register();
     const std::string zone = local_zone_name();
     if (!is_at_terminal() || book.entries.empty() || !book.zone.empty() || zone.empty()) return {};
     const bool is_local =
@@ -301,7 +302,7 @@ Result<void> ClubWallet::ask_for_zone() {
     return done ? Result<void>{} : unexpected{done.error()};
 }
 
-Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking,
+Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking,
                                                   const RegisterChange& first) {
     using enum ClubOrder::Kind;
     const bool needs_office =
@@ -328,7 +329,7 @@ Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking
             if (done && has_first) done = enter(first, Asking::never);
             if (done && has_first) done = settle();
             if (!done) return unexpected{done.error()};
-            order.head = treasury().book().head;
+            order.head = treasury().club_register().head;
             if (has_first) continue;
         }
         done = take_step(*step, order, outcome);
@@ -340,7 +341,7 @@ Result<ClubWallet::Outcome> ClubWallet::carry_out(ClubOrder order, Asking asking
     return outcome;
 }
 
-Result<void> ClubWallet::confirm_addresses(const std::vector<std::string>& names) {
+Result<void> ClubDriver::confirm_addresses(const std::vector<std::string>& names) {
     const auto proposed = [&] {
         std::vector<const KnownMember*> people;
         for (const std::string& name : names)
@@ -358,7 +359,7 @@ Result<void> ClubWallet::confirm_addresses(const std::vector<std::string>& names
     return enter(treasury().confirm(proposed()));
 }
 
-Result<void> ClubWallet::check_payees(const std::vector<std::string>& names) {
+Result<void> ClubDriver::check_payees(const std::vector<std::string>& names) {
     if (auto confirmed = confirm_addresses(names); !confirmed) return confirmed;
     std::vector<const KnownMember*> people;
     for (const std::string& name : names) {
@@ -371,10 +372,10 @@ Result<void> ClubWallet::check_payees(const std::vector<std::string>& names) {
 
 void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
                     const WalletLocation& location) {
-    const auto opened = ClubWallet::open(wallet, location, ClubWallet::Use::board);
+    const auto opened = ClubDriver::open(wallet, location, ClubDriver::Use::board);
     if (!opened) return;
-    ClubWallet& club = **opened;
-    if (!club.treasury().is_treasurer() || club.treasury().book().entries.empty()) return;
+    ClubDriver& club = **opened;
+    if (!club.treasury().is_treasurer() || club.treasury().club_register().entries.empty()) return;
     const auto state = await_block(wallet, payments.back(),
                                    std::chrono::steady_clock::now() + std::chrono::seconds{3});
     if (state && state->final && club.can_enter() && club.prepare_entry()) {
@@ -382,7 +383,7 @@ void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wall
         std::erase_if(rows, [&](const StatementRow& row) {
             return std::ranges::count(payments, row.payment) == 0;
         });
-        if (club.enter(club.treasury().explain(rows), ClubWallet::Asking::never)) return;
+        if (club.enter(club.treasury().explain(rows), ClubDriver::Asking::never)) return;
     }
     print_warning(
         "only this device knows the note, until you run 'bezant wallet register' with the "
@@ -399,14 +400,14 @@ std::string line_of(const JournalRow& row, Cents amount, const Treasury& treasur
 }
 
 Result<OpenClub> open_club(const WalletLocation& location, WalletUse wallet_use,
-                           ClubWallet::Use use) {
+                           ClubDriver::Use use) {
     auto wallet = open_backend(location, wallet_use);
     const auto facts = wallet ? (*wallet)->run_facts() : unexpected{wallet.error()};
     if (!facts) return unexpected{facts.error()};
     if (!facts->currency)
         return unexpected{input_error("members have no lasting address on this network",
                                       "that needs a club with its own unit; see 'bezant club'")};
-    auto club = ClubWallet::open(**wallet, location, use);
+    auto club = ClubDriver::open(**wallet, location, use);
     if (!club) return unexpected{club.error()};
     return OpenClub{*std::move(wallet), *std::move(club)};
 }

@@ -27,13 +27,13 @@ struct WalletLimits {
 /// Gathers a wallet's facts from the node's stored chain and its pool, and keeps them in the
 /// wallet's database. Reports how the state of payments differs from what it reported last. It
 /// lives on the participant's thread, and ends the program if the disk refuses a write.
-class LiveWallet {
+class WalletScanner {
 public:
     using OnNotice = std::function<void(const WalletNotice&)>;
 
     /// `content` is that of the database. All references must outlive the wallet.
-    LiveWallet(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
-               Driver& driver, const WalletLimits& limits, OnNotice on_notice);
+    WalletScanner(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
+                  Driver& driver, const WalletLimits& limits, OnNotice on_notice);
 
     /// Takes the facts from a notice of the participant. Returns whether there were new ones.
     bool noticed(const Notice& notice, Time now);

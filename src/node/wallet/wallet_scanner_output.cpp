@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "node/wallet/live_wallet.hpp"
+#include "node/wallet/wallet_scanner.hpp"
 
 namespace bezant::node {
 
@@ -30,13 +30,13 @@ void count_lost_rewards(std::vector<WalletNotice>& notices) {
 
 }  // namespace
 
-std::optional<Reported> LiveWallet::last_report(const PaymentFacts* payment) {
+std::optional<Reported> WalletScanner::last_report(const PaymentFacts* payment) {
     if (const auto cached = reported_.extract(payment)) return cached.mapped();
     const auto unsaved = unsaved_reports_.find(payment->id);
     return unsaved == unsaved_reports_.end() ? database_.reported(payment->id) : unsaved->second;
 }
 
-void LiveWallet::report_changes() {
+void WalletScanner::report_changes() {
     std::vector<WalletNotice> notices;
     const std::set<WalletBooks::Payment> changed = books_.take_changed();
     std::vector<WalletBooks::Payment> payments{changed.begin(), changed.end()};
@@ -62,7 +62,7 @@ void LiveWallet::report_changes() {
     save();
 }
 
-void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
+void WalletScanner::report_double_spend(const DoubleSpendAttempted& attempt) {
     PaymentFacts ours = facts_in_archive(attempt.held, {});
     PaymentFacts rival = facts_in_archive(attempt.offered, {});
     if (!concerns(ours.transaction, ours.spent, keyring_)) std::swap(ours, rival);
@@ -71,7 +71,7 @@ void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
                 .item = {.payment = meaning_of(ours, graph(), keyring_), .rivals = {rival.id}}});
 }
 
-Result<void> LiveWallet::add(const ChangeSet& changes) {
+Result<void> WalletScanner::add(const ChangeSet& changes) {
     if (auto begun = database_.begin(true); !begun) return begun;
     for (const PaymentFacts& facts : changes.payments) {
         const PaymentFacts* const known = graph().find(facts.id);
@@ -89,7 +89,7 @@ Result<void> LiveWallet::add(const ChangeSet& changes) {
 
 /// Waits for the disk unless all that is new comes again by itself: the progress, and payments of
 /// the pool. While another program has locked the database, all stays for the next call.
-void LiveWallet::save() {
+void WalletScanner::save() {
     if (saved_progress_ == content_.progress && unsaved_.empty() && unsaved_reports_.empty())
         return;
     const bool was_seen = std::ranges::any_of(
@@ -97,7 +97,7 @@ void LiveWallet::save() {
     if (database_.begin(was_seen)) write(nullptr);
 }
 
-void LiveWallet::write(const ChangeSet* changes) {
+void WalletScanner::write(const ChangeSet* changes) {
     const bool has_moved = saved_progress_ != content_.progress;
     if (changes != nullptr || has_moved) database_.put(keyring_.keys());
     if (has_moved) database_.put(saved_progress_ = content_.progress);
