@@ -58,11 +58,11 @@ void PoolIndex::gather(const PublicKeyHash& owner, std::vector<Entry>& found) {
     }
 }
 
+// This runs before a request has its turn, so it looks at only one entry of each owner.
 bool PoolIndex::concerns(std::span<const PublicKeyHash> owners) const {
     return std::ranges::any_of(owners, [&](const PublicKeyHash& owner) {
-        auto next = entries_.lower_bound({.owner = owner});
-        while (next != entries_.end() && next->owner == owner && !is_held(*next)) ++next;
-        return next != entries_.end() && next->owner == owner;
+        const auto next = entries_.lower_bound({.owner = owner});
+        return next != entries_.end() && next->owner == owner && is_held(*next);
     });
 }
 

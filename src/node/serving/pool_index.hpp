@@ -32,7 +32,8 @@ public:
     /// that pay more to one of them, then older ones. So dust displaces nothing that matters.
     [[nodiscard]] std::vector<TransactionIndex> find(std::span<const PublicKeyHash> owners);
 
-    /// Whether the mempool has a payment of one of the owners. It is false until the first `find`.
+    /// Whether the mempool has a payment of one of the owners. It is false until the first `find`,
+    /// and may be false until the next one if an earlier payment of that owner has left.
     [[nodiscard]] bool concerns(std::span<const PublicKeyHash> owners) const;
 
     [[nodiscard]] std::size_t size() const { return entries_.size(); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a light wallet asks a server next: its status, then headers, then payments. Then it offers
-// waiting payments, and at last waits for news.
+// waiting payments, and at last waits for news. A server's chain `needs_consent` if it has a
+// forced handover, which only the owner can accept. `session.open` is its unanswered request.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"

@@ -138,6 +138,10 @@ Synchronizer::Verdict Synchronizer::stall(Server server) {
     return blame(server.known, ProblemKind::withholds);
 }
 
+// A status is only a claim: the server's tip, its work and its mempool. After a new block, the
+// wallet may offer its payments again. What the mempool held stays pending (`leaving`) until the
+// wallet has read that block, so that no payment vanishes in between. A server that has `claimed`
+// more work than it delivers is blamed later.
 Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& question,
                                                 Status status) {
     Session& session = server.session;
@@ -300,7 +304,7 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
     server.known.keys = scan.keys;
     server.known.height = scan.pages.last().height;
     server.session.scan.reset();
-    mark_keys();
+    mark_keys();  // as used, so that the wallet watches further ones
     learn_genesis();
     change();
     return {};

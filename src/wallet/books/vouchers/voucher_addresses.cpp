@@ -11,8 +11,9 @@ namespace bezant {
 
 namespace {
 
-/// A restored wallet has no records. Without a currency it then goes by the voucher's reserve,
-/// which a round amount shows.
+/// Adds the owners of the vouchers that the wallet has paid for. A restored wallet has no records.
+/// Without a currency it then knows a voucher by its amount: whole hundredths, and the
+/// `voucher_reserve` for the fee of redeeming it.
 void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
                 const WalletRecords& records) {
     for (const PaymentFacts* payment : books.voucher_payments()) {
@@ -62,6 +63,7 @@ bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
         if (owners.contains(order.outputs[i].owner)) return true;
         if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
         const std::optional<OrderId> id = order.purpose_at(i).id;
+        // Only an order that makes a new voucher has the id of a member.
         if (!id || !member_in(*id)) return true;
     }
     return false;
