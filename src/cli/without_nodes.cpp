@@ -56,8 +56,8 @@ Result<std::string> call(rpc::HttpClient& /*node*/, std::string_view method,
     return only_on_linux(std::string{method});
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): the full program moves its copy
 Result<json::value> call_json(rpc::HttpClient& /*node*/, std::string_view method,
+                              // NOLINTNEXTLINE(performance-unnecessary-value-param): it is moved
                               json::value /*arguments*/) {
     return only_on_linux(std::string{method});
 }

@@ -51,7 +51,7 @@ void Synchronizer::watch_claim(Server server, Time now) {
 }
 
 std::optional<Question> Synchronizer::next_question(Server server, Time now) {
-    Session& session = server.session;
+    const Session& session = server.session;
     if (!session.status || session.is_status_old) return status_question(session, false);
     if (auto question = reading_question(server)) return question;
     return closing_question(server, now);

@@ -71,8 +71,9 @@ inline constexpr std::nullptr_t last_of = nullptr;
 template <class T>
 [[nodiscard]] bool read_message(const json::value& value, T& target) {
     [[maybe_unused]] const auto take = [&](auto found) {
-        if (found) target = *std::move(found);
-        return found.has_value();
+        if (!found) return false;
+        target = *std::move(found);
+        return true;
     };
     [[maybe_unused]] const std::string_view text =
         value.is_string() ? std::string_view{value.get_string()} : "";

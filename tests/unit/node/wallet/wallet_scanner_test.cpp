@@ -21,7 +21,7 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 
 class WalletScannerAlone : public testing::Test {
-protected:
+public:
     explicit WalletScannerAlone(const WalletHost::Settings& settings = {}) : host(settings) {
         host.restart_without_wallet();
     }
@@ -239,13 +239,13 @@ TEST_F(WalletScannerAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
     const ChangeSet changes{.records = {.labels = {{{}, "rent"}}}};
     const test::DeathInNewProcess death;
-    EXPECT_EXIT((void)live->add(changes), testing::ExitedWithCode(4),
+    EXPECT_EXIT(std::ignore = live->add(changes), testing::ExitedWithCode(4),
                 "bezant: error: the wallet's database .* cannot be used");
 }
 
 /// Books of made-up payments, which need no signatures. The wallet has four coins.
 class BooksOfMadeUpPayments : public WalletScannerAlone {
-protected:
+public:
     BooksOfMadeUpPayments() : WalletScannerAlone({.coins = 4}) { start(); }
 
     /// Adds a payment of coins of the wallet. No two have the same amount.
@@ -338,7 +338,7 @@ TEST_F(BooksOfMadeUpPayments, FindChangeOfAKeyThatIsDerivedLaterAndCountNothingT
 
 /// A payment may depend on three that wait. The wallet has four coins of 10 BZT.
 class PlansWithShortChains : public WalletScannerAlone {
-protected:
+public:
     PlansWithShortChains()
         : WalletScannerAlone({.coins = 4, .participant = {.mempool = {.ancestors_max = 4}}}) {
         start();
@@ -418,7 +418,7 @@ TEST_F(PlansWithShortChains, HoldTheirLimitsToTheUnit) {
 }
 
 class PlansWithManyCoins : public WalletScannerAlone {
-protected:
+public:
     PlansWithManyCoins() : WalletScannerAlone({.coins = 800}) { start(); }
 };
 
@@ -430,7 +430,7 @@ TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
 }
 
 class PlansWithSmallPayments : public WalletScannerAlone {
-protected:
+public:
     PlansWithSmallPayments()
         : WalletScannerAlone({.coins = 8, .payment_bytes_max = encoded_size_of_transaction(7, 1)}) {
         start();

@@ -266,7 +266,7 @@ struct Bar : SignedWorld {
 
     /// Lets Ada change her replies of one kind, also within News.
     template <class Kind, class Change>
-    void falsify(Change change) {
+    void falsify(const Change& change) {
         hosts.at(ada).lie = [honest = hosts.at(ada).lie, change](const Question& question,
                                                                  Reply& reply) {
             honest(question, reply);
