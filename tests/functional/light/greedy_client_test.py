@@ -40,7 +40,8 @@ class GreedyClientTest(ClubTest):
         """Asks for the stranger's payments on each connection, until the test ends. Returns the request."""
         genesis, tip = (bytes.fromhex(self.at(node, "rpc", "getblockhash", height).strip())[::-1] for height in (0, BLOCKS))
         body = b"\1" + genesis + b"\3" + bytes(8) + BLOCKS.to_bytes(4, "little") + tip + b"\1" + OWNER_OF_STRANGER
-        request = b"POST /light HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: 127.0.0.1, 192.0.2.7\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body)
+        head = b"POST /light HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: 127.0.0.1, 192.0.2.7\r\nContent-Length: %d\r\n\r\n"
+        request = head % len(body) + body
         port, is_over = int(url_of(node).rsplit(":", 1)[1]), threading.Event()
 
         async def run():
