@@ -41,7 +41,7 @@ class Club:
         self.node = Node(program, folder / "node", "--network", str(folder / "club.toml"), "--sign", str(folder / "ada.key"),
                          "--wallet", str(folder / "ada.bzw"), "--index", "--serve-wallets", "127.0.0.1:0")
         self.node.call("walletpassphrase", "correct horse", 100_000)
-        self.scanner()
+        self.live()
         invitation = call(self.node, "getinvitation")["invitation"]
         self.run("wallet", "restore", "light.bzw", "--server", invitation, *PASSWORD, words=founding.split("\n\n")[1])
 
