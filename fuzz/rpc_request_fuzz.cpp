@@ -29,7 +29,7 @@ void check_readable(std::string_view text) {
     const auto answer = rpc::readable(text);
     CHECK(answer, "an answer is readable");
     boost::system::error_code error;
-    if (!answer->error && answer->text.starts_with('{')) json::parse(answer->text, error);
+    if (!answer->error && answer->text().starts_with('{')) json::parse(answer->text(), error);
     CHECK(!error, "indented JSON is still JSON");
 }
 
