@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Measures a node at which light wallets wait, while a peer brings blocks and payments to them. The wallets send the requests
-that real ones send (docs/formats.md), and check nothing."""
+that real ones send (docs/spec/formats.md), and check nothing."""
 import argparse
 import asyncio
 import hashlib

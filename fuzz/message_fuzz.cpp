@@ -9,7 +9,7 @@ namespace {
 
 using namespace bezant;
 
-/// The network of the examples in docs/formats.md, which are the seed inputs.
+/// The network of the examples in docs/spec/formats.md, which are the seed inputs.
 Parameters example_network() {
     std::array<Byte, 32> alice{};
     alice.fill(1);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""What docs/rules.md and docs/formats.md tell a second implementation holds for a real node: targets, the certificate,
+"""What docs/spec/rules.md and docs/spec/formats.md tell a second implementation holds for a real node: targets, the certificate,
 scores, and the name of every refusal."""
 import contextlib
 import json
@@ -19,7 +19,7 @@ PAYEE = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
 
 
 def asert(seconds_since_genesis, height, limit=0xffff << 224, interval=60, half_life=17_280):
-    """The compact target after a block, by the formula of docs/rules.md, on the network `test`."""
+    """The compact target after a block, by the formula of docs/spec/rules.md, on the network `test`."""
     late = (seconds_since_genesis - interval * (height + 1)) * 65536
     shift, fraction = divmod(abs(late) // half_life * (1 if late > 0 else -1), 65536)
     factor = 65536 + (195766423245049 * fraction + 971821376 * fraction**2 + 5127 * fraction**3 + 2**47) // 2**48
@@ -66,7 +66,7 @@ class SpecificationTest(ProgramTest):
 
     def test_targets_follow_the_formula(self):
         self.start("--network", "test")
-        self.assertIn(f"`{asert(0, 0):#x}` on `test`", (SOURCE / "docs/rules.md").read_text())
+        self.assertIn(f"`{asert(0, 0):#x}` on `test`", (SOURCE / "docs/spec/rules.md").read_text())
         parent_time = self.genesis_time
         for height, block in enumerate(self.calls.call("generatetoaddress", 3, PAYEE, 100_000_000)):
             header = self.calls.call("getblockheader", block)
@@ -79,7 +79,7 @@ class SpecificationTest(ProgramTest):
         key.touch(mode=0o600)
         key.write_text("01" * 32 + "\n")
         self.start()
-        lines = re.search(r"```example certificate\n(.*?)```", (SOURCE / "docs/formats.md").read_text(), re.S).group(1)
+        lines = re.search(r"```example certificate\n(.*?)```", (SOURCE / "docs/spec/formats.md").read_text(), re.S).group(1)
         self.assertEqual(self.stranger().stream.getpeercert(True).hex(),
                          "".join(line.split()[0] for line in lines.splitlines()))
 

@@ -18,13 +18,13 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from terminal import next_output  # noqa: E402
 
 WORDS = "legal winner thank year wave sausage worth useful legal winner thank yellow"
-# docs/formats.md, "Wallet file": the first key of these words on a test network.
+# docs/spec/formats.md, "Wallet file": the first key of these words on a test network.
 FIRST_KEY = bytes.fromhex("ef59533788ec67e2d6aec2ac8566dc9861d9beaad167db3f10d8dc6710a16cc3")
 GENESIS = slice(12, 44)
 
 
 def payment(genesis, key, owner, paid, spent=1_000_000_000):
-    """An unsigned payment of one coin, in the format of docs/formats.md."""
+    """An unsigned payment of one coin, in the format of docs/spec/formats.md."""
     body = bytes.fromhex("89425a550d0a1a0a") + struct.pack("<I", 1) + genesis
     body += struct.pack("<I", 1) + b"\1" + bytes(32) + struct.pack("<I", 0) + key + bytes(64)
     body += bytes([len(paid)]) + b"".join(struct.pack("<Q", amount) + to for amount, to in paid)

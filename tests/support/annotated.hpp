@@ -10,9 +10,9 @@
 
 namespace bezant {
 
-/// Writes bytes in the form of the examples in docs/formats.md: each field on a line, hexadecimal
-/// digits on the left, name and value on the right. It shares no code with the encoders, so that
-/// tests can compare the two.
+/// Writes bytes in the form of the examples in docs/spec/formats.md: each field on a line,
+/// hexadecimal digits on the left, name and value on the right. It shares no code with the
+/// encoders, so that tests can compare the two.
 class Annotated {
 public:
     void u8(std::uint8_t value, std::string_view name);

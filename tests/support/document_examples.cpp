@@ -10,7 +10,7 @@
 
 namespace bezant {
 
-std::string formats_document() { return project_file("docs/formats.md"); }
+std::string formats_document() { return project_file("docs/spec/formats.md"); }
 
 std::string example(std::string_view name) {
     const std::string text = formats_document();

@@ -6,7 +6,7 @@
 
 namespace bezant {
 
-/// The ledger of the examples in docs/formats.md. On network "local", Alice has 10 BZT in the
+/// The ledger of the examples in docs/spec/formats.md. On network "local", Alice has 10 BZT in the
 /// genesis block and pays 3 of them to Bob with a fee of 0.0001. Carol mines that payment in
 /// block 1. The seeds of their keys are 32 bytes of 1, of 2 and of 3.
 struct ExampleLedger {

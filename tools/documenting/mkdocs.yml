@@ -56,8 +56,8 @@ nav:
       - stability.md
       - performance.md
   - Specification:
-      - rules.md
-      - formats.md
+      - spec/rules.md
+      - spec/formats.md
   - Design and contributing:
       - contributing.md
       - recipes.md

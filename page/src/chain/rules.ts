@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rules that a block or a payment can break, in plain words. docs/rules.md has them exactly.
+// The rules that a block or a payment can break, in plain words. docs/spec/rules.md has them exactly.
 
 import table from "../../../data/rules.json";
 

@@ -70,7 +70,7 @@ export function refusalOf(files: OwnFile[], added: { name: string; size: number 
   return `That would be ${bytes.toLocaleString("en")} bytes, and the page takes ${bytesMax.toLocaleString("en")}. ${advice}`;
 }
 
-/** Why this file is not taken, if it is in one of Bezant's binary formats (docs/formats.md); otherwise null. */
+/** Why this file is not taken, if it is in one of Bezant's binary formats (docs/spec/formats.md); otherwise null. */
 export function binaryRefusalOf(name: string, bytes: Uint8Array): string | null {
   const magic = String.fromCharCode(...bytes.subarray(0, 4));
   if (!magic.startsWith("\x89BZ")) return null;

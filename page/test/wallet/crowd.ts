@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Open phones without a browser, on a signed network. They send what idle wallets send (docs/formats.md, "Light wallets"), and check nothing.
+// Open phones without a browser, on a signed network. They send what idle wallets send (docs/spec/formats.md, "Light wallets"), and check nothing.
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { Agent, request } from "node:http";

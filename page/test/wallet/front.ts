@@ -5,7 +5,7 @@ import { createServer, request, type IncomingMessage, type ServerResponse } from
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 
-/** The kinds of questions and replies (docs/formats.md, "Light wallets"). */
+/** The kinds of questions and replies (docs/spec/formats.md, "Light wallets"). */
 export const kinds = ["network", "status", "headers", "payments", "submit", "refusal", "servers"] as const;
 export type Kind = (typeof kinds)[number];
 /** A question's kind and fields follow the version and the genesis hash. */

@@ -46,7 +46,7 @@ class LongChain {
     }
   }
 
-  /** Answers as docs/formats.md says. It holds a waiting request for ever. */
+  /** Answers as docs/spec/formats.md says. It holds a waiting request for ever. */
   readonly conduct: Conduct = (kind, _, fields) => {
     if (kind === "network") return Promise.resolve(reply(0, this.parameters, this.checkpointAt(this.tip - 1000)));
     if (kind === "payments") return Promise.resolve(reply(3, Buffer.of(0, 1)));

@@ -14,7 +14,7 @@ interface Turn {
   isSettled: boolean;
 }
 
-/** What a browser stores (docs/formats.md, "Wallet in a browser"). */
+/** What a browser stores (docs/spec/formats.md, "Wallet in a browser"). */
 type Stored = Record<"file" | "memory" | "history" | "base" | "books", Buffer>;
 
 const [link, wordsFile] = process.argv.slice(2);

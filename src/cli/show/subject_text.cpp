@@ -92,7 +92,7 @@ struct HeaderField {
     std::string_view name;
     std::size_t bytes = 0;
 };
-/// The fields of a header in the order of its encoding (docs/formats.md).
+/// The fields of a header in the order of its encoding (docs/spec/formats.md).
 constexpr auto header_fields = std::to_array<HeaderField>(
     {{"version", 4}, {"previous", 32}, {"merkle", 32}, {"time", 4}, {"target", 4}, {"nonce", 4}});
 

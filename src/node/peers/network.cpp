@@ -311,7 +311,7 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
 }
 
 /// Returns whether a second connection with the same peer replaces the first, by the rule in
-/// docs/formats.md, "Frames".
+/// docs/spec/formats.md, "Frames".
 bool Network::should_replace(const Connection& old, bool new_is_outbound) const {
     if (old.about().outbound == new_is_outbound) return true;
     const bool ours_stays = tls_.identity() < old.about().identity;

@@ -10,7 +10,7 @@ namespace bezant::node {
 
 namespace {
 
-/// The numbers of effects in docs/formats.md.
+/// The numbers of effects in docs/spec/formats.md.
 enum class Mixed : std::uint8_t {
     end_of_event = 0,
     send = 1,

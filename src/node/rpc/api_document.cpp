@@ -147,8 +147,8 @@ differences:
 | what | bitcoind | Bezant |
 |---|---|---|
 | addresses | of several types, each for a script | of one type, `bech32m`, each for a key: there is no `scriptPubKey`, `desc` or `redeemScript` |
-| bytes of blocks and transactions | Bitcoin's format | [another one](formats.md): programs that decode them fail, those that read JSON do not |
-| result of `gettxoutproof` | a partial merkle tree of ids | [a path for each transaction, and the transaction](formats.md#inclusion-proof), because the tree's leaves cover the signatures |
+| bytes of blocks and transactions | Bitcoin's format | [another one](spec/formats.md): programs that decode them fail, those that read JSON do not |
+| result of `gettxoutproof` | a partial merkle tree of ids | [a path for each transaction, and the transaction](spec/formats.md#inclusion-proof), because the tree's leaves cover the signatures |
 | weight and witness | the members `weight`, `vsize`, `strippedsize`, `sw…` | none: a size is the number of bytes |
 | HTTP status of an error | 500 or 404 | 200, with the error in the body |
 | `version` of getnetworkinfo | a number | a number for calls without `"jsonrpc": "2.0"`, otherwise a string |

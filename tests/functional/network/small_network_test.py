@@ -19,7 +19,7 @@ from support.wallet_nodes import STRANGER, WalletNodesTest  # noqa: E402
 
 
 class RealtimeSchedule:
-    """The rule as docs/rules.md states it, with a block interval of 60 s, for a lag below its bound."""
+    """The rule as docs/spec/rules.md states it, with a block interval of 60 s, for a lag below its bound."""
 
     def __init__(self):
         self.lag = self.provisional = 0

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""An independent reader of ledger files. It follows docs/formats.md, shares no code with the program, and uses the hash
+"""An independent reader of ledger files. It follows docs/spec/formats.md, shares no code with the program, and uses the hash
 functions of Python's standard library."""
 import hashlib
 from dataclasses import dataclass

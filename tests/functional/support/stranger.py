@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A peer that can send any bytes. It follows docs/formats.md, and uses only Python's standard library and, for keys,
+"""A peer that can send any bytes. It follows docs/spec/formats.md, and uses only Python's standard library and, for keys,
 libsodium, which the program needs anyway.
 """
 import base64

@@ -9,7 +9,7 @@ import threading
 from support.ledger_reader import HEADER_BYTES, Reader, read_transaction
 from support.nodes import PATIENCE_SECONDS
 
-# The kinds of requests and replies (docs/formats.md).
+# The kinds of requests and replies (docs/spec/formats.md).
 NETWORK, STATUS, HEADERS, PAYMENTS, SUBMIT, REFUSAL = range(6)
 NO_PAYMENTS = bytes([1, PAYMENTS, 0, 1])
 BUSY = bytes([1, REFUSAL, 4, 0])

@@ -14,7 +14,7 @@ export function fromHex(text: string): Uint8Array<ArrayBuffer> {
 }
 export const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
-/** The files of a wallet (docs/formats.md, "Wallet in a browser"). */
+/** The files of a wallet (docs/spec/formats.md, "Wallet in a browser"). */
 export interface WalletFiles {
   file: Uint8Array;
   memory: Uint8Array;

@@ -14,7 +14,7 @@ namespace bezant::fleet {
 namespace {
 
 constexpr std::string_view for_ever = "100000000";  // seconds
-/// Size of a payment with one input and two outputs: docs/formats.md, "Transaction".
+/// Size of a payment with one input and two outputs: docs/spec/formats.md, "Transaction".
 constexpr std::uint64_t payment_bytes_typical = 4 + 1 + 132 + 1 + 2 * 40 + 4;
 
 /// Adds up these members of `mine` in a reply to getbalances, exactly.

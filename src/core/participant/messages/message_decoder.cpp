@@ -222,7 +222,7 @@ Message read_addresses(Decoder& in, Archive&) {
     return message;
 }
 
-// Wrong bytes count as an unknown kind (docs/formats.md, "Clock").
+// Wrong bytes count as an unknown kind (docs/spec/formats.md, "Clock").
 Message read_clock(Decoder& in, Archive&) {
     const Time time{static_cast<std::int64_t>(in.u64("time"))};
     const ClockMessage::Role role{in.u8("role")};

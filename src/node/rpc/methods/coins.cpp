@@ -123,7 +123,8 @@ std::vector<Method> coin_methods() {
          {without_effect("hash_type", text, "\"hash_serialized_3\"")},
          "An object: `height`, `bestblock`, `txouts` (number of coins), `transactions` (that have "
          "one), `total_amount` (BZT), and `hash_serialized`: the SHA-256 of the key and the record "
-         "of each coin, as in the [store](formats.md#store), in the order of the keys. Nodes with "
+         "of each coin, as in the [store](spec/formats.md#store), in the order of the keys. Nodes "
+         "with "
          "the same tip have the same hash. On a [network with a "
          "unit](node-reference.md#a-clubs-own-money), "
          "`in_circulation` is all money but that of the present and former treasurers, and what "

@@ -145,7 +145,7 @@ constexpr std::string_view decoded =
     "An object: `txid` (hash without the signatures), `hash` (of all bytes), `version`, `size` "
     "(bytes), `lockheight`, `vin` and `vout`. Each input has `txid` and `vout` of the coin that it "
     "spends, or `coinbase` (the extranonce), and `publickey` and `signature`. Each output has "
-    "`value` (BZT), `n` and `address`. A [reference](rules.md#networks-with-a-currency) has "
+    "`value` (BZT), `n` and `address`. A [reference](spec/rules.md#networks-with-a-currency) has "
     "`topic` and `id` in place of the address.";
 
 constexpr std::string_view containing_block =

@@ -227,7 +227,7 @@ std::vector<Method> wallet_paying_many_methods() {
          "Wallet",
          "Pays several links by one payment, and keeps the note of each",
          {{"links", ParameterType::texts,
-           "[links](formats.md#links), each with `to` and `amount`; only a [network with a "
+           "[links](spec/formats.md#links), each with `to` and `amount`; only a [network with a "
            "unit](node-reference.md#a-clubs-own-money) reads their `kind`"},
           fee_rate_parameter,
           max_fee_parameter,
@@ -239,7 +239,8 @@ std::vector<Method> wallet_paying_many_methods() {
            "follow from it",
            "null"},
           {"ids", ParameterType::texts,
-           "on such a network, the [id](formats.md#ids-and-topics) of each link, as for a part of "
+           "on such a network, the [id](spec/formats.md#ids-and-topics) of each link, as for a "
+           "part of "
            "a run",
            "[]"},
           {"vouchers", ParameterType::texts,
@@ -251,7 +252,7 @@ std::vector<Method> wallet_paying_many_methods() {
         {"checklink",
          "Wallet",
          "Says, before a link is paid, whether it is from signers that this node does not follow",
-         {{"link", ParameterType::text, "a [link](formats.md#links)"}},
+         {{"link", ParameterType::text, "a [link](spec/formats.md#links)"}},
          "An object: `warning` (for the payer; empty unless the link names an epoch that the "
          "node's chain lacks).",
          {no_wallet, {ErrorCode::invalid_parameter, "the link is malformed"}},

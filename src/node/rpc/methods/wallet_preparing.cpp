@@ -48,7 +48,8 @@ std::vector<Method> wallet_preparing_methods() {
          "wallet may be locked, or have no secrets",
          parameters,
          "An object: `amount` (paid, in BZT), `fee` (BZT), `payment` in hexadecimal digits "
-         "([format](formats.md#unsigned-payment)). Its coins are not reserved: another payment may "
+         "([format](spec/formats.md#unsigned-payment)). Its coins are not reserved: another "
+         "payment may "
          "spend them until sendrawtransaction has accepted the signed payment.",
          payment_errors(), "tbzt1example 1.5", prepare_payment},
         {"quotepayment", group,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the examples in docs/formats.md with the code: encoders write them, decoders read them,
-// and their hashes and signatures are valid. A failure prints the correct example.
+// Compares the examples in docs/spec/formats.md with the code: encoders write them, decoders read
+// them, and their hashes and signatures are valid. A failure prints the correct example.
 #include <gtest/gtest.h>
 
 #include <sstream>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the examples in section "Messages" of docs/formats.md with the code. A failure prints
-// the correct example.
+// Compares the examples in section "Messages" of docs/spec/formats.md with the code. A failure
+// prints the correct example.
 #include <gtest/gtest.h>
 
 #include "core/crypto/hash.hpp"

@@ -34,7 +34,7 @@ TEST(Reason, HasAUniqueName) {
 }
 
 TEST(Reason, IsExplainedInTheDocumentInTheOrderOfTheChecks) {
-    const std::string page = project_file("docs/rules.md");
+    const std::string page = project_file("docs/spec/rules.md");
     std::vector<std::string> shown;
     std::istringstream lines{page};
     for (std::string line; std::getline(lines, line);) {
@@ -44,7 +44,7 @@ TEST(Reason, IsExplainedInTheDocumentInTheOrderOfTheChecks) {
     for (const Reason reason : all_reasons()) {
         names.push_back("| `" + std::string{to_text(reason)} + "`");
     }
-    EXPECT_EQ(shown, names) << "docs/rules.md has a row for each reason, in this order";
+    EXPECT_EQ(shown, names) << "docs/spec/rules.md has a row for each reason, in this order";
 }
 
 TEST(Rejection, NamesReasonLocationGotAndExpected) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the example of docs/formats.md, "Record", with the code: a short run gives this record,
-// and the record can be replayed. A failure prints the correct example.
+// Compares the example of docs/spec/formats.md, "Record", with the code: a short run gives this
+// record, and the record can be replayed. A failure prints the correct example.
 #include <gtest/gtest.h>
 
 #include "core/base/mixer.hpp"

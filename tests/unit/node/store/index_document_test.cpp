@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the examples in docs/formats.md, "Index records", with the code. A failure prints the
-// correct example.
+// Compares the examples in docs/spec/formats.md, "Index records", with the code. A failure prints
+// the correct example.
 #include <gtest/gtest.h>
 
 #include "node/store/index/index_records.hpp"

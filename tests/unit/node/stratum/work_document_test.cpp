@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Holds the examples of docs/formats.md, "Work for mining programs", to the code. A failure prints
-// the example as it should be.
+// Holds the examples of docs/spec/formats.md, "Work for mining programs", to the code. A failure
+// prints the example as it should be.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 

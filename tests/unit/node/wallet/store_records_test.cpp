@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The examples of docs/formats.md, "Wallet records", are imported as their tables say.
+// The examples of docs/spec/formats.md, "Wallet records", are imported as their tables say.
 #include "node/wallet/store_records.hpp"
 
 #include <gtest/gtest.h>

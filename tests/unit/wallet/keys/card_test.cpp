@@ -8,7 +8,7 @@
 namespace bezant::keys {
 namespace {
 
-// The example of docs/formats.md, "Cards". Argon2's reference library has computed it.
+// The example of docs/spec/formats.md, "Cards". Argon2's reference library has computed it.
 const CardSecret card_secret = *fixed_from_hex<CardSecret>("000102030405060708090a0b0c0d0e0f");
 const CardPin card_pin = *fixed_from_hex<CardPin>("00421fa53f");
 const LockedCard printed_card =

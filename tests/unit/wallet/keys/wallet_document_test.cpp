@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the examples of the wallet's formats in docs/formats.md with the code, as
+// Compares the examples of the wallet's formats in docs/spec/formats.md with the code, as
 // tests/unit/core/ledger/formats_document_test.cpp does for the ledger's. A failure prints the
 // correct example.
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The examples of docs/formats.md that concern light wallets.
+// The examples of docs/spec/formats.md that concern light wallets.
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "tests/support/annotated.hpp"

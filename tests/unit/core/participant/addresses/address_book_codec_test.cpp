@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The address book as a file: the example of docs/formats.md, round trips, and refused files.
+// The address book as a file: the example of docs/spec/formats.md, round trips, and refused files.
 #include "core/participant/addresses/address_book_codec.hpp"
 
 #include <gtest/gtest.h>
