@@ -268,7 +268,8 @@ void NodeLog::note_conditions(const std::vector<ConditionReport>& conditions) {
                              std::ranges::any_of(conditions_, [](const auto& each) {
                                  return is_problem(each.first.first);
                              });
-    if (!has_problem && std::exchange(has_logged_problem_, false)) log.info("all is well again");
+    if (!has_problem && std::exchange(has_logged_problem_, false))
+        log.info("the node is healthy again");
 }
 
 // What has changed back by the next look is not worth a line.

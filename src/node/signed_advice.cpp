@@ -130,7 +130,7 @@ std::string advice_without_known_peer(const SignedChain& chain) {
 std::string advice_on_old_record(const SignedChain& chain, std::string_view why) {
     return fmt::format(
         "this key does not sign, because {}. This node has the blocks up to {}: connect any node, "
-        "stick or synced drive that may have later ones. Stop and delete any other copy of the "
+        "USB drive or synced drive that may have later ones. Stop and delete any other copy of the "
         "key. Then run 'bezant signers resume'",
         why, chain.certified().tip().height.value);
 }
@@ -138,8 +138,8 @@ std::string advice_on_old_record(const SignedChain& chain, std::string_view why)
 /// `names` are those of the `count` admitted machines.
 std::string advice_on_only_copy(const std::string& names, std::size_t count) {
     if (count == 0)
-        return "one disk has the only copy of all payments: keep a second copy on a stick with "
-               "'bezant club FOLDER --copy STICK', or admit a second machine";
+        return "one disk has the only copy of all payments: keep a second copy on a USB drive with "
+               "'bezant club FOLDER --copy DRIVE', or admit a second machine";
     return fmt::format(
         "one disk has the only copy of new payments, because {} {} off or behind: start and "
         "connect {}, or this signer will wait after its next start",
@@ -310,8 +310,8 @@ std::string advice_on(const Condition& condition, const SignedChain& chain) {
                 condition.clock_ahead > Duration{} ? "ahead of" : "behind");
         case ConditionKind::flood:
             return fmt::format(
-                "many free payments were made in a short time, so some are held, now {}; they pass "
-                "by themselves, and nobody should pay again",
+                "many free payments were made in a short time, so the rate limit holds some ({} "
+                "now); they pass by themselves, and nobody should pay again",
                 chain.floods().held());
         case ConditionKind::absent_signers:
             return fmt::format("payments go on without {}: {}", names, way_to_signers(count));

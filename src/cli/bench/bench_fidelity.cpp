@@ -172,7 +172,8 @@ Command add_bench_fidelity(CLI::App& bench, std::shared_ptr<const bool> is_json)
         ->option_text("NUMBER")
         ->check(allow_whole_number(1, 1'024));
     app->add_flag("--quick", options->quick,
-                  "Simulate less, and only what that can decide: takes seconds instead of minutes");
+                  "Run shorter simulations, and only the comparisons that they can decide: takes "
+                  "seconds instead of minutes");
     add_colour_flag(*app, options->colour);
     app->footer("Example: bezant bench fidelity --only revenue --quick");
     return {app,

@@ -284,7 +284,8 @@ std::vector<std::string> case_names_of_growth() {
 
 SpeedBench add_bench_growth(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
-        "growth", "Measure what ten times the blocks, payments, coins or participants cost");
+        "growth",
+        "Measure how cost scales with ten times the blocks, payments, coins or participants");
     const auto options = std::make_shared<GrowthOptions>();
     app->add_option(
            "--only", options->only,

@@ -189,7 +189,7 @@ SpeedBench add_bench_sim(CLI::App& bench) {
         ->check(allow_whole_number(1, 10'000'000));
     app->add_flag("--all", options->all, "Run the measurements that take minutes, too");
     app->footer(
-        "A run with other numbers of participants or blocks has no target.\n"
+        "A run with other numbers of participants or blocks has no performance target.\n"
         "Example: bezant bench sim --only relay-600");
     return {app, [options](bool prints_table) { return bench_sim(*options, prints_table); },
             "wall s, CPU s  seconds on the clock, and of processor time\n"

@@ -16,13 +16,14 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
            "Network of the node: main, test, local, classroom, or its file (default: local or, if "
            "that was never used, the only one that runs, except main)")
         ->check(no_such_network);
-    option(
-        "--data", location.data, "FOLDER",
-        "Folder of the node (default: $BEZANT_DATA, that of 'bezant club', or ~/.bezant/NETWORK)")
+    option("--data", location.data, "FOLDER",
+           "Data directory of the node (default: $BEZANT_DATA, that of 'bezant club', or "
+           "~/.bezant/NETWORK)")
         ->envname(data_variable);
-    option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
+    option("--host", location.host, "HOST",
+           "Host of the node (default: read from its data directory)");
     option("--rpc-port", location.port, "PORT",
-           "RPC port of the node (default: read from its folder)")
+           "RPC port of the node (default: read from its data directory)")
         ->check(allow_port_or_nothing());
     option("--wait", location.wait, "SECONDS",
            "Time to wait for a node that is still starting (default: 0)")

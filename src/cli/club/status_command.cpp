@@ -145,7 +145,7 @@ ExitCode show_status(const NodeLocation& location, bool is_json) {
                       {"chain", answers->chain}},
                      {});
     } else {
-        fmt::print("{}\n", problems.empty() ? "All is well." : "Something needs you:");
+        fmt::print("{}\n", problems.empty() ? "All is well." : "Problems:");
         for (const json::value& each : problems)
             fmt::print("{}", report::wrapped({}, "  - ", std::string{each.get_string()}));
         fmt::print("\n");
@@ -158,18 +158,18 @@ ExitCode show_status(const NodeLocation& location, bool is_json) {
 
 Command add_status(CLI::App& program) {
     CLI::App* app = program.add_subcommand(
-        "status", "Say whether a club or a node is well, and what to do if not");
+        "status", "Check the health of a club or a node, and say how to fix problems");
     const auto location = std::make_shared<NodeLocation>();
     location->answer_wait_max = seconds(patience_seconds);
     const auto is_json = std::make_shared<bool>();
     const auto folder = std::make_shared<std::string>();
-    app->add_option("FOLDER", *folder, "Folder of the club or node, in place of --data")
+    app->add_option("FOLDER", *folder, "Data directory of the club or node, in place of --data")
         ->check(allow_name_of("folder"));
     add_json_flag(*app, *is_json);
     add_node_location(*app, *location);
     app->footer(
-        "It ends with the exit code 1 if something stops or endangers payments now.\nExample: "
-        "bezant status");
+        "The exit code is 1 if a problem stops or endangers payments now.\n"
+        "Example: bezant status");
     return {app, [location, folder, is_json] {
                 const char* const usual = std::getenv(data_variable);
                 if (!folder->empty() && !location->data.empty() && location->data != *folder &&

@@ -39,8 +39,8 @@ constexpr const char* footer =
     "  3  a file or a scenario is wrong\n"
     "  4  something outside the program failed, such as a disk or a connection\n"
     "\n"
-    "'bezant help COMMAND' explains a command. The manual is the folder docs of a clone, or the "
-    "folder manual of a release.\n"
+    "'bezant help COMMAND' explains a command. The manual is in docs/ of a clone, or in manual/ of "
+    "a release.\n"
     "Example: bezant simulate";
 
 /// Makes the program end with a message, and not abort, when the memory runs out.

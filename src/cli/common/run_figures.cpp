@@ -59,7 +59,7 @@ void add_figure_flags(CLI::App& app, FigureChoice& choice) {
         ->option_text("FILE.html")
         ->check(allow_name_of("file"));
     app.add_option("--plot", choice.plots,
-                   "Write the chart that the file is named after: propagation.svg as a picture, "
+                   "Write a chart, chosen by the file's name: propagation.svg as a picture, "
                    "propagation.csv as numbers; may be repeated")
         ->option_text("CHART.svg")
         ->allow_extra_args(false)

@@ -21,7 +21,8 @@ void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice) {
                   "Random seed: the same seed gives the same run");
     add_text_flag(app, "--participants", choice.participants, "NUMBER", "Number of participants");
     add_text_flag(app, "--topology", choice.topology, "FILE|NAME",
-                  "Network that connects them: a file, or a generator such as ring or regular:8");
+                  "Peer-to-peer graph: a file (adjacency lists, edge list or GraphML), or a "
+                  "generator such as ring or regular:8");
     add_text_flag(app, "--rounds", choice.rounds, "NUMBER",
                   "Number of rounds of payments and mining");
     add_text_flag(app, "--difficulty", choice.difficulty, "NUMBER",
@@ -34,8 +35,8 @@ void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice) {
 void add_verbose_flag(CLI::App& app, report::Detail& detail) {
     app.add_flag_callback(
            "--verbose", [&detail] { detail = report::Detail::full; },
-           "Show all in full: keys, coins, signatures, the search for each nonce, who told whom, "
-           "and what each participant checked")
+           "Show every detail: keys, coins, signatures, the search for each nonce, each broadcast, "
+           "and what each participant validated")
         ->excludes("--json")
         ->excludes("--view");
 }

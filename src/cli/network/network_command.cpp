@@ -237,7 +237,7 @@ Result<void> found_network(const FoundingFlags& flags) {
         say(fmt::format("\nAnybody who has {0} can join:\n  bezant node --network {0}{1}\n",
                         flags.path, flags.peers.empty() ? " --connect HOST" : ""));
         if (rules->is_signed())
-            say("Each signer runs such a node, with --sign and the file of her key.\n");
+            say("Each signer runs such a node, with --sign and its key file.\n");
     }
     if (rules->currency) say(privacy_of_members);
     if (rules->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
@@ -264,7 +264,7 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
         ->check(allow_number(0.001, 1e18));
     app.add_option("--schedule", flags.schedule,
                    "Difficulty adjustment: bounded, or the weaker realtime and asert, which older "
-                   "programs know (default: bounded)")
+                   "releases support (default: bounded)")
         ->option_text("RULE")
         ->check(allow_one_of({"bounded", "realtime", "asert"}));
     app.add_option("--subsidy", flags.subsidy,
@@ -318,10 +318,10 @@ Command add_network(CLI::App& program) {
     CLI::App* create =
         app->add_subcommand("create", "Write the file of a new network, whose clock starts now");
     add_founding_flags(*create, *flags);
-    CLI::Option* const signer = add_signer_flag(
-        *create, flags->signers,
-        "Blocks are signed, and not mined: by the key in this file, which is made if it is "
-        "missing, or by this public key; may be repeated");
+    CLI::Option* const signer =
+        add_signer_flag(*create, flags->signers,
+                        "Sign blocks instead of mining them. Names a signer (validator) by its key "
+                        "file, which is created if missing, or by its public key; may be repeated");
     create->get_option("--unit")->needs(signer)->excludes("--least-fee-rate");
     for (std::string key : keys_for_mining()) {
         std::ranges::replace(key, '_', '-');

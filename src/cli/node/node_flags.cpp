@@ -26,13 +26,12 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "a ledger file (.bzt), to join the network of that ledger (default: that of --data or "
            "--wallet, otherwise local)")
         ->check(no_such_network);
-    option(
-        "--join", flags.invitation, "INVITATION",
-        "Join the network of this invitation for wallets, in place of --network. The node also "
-        "keeps an index, serves wallets at 0.0.0.0:7434, and on a signed network makes a key for "
-        "--sign in its folder");
+    option("--join", flags.invitation, "INVITATION",
+           "Join the network of this invitation for wallets, in place of --network. The node also "
+           "keeps an index, serves wallets at 0.0.0.0:7434, and on a signed network makes a key "
+           "for --sign in its data directory");
     option("--data", flags.folder, "FOLDER",
-           "Folder for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
+           "Data directory, for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
         ->envname(data_variable);
     option("--wallet", flags.wallet_file, "FILE",
            "Wallet file (.bzw) of this node: it shows the wallet's balance and pays from it");
@@ -40,8 +39,8 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "Sign the blocks of a signed network with this key. Its record of votes, FILE.votes, "
            "must stay with it");
     option("--copy", flags.copy_folder, "FOLDER",
-           "Keep a second copy of the signed blocks in this folder, and take from there those that "
-           "the node lacks. The folder must have the network file, as network.toml");
+           "Mirror the signed blocks to this directory, and restore missing blocks from it. It "
+           "must contain the network file, as network.toml");
     app.add_flag("--index", flags.index,
                  "Keep an index of all transactions and addresses, so that calls can look them up");
     option("--mempool-size", flags.pool_megabytes, "MEGABYTES",
@@ -58,8 +57,8 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
     constexpr const char* group = "Connections with peers";
     const auto option = option_adder(app, group);
     option("--listen", flags.listen, "ADDRESS",
-           "Accept connections at this address; may be repeated (default: the network's own port, "
-           "on local and classroom for this machine, otherwise for all)")
+           "Accept connections at this address; may be repeated (default: the network's port, on "
+           "loopback for local and classroom, otherwise on all interfaces)")
         ->allow_extra_args(false);
     app.add_flag("--no-listen", flags.no_listen, "Accept no connections")->group(group);
     app.add_flag("--only-node", flags.only_node,
@@ -88,12 +87,12 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
     option("--inbound", flags.inbound, "NUMBER", "Maximum inbound connections (default: 117)")
         ->check(allow_whole_number(0, 10'000));
     option("--inbound-per-group", flags.inbound_per_group, "NUMBER",
-           "Maximum inbound connections from one public address and its neighbours, a /16 of IPv4 "
-           "or a /32 of IPv6 (default: 60 with a network file, otherwise 16)")
+           "Maximum inbound connections from one group of public addresses, a /16 of IPv4 or a /32 "
+           "of IPv6 (default: 60 with a network file, otherwise 16)")
         ->default_str("")
         ->check(allow_whole_number(1, 10'000));
     option("--ban-time", flags.ban_seconds, "SECONDS",
-           "Refuse a public address for this long after a node there has broken the protocol; 0: "
+           "Ban a public address for this long after a node there has violated the protocol; 0: "
            "only disconnect that node (default: 86400)")
         ->check(allow_whole_number(0, 31'536'000));
 }
@@ -125,11 +124,11 @@ void add_rpc_flags(CLI::App& app, NodeFlags& flags) {
                  "Allow --rpc-listen to serve other machines. Nothing is encrypted")
         ->group(group);
     option("--rpc-host", flags.rpc_hosts, "NAME",
-           "Answer RPC calls that use this host name for this machine; may be repeated")
+           "Accept this name in the Host header of RPC calls; may be repeated")
         ->allow_extra_args(false);
     option("--rpc-user", flags.rpc_users, "USER",
-           "Let this user call with a password, besides those who can read the cookie; may be "
-           "repeated. 'bezant rpc --make-user NAME' prints the value")
+           "Allow this RPC user, with a password, in addition to the cookie; may be repeated. "
+           "'bezant rpc --make-user NAME' prints the value")
         ->allow_extra_args(false);
     option("--rpc-idle-time", flags.rpc_idle_seconds, "SECONDS",
            "Close connections that send no request for this long (default: 30)")
@@ -163,12 +162,12 @@ void add_serving_flags(CLI::App& app, NodeFlags& flags) {
            "Which wallets are served without --public: 'local' for private addresses and this "
            "machine's subnets, or 'all' (default: all; a new club has local)")
         ->check(allow_one_of(std::vector<std::string>{"local", "all"}));
-    option("--wallets-url", flags.wallets_url, "URL",
-           "Invite wallets to this URL, at which a proxy passes their requests on (default: the "
-           "address of --serve-wallets)");
+    option(
+        "--wallets-url", flags.wallets_url, "URL",
+        "Invite wallets to this URL of a reverse proxy (default: the address of --serve-wallets)");
     option("--public", flags.public_name, "NAME",
-           "Invite wallets to https://NAME, and serve them only through the proxy on this machine, "
-           "at the port of --serve-wallets")
+           "Invite wallets to https://NAME, and serve them only through the reverse proxy on this "
+           "machine, at the port of --serve-wallets")
         ->check(allow_public_name());
     app.add_flag("--keep-plain", flags.keeps_plain,
                  "With --public, go on serving private addresses without TLS, for members who keep "
@@ -189,14 +188,14 @@ void add_log_flags(CLI::App& app, NodeFlags& flags) {
     option("--log-file", flags.log_file, "FILE",
            "Write the log to this file (default: standard error). SIGHUP reopens the file");
     option("--record", flags.record_file, "FILE",
-           "Record everything that enters this node, for 'bezant replay'. If the file exists, the "
+           "Record all input events of this node, for 'bezant replay'. If the file exists, the "
            "record goes to FILE.2, and so on");
     app.add_flag("--until-input-ends", flags.until_input_ends,
                  "Stop when standard input ends, so that the node ends with the program that "
                  "started it")
         ->group(group);
     app.add_flag("--core-files", flags.core_files,
-                 "Allow core files after a crash. They contain keys and passwords")
+                 "Allow core dumps after a crash. They contain keys and passwords")
         ->group(group);
 }
 

@@ -162,7 +162,7 @@ ExitCode replay_record(const ReplayFlags& flags) {
 
 Command add_replay(CLI::App& program) {
     CLI::App* app =
-        program.add_subcommand("replay", "Repeat what a node did, event by event, from its record");
+        program.add_subcommand("replay", "Replay a node's recorded events deterministically");
     const auto flags = std::make_shared<ReplayFlags>();
     app->add_option("file", flags->file, "Record, as 'bezant node --record' writes it")->required();
     app->add_option("--until", flags->until, "Stop after this number of events")

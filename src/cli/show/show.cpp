@@ -133,11 +133,11 @@ ExitCode show_ledger(const ShowFlags& flags) {
 
 Command add_show(CLI::App& program) {
     CLI::App* app = program.add_subcommand(
-        "show", "Check a ledger, and print its chain, a block, a payment or a balance");
+        "show", "Validate a ledger, and print its chain, a block, a payment or a balance");
     const auto flags = std::make_shared<ShowFlags>();
-    app->add_option("ledger", flags->ledger,
-                    "Ledger file (.bzt), folder of 'simulate --out', or data folder of a node that "
-                    "is not running")
+    app->add_option(
+           "ledger", flags->ledger,
+           "Ledger file (.bzt), directory of 'simulate --out', or data directory of a stopped node")
         ->required();
     app->add_option_function<std::string>(
         "what", [&word = flags->word](const std::string& given) { word = given; },

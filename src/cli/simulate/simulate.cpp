@@ -86,11 +86,10 @@ void add_flags(CLI::App& app, Options& options) {
         "drawn at random)");
     add_text_flag(app, "--attack", options.choice.attack, "NAME",
                   "Let one participant attack the others, for example by double-spend or forge");
-    CLI::Option* const out =
-        option("--out", options.out, "FOLDER",
-               "Write the scenario, the ledger, the events, the summary and tables of "
-               "blocks, payments and participants to this folder")
-            ->check(allow_name_of("folder"));
+    CLI::Option* const out = option("--out", options.out, "FOLDER",
+                                    "Write the scenario, the ledger, the events, the summary and "
+                                    "tables of blocks, payments and participants to this directory")
+                                 ->check(allow_name_of("folder"));
     app.add_flag(
            "--arrivals", options.arrivals,
            "Also write when and from which peer each participant first got each block and payment")

@@ -39,8 +39,8 @@ Command add_site(CLI::App& program) {
         "site", "Write the simulator as a web page that needs only a browser");
     const auto destination = std::make_shared<std::string>();
     app->add_option("destination", *destination,
-                    "A folder for a web server, or, if the name ends in .html, one file that opens "
-                    "from a disk")
+                    "A directory for a web server, or, if the name ends in .html, one file that "
+                    "opens from a disk")
         ->option_text("FOLDER|FILE.html")
         ->required()
         ->check(allow_name_of("folder or file"));

@@ -211,7 +211,7 @@ Command add_sweep(CLI::App& program) {
            "Number of runs at the same time (default: one per processor)")
         ->check(allow_whole_number(1, 1'024));
     option("--out", options->out, "FOLDER",
-           "Write the results to this folder (default: NAME.sweep, after the plan)")
+           "Write the results to this directory (default: NAME.sweep, after the plan)")
         ->check(allow_name_of("folder"));
     add_text_flag(
         *app, "--seeds", options->choice.changes.seeds, "NUMBER",
@@ -222,7 +222,7 @@ Command add_sweep(CLI::App& program) {
         ->allow_extra_args(false);
     option("--show", options->show, "FOLDER",
            "Run nothing: print, report or plot the results that any version has written to this "
-           "folder")
+           "directory")
         ->check(allow_name_of("folder"))
         ->excludes("plan", "--threads", "--out", "--seeds", "--set", "--grid");
     options->figures.add_flags(*app);
@@ -230,8 +230,8 @@ Command add_sweep(CLI::App& program) {
     app->add_flag("--list", options->list, "List the built-in plans");
     add_colour_flag(*app, options->colour);
     app->footer(
-        "A folder keeps all its runs, so a sweep does only those that are missing there. Under "
-        "mpirun it uses several machines.\n"
+        "The output directory keeps all runs, so a repeated sweep does only the missing ones. "
+        "Under mpirun it uses several machines.\n"
         "Example: bezant sweep selfish --grid attack.hash_share=0.2,0.3,0.4 --seeds 20");
     return {app, [options] { return run_sweep(*options); }};
 }

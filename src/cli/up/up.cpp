@@ -318,7 +318,7 @@ Command add_up(CLI::App& program) {
     const auto flags = std::make_shared<UpFlags>();
     add_scenario_flags(*app, flags->choice);
     app->add_option("--data", flags->data,
-                    "Folder for the data of all nodes; it is kept (default: a temporary folder, "
+                    "Directory for the data of all nodes; it is kept (default: a temporary one, "
                     "deleted at the end)")
         ->option_text("FOLDER");
     CLI::Option* const keep =

@@ -143,15 +143,16 @@ ExitCode verify(const std::string& path, bool is_json) {
 }  // namespace
 
 Command add_verify(CLI::App& program) {
-    CLI::App* app = program.add_subcommand(
-        "verify", "Check every block, signature and sum of a ledger, in a file or a node's folder");
+    CLI::App* app = program.add_subcommand("verify",
+                                           "Validate every block, signature and sum of a ledger, "
+                                           "in a file or a node's data directory");
     const auto path = std::make_shared<std::string>();
     const auto network = std::make_shared<std::string>();
     app->add_option("file", *path,
-                    "Ledger file (.bzt), folder of 'simulate --out', data folder of a node, or "
-                    "proof of a conflict (.bzc)");
+                    "Ledger file (.bzt), directory of 'simulate --out', data directory of a node, "
+                    "or proof of a conflict (.bzc)");
     app->add_option("--network", *network,
-                    "Check the default folder of this network's node instead")
+                    "Validate the default data directory of this network's node instead")
         ->option_text("NAME|FILE")
         ->check(no_such_network)
         ->excludes("file");

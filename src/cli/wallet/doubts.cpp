@@ -30,7 +30,7 @@ void Doubts::add_flag(CLI::App& app, const std::vector<Doubt>& kinds) {
     std::ranges::transform(kinds, names.begin(), name_of);
     const std::string list = fmt::format("{}", fmt::join(names, ", "));
     app.add_option("--despite", accepted_,
-                   "Go on without asking despite a doubt of this kind; may be repeated: " + list)
+                   "Go on without asking despite a warning of this kind; may be repeated: " + list)
         ->option_text("KIND")
         ->delimiter(',')
         ->allow_extra_args(false)

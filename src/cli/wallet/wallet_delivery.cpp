@@ -81,7 +81,8 @@ Command add_wallet_comment(CLI::App& wallet) {
 }
 
 Command add_wallet_submit(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("submit", "Send a payment that was signed elsewhere");
+    CLI::App* app =
+        wallet.add_subcommand("submit", "Broadcast a payment that was signed elsewhere");
     const auto flags = std::make_shared<DeliveryFlags>();
     app->add_option("signed", flags->subject, "File that 'bezant wallet sign' wrote")->required();
     add_wallet_location(*app, flags->location);

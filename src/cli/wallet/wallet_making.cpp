@@ -172,9 +172,9 @@ Result<void> restore(const MakingFlags& flags) {
 void add_making_flags(CLI::App& app, MakingFlags& flags) {
     add_wallet_file(app, flags.path, "Wallet file to write (.bzw); must not exist")->required();
     add_network_flags(app, flags.network);
-    add_server_flag(app, flags.servers,
-                    "Make it a light wallet of this server, which tells the network; may be "
-                    "repeated")
+    add_server_flag(
+        app, flags.servers,
+        "Make it a light wallet of this server, on the server's network; may be repeated")
         ->excludes("--network", "--genesis");
     app.add_option(
            "--account", flags.account,

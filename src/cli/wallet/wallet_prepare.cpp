@@ -52,9 +52,9 @@ Command add_wallet_prepare(CLI::App& wallet) {
     app->get_option("amount")->required();
     app->add_option("out", options->out, "File to write (.bzu); must not exist")->required();
     app->footer(
-        "A watch-only wallet is enough. Sign the payment with 'bezant wallet sign', and "
-        "send it with 'bezant wallet submit'.\n"
-        "Example: bezant wallet prepare tbzt1example 1.5 payment.bzu --data one");
+        "A watch-only wallet is enough. Sign the payment with 'bezant wallet sign', and send it "
+        "with 'bezant wallet submit'.\n"
+        "Example: bezant wallet prepare ADDRESS 1.5 payment.bzu --data one");
     return {app, [options] { return exit_code_of(prepare(*options)); }};
 }
 

@@ -323,7 +323,7 @@ Command add_wallet_withdraw(CLI::App& wallet) {
         ->excludes("request");
     location->doubts.add_flag(*app, {Doubt::paid_dues});
     add_wallet_location(*app, *location);
-    app->footer("Example: bezant wallet withdraw tbzt1example --wallet my.bzw");
+    app->footer("Example: bezant wallet withdraw ADDRESS --wallet my.bzw");
     return {app, [location, request, run] {
                 return exit_code_of(withdraw_request(*location, *request, *run));
             }};

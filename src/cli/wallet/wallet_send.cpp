@@ -147,7 +147,7 @@ Result<void> pay_itself(const WalletLocation& location, const OwnPayment& paymen
 
 Command add_wallet_bump(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("bump", "Speed up a pending payment, your own or one to you");
+        wallet.add_subcommand("bump", "Speed up a pending payment, your own or one to you (CPFP)");
     const auto options = std::make_shared<TidyingOptions>();
     app->add_option("payment", options->subject, "Id of the payment, as the history shows it")
         ->required()
@@ -210,10 +210,10 @@ Command add_wallet_send(CLI::App& wallet) {
     app->require_option(1, 0);
     app->footer(
         "A locked wallet is unlocked for this payment only. On a signed network the command waits "
-        "up to three seconds, and says whether the payment is final. With --json it waits only "
-        "to enter a treasurer's note.\n"
-        "Example: bezant wallet send tbzt1example 1.5 --data one\n"
-        "Example: bezant wallet send tbzt1example 2.5 --wallet mia.bzw");
+        "up to three seconds, and says whether the payment is final. With --json it waits only to "
+        "enter a treasurer's note.\n"
+        "Example: bezant wallet send ADDRESS 1.5 --data one\n"
+        "Example: bezant wallet send ADDRESS 2.5 --wallet mia.bzw");
     return {app, [options] { return exit_code_of(send(*options)); }};
 }
 

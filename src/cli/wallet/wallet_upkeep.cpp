@@ -125,9 +125,9 @@ Result<void> rescan(const WalletLocation& location) {
 
 void add_backup_flags(CLI::App& app, BackupFlags& flags) {
     add_json_flag(app, flags.is_json);
-    app.add_option(
-           "--data", flags.data,
-           "Folder of the node, if it keeps the wallet's database there (default: $BEZANT_DATA)")
+    app.add_option("--data", flags.data,
+                   "Data directory of the node, if it keeps the wallet's database there (default: "
+                   "$BEZANT_DATA)")
         ->option_text("FOLDER")
         ->envname(data_variable);
 }
@@ -162,7 +162,8 @@ Command add_wallet_recover(CLI::App& wallet) {
 }
 
 Command add_wallet_rescan(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("rescan", "Let a wallet read the whole chain again");
+    CLI::App* app =
+        wallet.add_subcommand("rescan", "Rescan the whole chain for a wallet's payments");
     const auto location = std::make_shared<WalletLocation>();
     add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet rescan --data one");

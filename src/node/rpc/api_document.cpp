@@ -42,7 +42,7 @@ The [glossary](glossary.md) explains the words.
 ## Who may call
 
 - **The cookie** proves that a caller may read the node's files. When a node starts, it writes the file `.cookie` into
-  its data folder. Only its owner can read it. It contains `__cookie__:` and 64 random hexadecimal digits, and is
+  its data directory. Only its owner can read it. It contains `__cookie__:` and 64 random hexadecimal digits, and is
   removed when the node stops. Callers send it as HTTP Basic authorization. Without it, the answer is status 401. The
   comparison takes the same time however much of a wrong cookie is right.
 - **Users** call with a name and a password instead of the cookie, which is a new one after each start.
@@ -154,7 +154,7 @@ differences:
 | `version` of getnetworkinfo | a number | a number for calls without `"jsonrpc": "2.0"`, otherwise a string |
 | wallets | several, at the paths `/wallet/NAME` | one, at the path `/` |
 | password of the wallet | may be missing | always there: call walletpassphrase before you pay |
-| `confirmations` of a lost payment | minus those of its rival | -1 |
+| `confirmations` of a lost payment | minus those of the conflicting payment | -1 |
 | `listsinceblock` while the wallet scans | answers | error -4 |
 | `sendrawtransaction` without `maxfeerate` | refuses an absurd fee | warns of it |
 | `getbalance` without arguments | counts change that is not confirmed | does not; `getbalance "*" 0` does |

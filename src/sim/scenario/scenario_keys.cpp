@@ -37,19 +37,17 @@ std::vector<KeyEntry> run_keys() {
             "participants as names, unless `participants` or a `topology.file` of your own says "
             "otherwise."),
         difficulty_entry(),
-        key_entry(
-            "payments", text(), FIELD(payments_file),
-            "A CSV file with the payments of the rounds, in the columns round, payer, payee and "
-            "amount; its path is relative to the scenario's folder."),
+        key_entry("payments", text(), FIELD(payments_file),
+                  "A CSV file with the payments of the rounds, in the columns round, payer, payee "
+                  "and amount; its path is relative to the scenario's directory."),
         key_entry("model", models(), FIELD(model),
                   "\"ledger\": full nodes, with keys, payments and a ledger; \"relay\": "
                   "participants that only relay blocks, for networks of any size."),
         key_entry("encode_messages", yes_or_no(), FIELD(encode_messages),
                   "Encode and decode every message, as a real network does; changes no result."),
-        key_entry(
-            "checkers", yes_or_no(), FIELD(checkers),
-            "Check the ledger and the state of honest participants from outside, while the run "
-            "goes on and at its end."),
+        key_entry("checkers", yes_or_no(), FIELD(checkers),
+                  "Check invariants of the ledger and of honest participants, while the run goes "
+                  "on and at its end."),
         key_entry("virtual_time_max", duration(seconds(1), ten_years), FIELD(virtual_time_max),
                   "A run that takes longer in virtual time fails with \"no_convergence\"."),
         key_entry(
@@ -65,32 +63,30 @@ std::vector<KeyEntry> network_keys() {
         key_entry(
             "network.signers", whole_number(0, signers_max), FIELD(network.signers),
             "How many of the first participants sign the blocks, at most 16; 0: blocks are mined."),
-        key_entry(
-            "network.currency", yes_or_no(), FIELD(network.currency),
-            "With signers: use the rules of a club's own money, which has two decimals, no fees, "
-            "and a gate against floods."),
+        key_entry("network.currency", yes_or_no(), FIELD(network.currency),
+                  "With signers: use the rules of a club's own money, which has two decimals, no "
+                  "fees, and a rate limit on payments."),
         key_entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
                   "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
                   "exact distribution."),
         key_entry("network.hashes_per_block", whole_number(1, hashes_max),
                   FIELD(network.hashes_per_block),
                   "Expected number of hashes to find a block; sets the first target."),
-        key_entry(
-            "network.schedule", schedules(), FIELD(network.schedule),
-            "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
-            "take; \"retarget\": it changes after each period, as Bitcoin's does; \"realtime\": "
-            "as \"asert\", but it forgets pauses and eases while no block comes; \"bounded\": as "
-            "\"asert\", but with a floor, and a pause counts little."),
-        key_entry(
-            "network.block_interval_seconds", whole_seconds(1, 86'400),
-            FIELD(network.block_interval_seconds),
-            "The mean time between blocks. It sets the first target, and a schedule aims at it; "
-            "only with a schedule does `network.hashes_per_block` count beside it."),
-        key_entry(
-            "network.half_life_seconds", whole_seconds(1, UINT32_MAX),
-            FIELD(network.half_life_seconds),
-            "ASERT doubles the target when blocks are this far behind their plan; left out: the "
-            "time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
+        key_entry("network.schedule", schedules(), FIELD(network.schedule),
+                  "\"fixed\": the target stays the same; \"asert\": it follows the time that "
+                  "blocks take; \"retarget\": it changes after each period, as Bitcoin's does; "
+                  "\"realtime\": as \"asert\", but it ignores past pauses, and the difficulty "
+                  "falls while no block is found; \"bounded\": as \"asert\", but with a minimum "
+                  "difficulty, and a pause lowers the difficulty only a little."),
+        key_entry("network.block_interval_seconds", whole_seconds(1, 86'400),
+                  FIELD(network.block_interval_seconds),
+                  "The mean time between blocks. It sets the first target, and the difficulty "
+                  "adjustment (`network.schedule`) aims at it; `network.hashes_per_block` applies "
+                  "as well only with such an adjustment."),
+        key_entry("network.half_life_seconds", whole_seconds(1, UINT32_MAX),
+                  FIELD(network.half_life_seconds),
+                  "ASERT doubles the target when blocks are this far behind schedule; left out: "
+                  "the time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
         key_entry("network.retarget_blocks", whole_number(2, 40'000),
                   FIELD(network.retarget_blocks),
                   "The number of blocks in a period of the schedule \"retarget\"."),
@@ -133,13 +129,11 @@ KeyEntry constant_latency_entry() {
 
 std::vector<KeyEntry> link_keys() {
     return {
-        key_entry(
-            "topology.generator", text(), FIELD(topology.generator),
-            "A rule that makes the network: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
-        key_entry(
-            "topology.file", text(), FIELD(topology.file),
-            "A file with the network, as adjacency lists, an edge list or GraphML; its path is "
-            "relative to the scenario's folder."),
+        key_entry("topology.generator", text(), FIELD(topology.generator),
+                  "The graph generator: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
+        key_entry("topology.file", text(), FIELD(topology.file),
+                  "A file with the network, as adjacency lists, an edge list or GraphML; its path "
+                  "is relative to the scenario's directory."),
         key_entry(
             "topology.latency_attribute", text(), FIELD(topology.latency_attribute),
             "The attribute of links in that file that is their latency in milliseconds, such as "
@@ -152,7 +146,7 @@ std::vector<KeyEntry> link_keys() {
             "The attribute of nodes in that file that is their hash rate, in any one unit; it "
             "divides `mining.hash_rate` among them."),
         key_entry("topology.largest_part", yes_or_no(), FIELD(topology.largest_part),
-                  "If the file's network is not connected, keep its largest part."),
+                  "If the file's network is not connected, keep its largest connected component."),
         key_entry("topology.regions", text(), FIELD(topology.regions),
                   "A file with regions, their latencies and bandwidths, for the generator "
                   "\"geographic\" and the model \"relay\"."),
@@ -168,7 +162,7 @@ std::vector<KeyEntry> link_keys() {
         key_entry("link.latency_max", duration(no_time, an_hour), FIELD(link.latency_max),
                   "… to this."),
         key_entry("link.jitter", duration(no_time, an_hour), FIELD(link.jitter),
-                  "Each message takes longer by a random time of up to this."),
+                  "Maximum random delay that is added to each message."),
         key_entry("link.bandwidth_bps", bit_rate(1'000'000'000'000), FIELD(link.bandwidth_bps),
                   "Bits a second in each direction; messages queue. 0: unlimited."),
         key_entry("link.loss", share(), FIELD(link.loss),
@@ -216,10 +210,9 @@ std::vector<KeyEntry> relay_keys() {
         key_entry("relay.one_at_a_time", yes_or_no(), FIELD(relay.one_at_a_time),
                   "A participant sends the next block only when the previous one has arrived; "
                   "otherwise as soon as that has been sent."),
-        key_entry(
-            "relay.push", relay_pushes(), FIELD(relay.push),
-            "Who sends a new tip to its peers unasked, in place of an announcement: nobody, its "
-            "miner, or all."),
+        key_entry("relay.push", relay_pushes(), FIELD(relay.push),
+                  "Who pushes a new tip to its peers, in place of an announcement: nobody, its "
+                  "miner, or all."),
         key_entry("relay.compact_share", share(), FIELD(relay.compact_share),
                   "Share of participants that send and accept compact blocks."),
         key_entry("relay.compact_bytes", whole_number(1, bytes_max), FIELD(relay.compact_bytes),
@@ -257,7 +250,7 @@ std::vector<KeyEntry> workload_keys() {
                   FIELD(workload.payments_per_round),
                   "Number of payments made at the start of each round."),
         key_entry("workload.spread_time", duration(no_time, an_hour), FIELD(workload.spread_time),
-                  "How long payments spread in a round before mining begins."),
+                  "How long payments propagate in a round before mining begins."),
         key_entry("workload.payments_per_1000_seconds", whole_number(0, payments_max),
                   FIELD(workload.payments_per_1000_seconds),
                   "Mean number of payments in 1,000 seconds, at random moments (kind \"stream\")."),
@@ -272,8 +265,7 @@ std::vector<KeyEntry> workload_keys() {
                   FIELD(workload.duration_min),
                   "Virtual time before which `workload.blocks` does not end the run."),
         key_entry("workload.warm_up", duration(no_time, ten_years), FIELD(workload.warm_up),
-                  "Time from the start that counts neither for throughput nor for the times of "
-                  "payments."),
+                  "Initial period that is excluded from throughput and payment latency."),
         key_entry("workload.payment_bytes", whole_number(0, 1'000'000),
                   FIELD(workload.payment_bytes),
                   "Size of each payment: 222, 262, 302 and so on; 0: as large as its coins make it "
@@ -300,11 +292,10 @@ std::vector<KeyEntry> participant_keys() {
                   FIELD(participant.request_timeout),
                   "How long a participant waits for a requested block or payment before it asks "
                   "another peer."),
-        key_entry(
-            "participant.round_timeout", duration(milliseconds(10), an_hour),
-            FIELD(participant.round_timeout),
-            "How long a signer waits in the first round of a height before she asks for the next "
-            "proposer; each further round takes that much longer."),
+        key_entry("participant.round_timeout", duration(milliseconds(10), an_hour),
+                  FIELD(participant.round_timeout),
+                  "How long a signer waits in the first round of a height before it asks for a "
+                  "view change to the next proposer; each further round takes that much longer."),
         key_entry("participant.ping_interval", duration(no_time, ten_years),
                   FIELD(participant.ping_interval),
                   "How often a participant checks that a peer is still there; 0: never."),
@@ -327,7 +318,7 @@ std::vector<KeyEntry> participant_keys() {
                   "\"compact\": send the short ids of their payments."),
         key_entry("participant.outbound_slots", whole_number(0, slots_max),
                   FIELD(participant.outbound_slots),
-                  "How many others a participant dials (this key and the six after "
+                  "Number of outbound connections of a participant (this key and the six after "
                   "`participant.inbound_slots` count only with discovery)."),
         key_entry(
             "participant.inbound_slots", whole_number(1, slots_max),
@@ -336,7 +327,7 @@ std::vector<KeyEntry> participant_keys() {
             "is evicted."),
         key_entry("participant.feeler_interval", duration(no_time, ten_years),
                   FIELD(participant.feeler_interval),
-                  "Mean time between dials that only test an address; 0: none."),
+                  "Mean time between feeler connections, which only test an address; 0: none."),
     };
 }
 
@@ -379,10 +370,9 @@ std::vector<KeyEntry> finality_keys() {
             "finality.confirmations", whole_number(1, 1'000), FIELD(finality.confirmations),
             "A mined payment is final with this many confirmations; its own block is the first. "
             "If you give only one of this and `attack.confirmations`, both have that value."),
-        key_entry(
-            "finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
-            "A shorter time in which payments wait and none is confirmed is no stall; left out: "
-            "10 s with signers, otherwise the time of ten blocks."),
+        key_entry("finality.stall_min", duration(no_time, ten_years), FIELD(finality.stall_min),
+                  "Minimum time with pending payments and no confirmation that counts as a stall; "
+                  "left out: 10 s with signers, otherwise the time of ten blocks."),
     };
 }
 
@@ -425,7 +415,7 @@ std::vector<KeyEntry> attack_keys() {
             "The attacker's share of the hash rate; left out: a value that suits the attack."),
         key_entry("attack.gamma", share(), FIELD(attack.gamma),
                   "The share of the others' hash rate that mines on the attacker's block in a tie "
-                  "(selfish mining and its variants); left out: as the links have it."),
+                  "(selfish mining and its variants); left out: it follows from the links."),
         key_entry(
             "attack.trail", whole_number(0, 100), FIELD(attack.trail),
             "How many blocks the attacker may be behind before it gives up its branch (selfish "
@@ -434,17 +424,16 @@ std::vector<KeyEntry> attack_keys() {
             "attack.branch_max", whole_number(1, 1'000'000), FIELD(attack.branch_max),
             "A selfish miner of any variant publishes its whole branch when that leads and has "
             "this many blocks; left out: no limit."),
-        key_entry(
-            "attack.connections", share(), FIELD(attack.connections),
-            "To which share of the other participants the attacker is linked; left out: as the "
-            "network has it."),
+        key_entry("attack.connections", share(), FIELD(attack.connections),
+                  "To which share of the other participants the attacker is linked; left out: as "
+                  "in the topology."),
         key_entry(
             "attack.confirmations", whole_number(1, 100), FIELD(attack.confirmations),
             "How many confirmations the victim waits for (kinds \"majority\" and \"partition\")."),
         key_entry("attack.groups", whole_number(1, 10'000), FIELD(attack.groups),
                   "In how many network groups the attacker has addresses (kind \"eclipse\")."),
         key_entry("attack.signers", whole_number(0, signers_max), FIELD(attack.signers),
-                  "How many signers are dishonest: the attacker and those that follow it (kinds "
+                  "How many signers are Byzantine: the attacker and those that follow it (kinds "
                   "\"double-sign\" and \"censor\")."),
     };
 }

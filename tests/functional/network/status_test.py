@@ -78,7 +78,7 @@ class StatusTest(ClubTest):
             node.process.send_signal(signal.SIGSTOP)
         self.wait_for_status(ada, CHECK_FAILED, "no_quorum")
         name = f"127.0.0.1 (signer {self.keys['cy'][:8]})"
-        self.assertRegex(self.shown(ada), r"^Something needs you: - payments wait .* 2 of 4 answer; payments wait")
+        self.assertRegex(self.shown(ada), r"^Problems: - payments wait .* 2 of 4 answer; payments wait")
         self.assertNotIn("force", self.shown(ada))
         self.assertIn(name, ada.wait_for(r"warn.*NO_QUORUM: (.*)")[1])
         self.assertIn(name, json.loads(self.get(ada, "/health"))["conditions"][0]["advice"])

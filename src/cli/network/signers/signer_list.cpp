@@ -45,7 +45,7 @@ Result<NamedSigners> signers_named(const std::vector<std::string>& names, Missin
         }
         if (position_in(signers.list, *key))
             return unexpected{usage_error(fmt::format("the key of {} is named twice", name),
-                                          "give each signer a key of her own")};
+                                          "give each signer its own key")};
         signers.list.push_back(*key);
     }
     return signers;

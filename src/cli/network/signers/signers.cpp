@@ -133,31 +133,32 @@ struct SignersCommand {
 };
 
 constexpr auto signers_commands = std::to_array<SignersCommand>({
-    {"key", "Print the public key of a signer's file, which is made if it is missing", "ben.key",
+    {"key", "Print the public key of a signer's key file, which is created if missing", "ben.key",
      print_signer_key, true},
-    {"show", "Say who signs, who is reachable, and for whom payments wait", "--network club.toml",
-     show_signers},
-    {"add", "Approve further signers; they sign once a quorum has done so", "KEY", add_signer_keys},
-    {"remove", "Approve that signers leave; they do once a quorum has done so", "KEY",
+    {"show", "List the signers, which are reachable, and which hold up payments",
+     "--network club.toml", show_signers},
+    {"add", "Approve adding signers; takes effect once a quorum approves", "KEY", add_signer_keys},
+    {"remove", "Approve removing signers; takes effect once a quorum approves", "KEY",
      remove_signer_keys},
-    {"replace", "Approve that a new key takes a signer's place", "OLD NEW", replace_signer},
+    {"replace", "Approve replacing a signer's key with a new one", "OLD NEW", replace_signer},
     {"admit", "Let a member's machine count as one of the club's", "ID", admit_machines},
     {"drop", "Let a machine no longer count as one of the club's", "ID", drop_machines},
-    {"renew", "Approve a new epoch of the same signers, in turns; it voids pending changes",
+    {"renew",
+     "Approve a new epoch of the same signers, with rotating proposers; voids pending changes",
      "--network club.toml", renew_signers},
-    {"change", "Write a new list into a file, for keys that have no running node",
+    {"change", "Write a new signer set to a file, for approval by offline keys",
      "next.bzh --signer ada.key --signer ben.key", begin_change, true},
     {"approve", "Add a key's approval to the file of a change", "next.bzh ben.key", approve_change,
      true},
-    {"submit", "Give the approved file to a node, and wait for the handover",
+    {"submit", "Submit the approved file to a node, and wait for the handover (change of signers)",
      "next.bzh --network club.toml", submit_change},
-    {"force", "Name new signers without the old ones; each member must accept that",
+    {"force", "Force a handover to new signers without the old quorum; each member must accept it",
      "--network club.toml --signer ben.key", force_signers},
     {"accept", "Follow a forced handover with a node or a light wallet",
      "INVITATION --wallet mia.bzw", accept_signers},
-    {"return", "Leave a forced handover, and follow the signers before it", "--network club.toml",
+    {"return", "Leave a forced handover, and follow the previous signers", "--network club.toml",
      return_to_signers},
-    {"resume", "Let a key sign again after a backup, a lost record, or lost peers",
+    {"resume", "Resume signing after a restore from backup, a lost record of votes, or lost peers",
      "--network club.toml", resume_signer},
 });
 
@@ -192,7 +193,7 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
     CLI::App* const replace = app.get_subcommand("replace");
     replace
         ->add_option("OLD", flags.leaving,
-                     "The signer who leaves; the first eight digits are enough")
+                     "The signer to replace; the first eight digits are enough")
         ->required();
     replace->add_option("NEW", flags.key, "The new public key, or its file")->required();
     for (CLI::App* each : of({"admit", "drop"}))
@@ -282,7 +283,7 @@ Result<void> ask_consent(const SignersFlags& flags, std::string_view question) {
 
 Command add_signers(CLI::App& program) {
     CLI::App* app =
-        program.add_subcommand("signers", "Show and change who signs the blocks of a network");
+        program.add_subcommand("signers", "Show and change the signers (validators) of a network");
     app->require_subcommand(1);
     app->footer(
         "'bezant man' also has the commands for keys that run no node.\nExample: bezant signers "

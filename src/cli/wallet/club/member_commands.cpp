@@ -295,7 +295,7 @@ Command add_wallet_name(CLI::App& wallet) {
     app->add_flag("--left", flags->has_left, "She has left the club")->excludes(address, was, lost);
     flags->location.doubts.add_flag(*app, {Doubt::similar_name, Doubt::lost_wallet});
     add_wallet_location(*app, flags->location);
-    app->footer("Example: bezant wallet name Mia tbzt1example");
+    app->footer("Example: bezant wallet name Mia ADDRESS");
     return {app, [flags] { return exit_code_of(name_member(*flags)); }};
 }
 
@@ -307,8 +307,8 @@ Command add_wallet_bar(CLI::App& wallet) {
                     "The link of a sign, in quotes; or the address of the bar's wallet");
     add_wallet_location(*app, flags->location);
     app->footer(
-        "'bezant wallet withdraw' takes a sign off the list.\nExample: bezant wallet bar "
-        "tbzt1example");
+        "'bezant wallet withdraw' takes a sign off the list.\n"
+        "Example: bezant wallet bar ADDRESS");
     return {app, [flags] { return exit_code_of(name_bar(*flags)); }};
 }
 

@@ -114,10 +114,8 @@ std::vector<Method> chain_methods() {
          "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`), "
          "`advice` (on that state, for a person) and [`conditions`](node-reference.md#conditions) "
          "(each with `name`, `problem`, the ids of its `machines`, and `advice`). A [network with "
-         "a "
-         "unit](node-reference.md#a-clubs-own-money) also has `title`, `unit`, `reserve` (its "
-         "address) and `held_payments` "
-         "(that this node holds back in a flood).",
+         "a unit](node-reference.md#a-clubs-own-money) also has `title`, `unit`, `reserve` (its "
+         "address) and `held_payments` (delayed by this node's rate limit).",
          {},
          "",
          get_blockchain_info},

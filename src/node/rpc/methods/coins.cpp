@@ -103,7 +103,7 @@ std::vector<Method> coin_methods() {
     return {
         {"gettxout",
          group,
-         "Returns an unspent coin",
+         "Returns an unspent coin (UTXO)",
          {{"txid", hash, "id of the transaction that created the coin"},
           {"n", number, "position of the coin among the transaction's outputs, from 0"},
           {"include_mempool", boolean,
@@ -119,7 +119,7 @@ std::vector<Method> coin_methods() {
          get_tx_out},
         {"gettxoutsetinfo",
          group,
-         "Counts and hashes all unspent coins. The node does nothing else meanwhile",
+         "Counts and hashes all unspent coins (the UTXO set). The node does nothing else meanwhile",
          {without_effect("hash_type", text, "\"hash_serialized_3\"")},
          "An object: `height`, `bestblock`, `txouts` (number of coins), `transactions` (that have "
          "one), `total_amount` (BZT), and `hash_serialized`: the SHA-256 of the key and the record "

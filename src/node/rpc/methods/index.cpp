@@ -92,7 +92,7 @@ std::vector<Method> index_methods() {
          "An object: `address`, `balance` (BZT), `txcount` (number of transactions that paid the "
          "address or spent its coins).",
          {not_an_address, no_index},
-         "tbzt1example",
+         "ADDRESS",
          get_address_balance},
         {"getaddresshistory",
          group,
@@ -105,7 +105,7 @@ std::vector<Method> index_methods() {
          "worth), `balance` (after the transaction), `confirmations`, `blockheight`, `blockhash`, "
          "`blocktime` and `blockindex` (position in the block). Amounts are in BZT.",
          {after_left_chain, count_out_of_range, no_index},
-         "tbzt1example 10",
+         "ADDRESS 10",
          get_address_history},
         {"getaddressutxos",
          group,
@@ -120,7 +120,7 @@ std::vector<Method> index_methods() {
          {after_left_chain,
           {ErrorCode::invalid_parameter, "`count` is not from 1 to 1000, or `after` is not a coin"},
           no_index},
-         "tbzt1example 10",
+         "ADDRESS 10",
          get_address_utxos},
     };
 }

@@ -105,11 +105,10 @@ std::vector<Method> network_methods() {
          "Lists the connected peers",
          {},
          "A list of objects: `id`, `addr`, `inbound`, `identity` (its public key), `version` (of "
-         "the protocol; 0 before its hello), `banscore` (its misconduct; at 100 it is "
-         "disconnected), `conntime` "
-         "(when it connected), `lastsend` and `lastrecv` (0: never), `bytessent`, `bytesrecv`, "
-         "`messagessent`, `messagesrecv`, `byteswaiting` (queued for the peer). Times are in "
-         "seconds since 1970.",
+         "the protocol; 0 before its hello), `banscore` (its misbehaviour score; at 100 it is "
+         "disconnected), `conntime` (when it connected), `lastsend` and `lastrecv` (0: never), "
+         "`bytessent`, `bytesrecv`, `messagessent`, `messagesrecv`, `byteswaiting` (queued for the "
+         "peer). Times are in seconds since 1970.",
          {},
          "",
          get_peer_info},

@@ -93,7 +93,7 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
     if (status != PaymentStatus::confirmed && wallet.has_held_payment())
         call.afterwards.warn(std::string{held_payment_warning});
     if (status != PaymentStatus::confirmed)
-        warn_unless_synced(call, wallet, "the fate of this payment is not known yet");
+        warn_unless_synced(call, wallet, "this payment's status is not known yet");
     if (const auto warning = wallet.database_warning(); warning &&
                                                         call.arguments.find("idempotency_key") &&
                                                         !call.node.archive().parameters().currency)

@@ -144,7 +144,7 @@ std::vector<Method> reward_methods() {
            "the key has no mature coin that is worth its fee"},
           {ErrorCode::wallet_error, "the fee is above `max_fee`"},
           {ErrorCode::verify_rejected, "the mempool asks for a higher fee"}},
-         "tbzt1example",
+         "ADDRESS",
          collect_rewards},
     };
 }

@@ -249,41 +249,39 @@ std::vector<Method> signer_methods() {
     return {
         {"getsigninginfo",
          signers_group,
-         "Says who signs the blocks of a signed network, and why they do not",
+         "Returns the signers (validators) of a signed network, their health, and why signing has "
+         "stopped, if it has",
          {},
          "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
          "claims), `blocks_kept_by_force` (`blocks`, and final ones in the key's files), "
-         "`last_kept_by_force` (the hash of the last of them), "
-         "`later_blocks_proven` (votes prove blocks beyond those), "
-         "`disputed` (the condition `other_signers` or `old_signers` holds), "
-         "`signers` (public keys), `quorum`, `rounds` (they take turns; otherwise the first "
-         "proposes every block), [`reachable`](node-reference.md#signers) (those of them that "
-         "answer), "
-         "`may_fail` (how many more machines, whichever they are, before payments wait or members "
-         "have no server; negative if payments would wait), "
-         "`machines` (this one, the club's and all peers, each with `id`, `name`, `role` "
-         "(`signer`, `admitted` or `follower`), `own`, `connected` and, if known, `key` and "
-         "`address`), "
-         "`servers` (of wallets on the club's machines, each with `url`, `machine`, `page` (links "
-         "open it) and a `state`: `works`, `silent`, `off`, or `unusable` from the members' page), "
-         "`changes` (pending lists, each with `signers`, the `awaited` approvals, the `absent` "
-         "keys that are not known to run, and `advice` if something else holds it up), `state` and "
-         "`advice` as in getblockchaininfo, "
-         "[`stop`](node-reference.md#stops) or `none`, `way_out` (the first step of the advice: "
-         "`none`, "
-         "`wait`, `connect`, `resume`, `accept`, `refetch` or `force`), `handovers_left`, "
-         "`awaited` (the keys for which payments wait), and "
-         "if there is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). "
-         "On such a network, blocks also have `signed_by`, and getblockchaininfo has `signers`, "
-         "`reachable` and `may_fail`.",
+         "`last_kept_by_force` (the hash of the last of them), `later_blocks_proven` (votes prove "
+         "blocks beyond those), `disputed` (the condition `other_signers` or `old_signers` holds), "
+         "`signers` (public keys), `quorum`, `rounds` (true if the proposer rotates, with view "
+         "changes; otherwise the first signer proposes every block), "
+         "[`reachable`](node-reference.md#signers) (those of them that answer), `may_fail` (how "
+         "many more machines, whichever they are, may fail before payments wait or members have no "
+         "server; negative if payments would wait), `machines` (this one, the club's and all "
+         "peers, each with `id`, `name`, `role` (`signer`, `admitted` or `follower`), `own`, "
+         "`connected` and, if known, `key` and `address`), `servers` (of wallets on the club's "
+         "machines, each with `url`, `machine`, `page` (links open it) and a `state`: `works`, "
+         "`silent`, `off`, or `unusable` from the members' page), `changes` (pending lists, each "
+         "with `signers`, the `awaited` approvals, the `absent` keys that are not known to run, "
+         "and `advice` if something else holds it up), `state` and `advice` as in "
+         "getblockchaininfo, [`stop`](node-reference.md#stops) or `none`, `way_out` (the first "
+         "step of the advice: `none`, `wait`, `connect`, `resume`, `accept`, `refetch` or "
+         "`force`), `handovers_left`, `awaited` (the keys for which payments wait), and if there "
+         "is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). On such a network, "
+         "blocks also have `signed_by`, and getblockchaininfo has `signers`, `reachable` and "
+         "`may_fail`.",
          {cannot_sign},
          "",
          get_signing_info},
         {"resumesigning",
          signers_group,
-         "Lets a key sign again whose record was missing or old, or that waits for peers",
+         "Resumes signing with a key whose record of votes was missing or old, or that waits for "
+         "peers",
          {},
-         "That of getsigninginfo. [Read first](signed.md#restore-a-signer) when this is safe.",
+         "As for getsigninginfo. [Read first](signed.md#restore-a-signer) when this is safe.",
          {cannot_sign},
          "",
          resume_signing},
@@ -292,7 +290,7 @@ std::vector<Method> signer_methods() {
          "Lets a signer admit a machine to the club, or drop it",
          {{"id", ParameterType::text, "the 16 digits that getsigninginfo has for the machine"},
           {"admit", ParameterType::boolean, "false drops the machine", "true"}},
-         "That of getsigninginfo. The other nodes follow by themselves.",
+         "As for getsigninginfo. The other nodes follow by themselves.",
          {cannot_sign, {ErrorCode::invalid_address_or_key, "the id is malformed"}},
          "00000000000000ff",
          admit_machine},
@@ -304,10 +302,10 @@ std::vector<Method> handover_methods() {
     return {
         {"approvesigners",
          signers_group,
-         "Lets this node's key approve a list of signers",
+         "Approves a new list of signers with this node's key",
          {{"signers", texts, "all public keys of the new list, in their order"},
           {"epoch", text, "the name of the present epoch, which the list is to follow"}},
-         "That of getsigninginfo. The nodes collect the approvals, and hand over once a quorum has "
+         "As for getsigninginfo. The nodes collect the approvals, and hand over once a quorum has "
          "approved and the new signers run. An approval lasts as long as the epoch.",
          {cannot_sign, {ErrorCode::invalid_address_or_key, "a key is malformed"}},
          R"('["00000000000000000000000000000000000000000000000000000000000000ff"]' )"
@@ -315,27 +313,31 @@ std::vector<Method> handover_methods() {
          approve_signers},
         {"changesigners",
          signers_group,
-         "Passes a change that the signers have approved in a file on to them",
+         "Submits a change of signers that was approved offline, in a file",
          {{"change", text, "the file of `bezant signers change`, in hexadecimal"}},
-         "That of getsigninginfo, before the handover. Nodes that all stop before that forget "
-         "the change. It is refused unless a quorum of the new signers runs.",
+         "As for getsigninginfo, before the handover. If all nodes stop before then, the change is "
+         "lost. It is refused unless a quorum of the new signers runs.",
          {cannot_sign, {ErrorCode::deserialization_error, "the file is damaged"}},
          "89425a48",
          change_signers},
         {"forcehandover",
          signers_group,
-         "Begins an epoch on this node's last final block without the old signers",
+         "Forces a handover (validator-set change): begins an epoch on this node's last final "
+         "block without the old signers",
          {{"signers", texts, "the new public keys, this node's first"},
-          {"kept", hash, "refuses if the handover would not keep this block", "null"}},
-         "That of getsigninginfo. Each other node and wallet must accept its `epoch`.",
+          {"kept", hash,
+           "hash of a block that must stay; the call fails if the handover would undo it", "null"}},
+         "As for getsigninginfo. Each other node and wallet must accept its `epoch`.",
          {cannot_sign, {ErrorCode::invalid_address_or_key, "a key is malformed"}},
          R"('["00000000000000000000000000000000000000000000000000000000000000ff"]')",
          force_handover},
         {"acceptepoch",
          signers_group,
          "Shows what a forced handover would undo, or accepts it",
-         {{"epoch", text, "its name, which must come from people whom you trust"},
-          {"tip", hash, "accepts it if this is still the tip; without it nothing changes", "null"}},
+         {{"epoch", text, "name of the new epoch; take it only from people whom you trust"},
+          {"tip", hash,
+           "accept the handover if this is still the tip; without it, the call is a dry run",
+           "null"}},
          "An object: `known` (the chain has the epoch already), `signers`, `tip`, `undone_blocks` "
          "(at most so many), `undone` (the newest 1,000 of their payments, each with `txid`, "
          "`height` and `outputs`).",
@@ -345,9 +347,11 @@ std::vector<Method> handover_methods() {
         {"withdrawhandover",
          signers_group,
          "Shows what leaving the last forced handover would undo, or leaves it",
-         {{"tip", hash, "leaves it if this is still the tip; without it nothing changes", "null"}},
-         "An object: the earlier `signers`, `signers_go_on` (peers show that), and `tip`, "
-         "`undone_blocks` and `undone` as in acceptepoch.",
+         {{"tip", hash,
+           "leave the handover if this is still the tip; without it, the call is a dry run",
+           "null"}},
+         "An object: the earlier `signers`, `signers_go_on` (whether peers show that they still "
+         "sign), and `tip`, `undone_blocks` and `undone` as in acceptepoch.",
          {cannot_sign},
          "",
          withdraw_handover},

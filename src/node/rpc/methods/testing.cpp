@@ -49,7 +49,7 @@ std::vector<Method> testing_methods() {
     return {
         {"invalidateblock",
          group,
-         "Lets this node treat a block and its descendants as invalid, also after a restart",
+         "Marks a block and its descendants as invalid on this node, also after a restart",
          {{"blockhash", hash, "hash of the block"}},
          "Null. The node follows the best other chain, and the payments of the blocks that it "
          "leaves return to its mempool. It reads all those blocks into memory. Peers that still "
@@ -69,7 +69,7 @@ std::vector<Method> testing_methods() {
          reconsider_block},
         {"setmocktime",
          group,
-         "Stops the clock by which this node makes and judges blocks, until its next start",
+         "Freezes the clock by which this node creates and validates blocks, until its next start",
          {{"timestamp", number, "seconds since 1970; 0: the real clock again"}},
          "Null. Connections, bans, the mempool and the wallet keep the real time. Give all nodes "
          "the "

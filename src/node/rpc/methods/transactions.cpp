@@ -202,7 +202,7 @@ std::vector<Method> transaction_methods() {
          decode_raw_transaction},
         {"sendrawtransaction",
          group,
-         "Submits a signed payment and relays it to the network",
+         "Validates a signed payment and broadcasts it to the network",
          {{"hexstring", text, "the bytes of the transaction in hexadecimal digits"},
           max_fee_rate_parameter},
          submitted,
@@ -230,7 +230,7 @@ std::vector<Method> transaction_methods() {
          "An object: `isvalid`; if true also `address` and `owner` (hash of the public key, in "
          "hexadecimal digits), otherwise `error`.",
          {},
-         "tbzt1example",
+         "ADDRESS",
          validate_address},
     };
 }

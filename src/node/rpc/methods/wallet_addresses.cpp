@@ -241,21 +241,20 @@ constexpr ErrorCase no_address{ErrorCode::invalid_address_or_key,
                                "`address` is not an address of this network"};
 
 Method mark_address_method() {
-    return {
-        "markaddress",
-        "Wallet",
-        "Records what a club's commands have learnt about an address",
-        {{"address", ParameterType::text, "the address, without a topic"},
-         {"mark", ParameterType::text,
-          "for a payee `replaced`, `used_voucher` or `two_vouchers`, which takes the place of her "
-          "label until setlabel; for an address of the wallet `redeems`, if vouchers are "
-          "redeemed to it"}},
-        "Null.",
-        {no_wallet,
-         no_address,
-         {ErrorCode::invalid_parameter, "the address can have no such mark"}},
-        "tbzt1example replaced",
-        mark_address};
+    return {"markaddress",
+            "Wallet",
+            "Records what a club's commands have learnt about an address",
+            {{"address", ParameterType::text, "the address, without a topic"},
+             {"mark", ParameterType::text,
+              "for a payee `replaced`, `used_voucher` or `two_vouchers`, which replaces the label "
+              "until setlabel; for an address of the wallet `redeems`, if vouchers are redeemed to "
+              "it"}},
+            "Null.",
+            {no_wallet,
+             no_address,
+             {ErrorCode::invalid_parameter, "the address can have no such mark"}},
+            "ADDRESS replaced",
+            mark_address};
 }
 
 }  // namespace
@@ -369,7 +368,7 @@ std::vector<Method> wallet_label_methods() {
           {"label", text, "the text, which replaces an earlier one"}},
          "Null.",
          {no_wallet, no_address},
-         "tbzt1example 'order 17'",
+         "ADDRESS 'order 17'",
          set_label},
     };
 }

@@ -114,20 +114,18 @@ constexpr ErrorCase no_such_payment{ErrorCode::invalid_address_or_key,
 constexpr std::string_view own_list =
     "A list of objects: `txid`, `time` (seconds since 1970), `category` (`receive`, `send` or "
     "`generate`), `received` (by the wallet's keys, change included) and `sent` (value of the "
-    "wallet's coins that it spends), in BZT, `fee` (of own payments), `counterparts` (who is "
-    "paid, or for an incoming payment who pays; at most 16) and `addresses` (those of the wallet "
-    "that are paid, without change), each with `address`, `amount` and `label`, "
+    "wallet's coins that it spends), in BZT, `fee` (of own payments), `counterparts` (who is paid, "
+    "or for an incoming payment who pays; at most 16) and `addresses` (those of the wallet that "
+    "are paid, without change), each with `address`, `amount` and `label`, "
     "[`status`](wallet-reference.md#states-of-a-payment) (`confirmed`, `waiting`, `lost` or "
     "`abandoned`), `confirmations`, "
     "[`weighed_confirmations`](wallet-reference.md#cheap-confirmations), "
-    "[`final`](wallet-reference.md#states-of-a-payment), "
-    "`stuck` (it waits, and no mempool holds it), "
-    "`undone` (it is stuck, and a block had it), `blockheight`, `walletconflicts` (ids of "
-    "its rivals), "
-    "`comment`, `to`. Waiting payments come first; a lost or abandoned one stands at the height at "
-    "which it was first seen. If `label` is given, the list is that of bitcoind: the newest "
-    "payment last, and for each an entry as in `details` of gettransaction for every output, "
-    "together with its members from `txid` on.";
+    "[`final`](wallet-reference.md#states-of-a-payment), `stuck` (it waits, and no mempool holds "
+    "it), `undone` (it is stuck, and a block had it), `blockheight`, `walletconflicts` (ids of "
+    "conflicting payments), `comment`, `to`. Waiting payments come first; a lost or abandoned one "
+    "stands at the height at which it was first seen. If `label` is given, the list is that of "
+    "bitcoind: the newest payment last, and for each an entry as in `details` of gettransaction "
+    "for every output, together with its members from `txid` on.";
 
 }  // namespace
 

@@ -58,11 +58,8 @@ std::vector<Method> wallet_paying_methods() {
         {"abandontransaction",
          group,
          "Abandons a payment of the wallet that is neither confirmed nor in this node's mempool, "
-         "and "
-         "the payments that build on it: their coins can be spent again, and the node no longer "
-         "submits them. A payment leaves the mempool after two weeks, or by this call if peers "
-         "refuse "
-         "it",
+         "and its descendants: their coins can be spent again, and the node no longer rebroadcasts "
+         "them. A payment leaves the mempool after two weeks, or by this call if peers refuse it",
          {{"txid", hash, "id of the payment; it may still be confirmed if other nodes have it"}},
          "Null.",
          {no_wallet,
@@ -79,11 +76,11 @@ std::vector<Method> wallet_paying_methods() {
          sending_parameters(),
          "The id of the payment, or, if `verbose` is true, an object: `txid`, `amount` (paid, in "
          "BZT), `fee` (BZT), `repeated` (whether an earlier call with this idempotency key has "
-         "made it), `stuck` (whether it is neither confirmed nor in the mempool). The node submits "
-         "the payment again for two weeks, until it is "
-         "confirmed or abandoned. If the call returns an error, nothing is paid.",
+         "made it), `stuck` (whether it is neither confirmed nor in the mempool). The node "
+         "rebroadcasts the payment for two weeks, until it is confirmed or abandoned. If the call "
+         "returns an error, nothing is paid.",
          sending_errors(),
-         "tbzt1example 1.5",
+         "ADDRESS 1.5",
          send_to_address,
          {"address", "amount", "comment", "comment_to", "subtractfeefromamount", "replaceable",
           "conf_target", "estimate_mode", "avoid_reuse", "fee_rate", "verbose"}},

@@ -109,11 +109,11 @@ std::vector<Method> wallet_polling_methods() {
         {"listsinceblock",
          "Wallet",
          "Lists the wallet's payments that were confirmed after a block, and those that are not "
-         "confirmed, unless a rival in that block or an earlier one has made them lost",
+         "confirmed, unless they conflict with a payment in that block or an earlier one",
          {{"blockhash", text,
            "hash of the block; without it, or with \"\", all payments are listed", "null"},
           {"target_confirmations", number,
-           "from how many confirmations on a payment is final for the caller", "1"},
+           "number of confirmations at which the caller treats a payment as final", "1"},
           without_effect("include_watchonly", boolean, "false"),
           {"include_removed", boolean, "whether to fill `removed`", "true"},
           weighs_confirmations},
@@ -125,8 +125,8 @@ std::vector<Method> wallet_polling_methods() {
           {ErrorCode::wallet_error,
            "the wallet is still reading blocks, or the node downloads them again"},
           {ErrorCode::invalid_address_or_key,
-           "the node knows no block with this hash, as after it has lost a stale one with its "
-           "store: call with \"\""},
+           "the node knows no block with this hash, such as a stale block after its store was "
+           "rebuilt: call with \"\""},
           {ErrorCode::invalid_parameter, "`blockhash` is no hash, or `target_confirmations` is 0"}},
          "",
          list_since_block}};

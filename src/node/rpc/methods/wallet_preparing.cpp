@@ -51,12 +51,12 @@ std::vector<Method> wallet_preparing_methods() {
          "([format](spec/formats.md#unsigned-payment)). Its coins are not reserved: another "
          "payment may "
          "spend them until sendrawtransaction has accepted the signed payment.",
-         payment_errors(), "tbzt1example 1.5", prepare_payment},
+         payment_errors(), "ADDRESS 1.5", prepare_payment},
         {"quotepayment", group,
          "Returns the amount and the fee that sendtoaddress would pay, without paying", parameters,
          "An object: `amount` (paid, in BZT), `fee` (BZT). sendtoaddress pays the same, unless a "
          "block or another payment comes in between.",
-         payment_errors(), "tbzt1example all", quote_payment},
+         payment_errors(), "ADDRESS all", quote_payment},
     };
 }
 

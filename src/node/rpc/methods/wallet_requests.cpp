@@ -86,7 +86,7 @@ std::vector<Method> wallet_request_methods() {
            "device of the wallet",
            "\"\""},
           {"run", text, "for dues: the name of their run", "\"\""},
-          {"member", text, "likewise, the name of who is to pay", "\"\""}},
+          {"member", text, "for dues: the name of the member who is to pay", "\"\""}},
          "The request, as listrequests lists it.",
          {no_wallet,
           {ErrorCode::invalid_parameter, "the note is too long, or has control characters"},
@@ -114,7 +114,7 @@ std::vector<Method> wallet_request_methods() {
          {no_wallet,
           {ErrorCode::invalid_address_or_key, "`address` is not an address of this network"},
           {ErrorCode::wallet_error, "the wallet has no such request, or the request is paid"}},
-         "tbzt1example",
+         "ADDRESS",
          withdraw_request}};
 }
 

@@ -121,7 +121,7 @@ std::vector<Method> wallet_secret_methods() {
          get_wallet_info},
         {"rescanblockchain",
          group,
-         "Reads the whole chain again for the wallet's payments, and compares its coins with the "
+         "Rescans the whole chain for the wallet's payments, and compares its coins with the "
          "ledger's. Calls that pay or hand out an address wait meanwhile",
          {},
          "An object: `start_height` and `stop_height` of the blocks that were read.",

@@ -48,7 +48,7 @@ std::vector<Method> wallet_tidying_methods() {
         {"bumppayment",
          "Wallet",
          "Speeds up a pending payment, the wallet's own or an incoming one, by a child that pays "
-         "for it: together they reach the fee rate",
+         "for it (CPFP): together they reach the fee rate",
          {{"txid", hash, "id of the payment"},
           fee_rate_parameter,
           max_fee_parameter,

@@ -61,7 +61,7 @@ Result<void> ClubMachines::check_admit(MachineId id, bool is_admitted) const {
                                       "give this command at a signer's node")};
     if (const auto key = signer_at(id); key && !is_admitted)
         return unexpected{
-            input_error("this is a signer's machine, which counts for as long as she signs",
+            input_error("this is a signer's machine, which counts for as long as it signs",
                         "let a quorum run 'bezant signers remove " + short_keys({*key}) + "'")};
     if (!known_.roster.has_room_for(id))
         return unexpected{input_error(
