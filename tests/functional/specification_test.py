@@ -79,7 +79,7 @@ class SpecificationTest(ProgramTest):
         key.touch(mode=0o600)
         key.write_text("01" * 32 + "\n")
         self.start()
-        lines = re.search(r"```example certificate\n(.*?)```", (SOURCE / "docs/spec/formats.md").read_text(), re.S).group(1)
+        lines = re.search(r"```example certificate\n(.*?)```", (SOURCE / "docs/spec/vectors.txt").read_text(), re.S).group(1)
         self.assertEqual(self.stranger().stream.getpeercert(True).hex(),
                          "".join(line.split()[0] for line in lines.splitlines()))
 

@@ -13,7 +13,8 @@ namespace bezant {
 std::string formats_document() { return project_file("docs/spec/formats.md"); }
 
 std::string example(std::string_view name) {
-    const std::string text = formats_document();
+    // The page has the first examples, and the file of test vectors has the others.
+    const std::string text = formats_document() + project_file("docs/spec/vectors.txt");
     const std::string opening = "\n```example " + std::string{name} + "\n";
     const std::size_t begin = text.find(opening);
     EXPECT_NE(begin, std::string::npos) << name;
