@@ -4,9 +4,13 @@
 import base64
 import http.server
 import json
+import socket
 import threading
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
+from support.nodes import wait_until
 from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
 
 COOKIE = "__cookie__:" + "5e" * 32
@@ -91,6 +95,24 @@ class RpcTest(ProgramTest):
         self.node.server_close()
         self.assert_refused(ENVIRONMENT, "cannot reach a node at 127.0.0.1:", "rpc", "--data", self.folder,
                             "--rpc-port", self.node.server_port, "uptime")
+
+    def test_never_sends_the_cookie_of_a_killed_node_to_its_successor(self):
+        """A full backlog holds the command between reading the old cookie and connecting."""
+        node = http.server.HTTPServer(("127.0.0.1", 0), SimulatedNode)
+        self.addCleanup(node.server_close)
+        node.socket.listen(0)
+        node.asked, node.status, self.node = [], 200, node
+        (self.folder / ".cookie").write_text(COOKIE.replace("5e", "00"))
+        with ThreadPoolExecutor() as pool:
+            socket.create_connection(node.server_address).close()
+            called = pool.submit(self.rpc, "uptime")
+            wait_until(lambda: f":{node.server_port:04X} 02 " in Path("/proc/net/tcp").read_text(), "the command connects")
+            self.write_cookie()
+            node.socket.listen(5)
+            threading.Thread(target=node.serve_forever, daemon=True).start()
+            self.addCleanup(node.shutdown)
+            self.assertEqual(called.result().returncode, GOOD)
+        self.assertEqual(node.asked[0][0], "Basic " + base64.b64encode(COOKIE.encode()).decode())
 
     def test_a_method_is_needed(self):
         self.assert_refused(USAGE, "no method is named", "rpc", "--named")

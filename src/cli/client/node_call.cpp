@@ -95,9 +95,12 @@ Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwor
     }
     auto node =
         rpc::HttpClient::connect(target_of(location, network, *cookie), location.answer_wait_max);
-    if (node) return *std::move(node);
-    return environment(node.error().what,
-                       "check that the node is running, and name its port with --rpc-port");
+    if (!node)
+        return environment(node.error().what,
+                           "check that the node is running, and name its port with --rpc-port");
+    // A killed node leaves its cookie behind, and the next one replaces it before it listens.
+    const auto present = rpc::read_cookie(data_folder(location, network));
+    return present && *present != *cookie ? connect(location, network) : std::move(node);
 }
 
 bool names_no_node(const NodeLocation& location) {
