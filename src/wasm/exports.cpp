@@ -2,6 +2,10 @@
 // What a WebAssembly module offers to the script that holds it (page/src/worker/simulator.ts). One
 // instance holds one run, phone or wallet. cmake/BezantModule.cmake lists these functions for the
 // linker.
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdint>
 #include <cstdlib>
 #include <new>
 #include <string>
@@ -50,6 +54,20 @@ Instance& instance() {
 }  // namespace bezant::web
 
 using bezant::web::instance;
+
+// malloc takes its memory from here. The C library's own version grows the module by 64 kB at a
+// time, and each step costs the browser a pass over its heap. This one grows it by a sixteenth, or
+// near the limit by what is asked.
+void* sbrk(std::intptr_t bytes) {
+    constexpr std::size_t page = 65'536;
+    static std::size_t used = __builtin_wasm_memory_size(0);
+    const std::size_t pages = __builtin_wasm_memory_size(0);
+    const std::size_t needed = used + static_cast<std::size_t>(bytes) / page;
+    const auto grow = [](std::size_t by) { return __builtin_wasm_memory_grow(0, by) != SIZE_MAX; };
+    if (needed > pages && !grow(std::max(needed - pages, pages / 16)) && !grow(needed - pages))
+        return reinterpret_cast<void*>(-1);
+    return reinterpret_cast<void*>(std::exchange(used, needed) * page);
+}
 
 // A request or a reply may have a wallet's whole history, so each is freed as early as possible.
 char* request_buffer(std::size_t bytes) {
