@@ -3,7 +3,6 @@
 """Marks follow merit, earned marks are not lost, and a hint fits the mistake."""
 import json
 import os
-import re
 import subprocess
 import sys
 import unittest
@@ -111,8 +110,8 @@ class KeptMarksTest(LabProgramTest):
 @unittest.skipUnless(os.geteuid() == 0, "an autograder runs as root")
 class GradescopeTest(ProgramTest):
     def graded(self, files):
-        """Runs the script of the manual on stage 1, with this folder as its machine."""
-        script = re.findall(r"```bash\n(.*?)```", (SOURCE / "docs/lab.md").read_text(), re.DOTALL)[-1]
+        """Runs the autograder's script on stage 1, with this folder as its machine."""
+        script = (SOURCE / "deploy/gradescope/run_autograder").read_text()
         script = script.replace("/opt/bezant/bin/bezant", os.environ["BEZANT"]).replace("/autograder", str(self.folder))
         self.folder.chmod(0o755)
         (self.folder / "results").mkdir()
