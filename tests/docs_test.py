@@ -80,10 +80,12 @@ class Documents(unittest.TestCase):
         self.assertEqual(code, 0, f"status; it printed:\n{printed}")
         self.assertIsNone(command.mismatch(lines), f"not printed where it is shown; it printed:\n{printed}")
 
-    def test_the_page_of_keys_is_current(self) -> None:
-        listing = subprocess.check_output([os.environ["BEZANT"], "simulate", "--keys"])
-        page = subprocess.check_output([sys.executable, ROOT / "tools/documenting/keys.py"], input=listing)
-        self.assertEqual((ROOT / "docs/keys.md").read_text("utf-8"), page.decode(), "run the command in its first line")
+    def test_the_pages_of_keys_and_measures_are_current(self) -> None:
+        for name in ("keys", "measures"):
+            with self.subTest(name):
+                listing = subprocess.check_output([os.environ["BEZANT"], "simulate", f"--{name}"])
+                page = subprocess.check_output([sys.executable, ROOT / f"tools/documenting/{name}.py"], input=listing)
+                self.assertEqual((ROOT / f"docs/{name}.md").read_text("utf-8"), page.decode(), "run the command in its first line")
 
     def test_each_scene_belongs_to_a_command_of_its_page(self):
         for page, scenes in SCENES.items():

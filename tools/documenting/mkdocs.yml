@@ -47,6 +47,7 @@ nav:
   - Reference:
       - commands.md
       - keys.md
+      - measures.md
       - wallet-reference.md
       - node-reference.md
       - python-names.md

@@ -16,6 +16,7 @@
 #include "sim/scenario/scenario_source.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"
+#include "study/report/measure_table.hpp"
 #include "study/report/round_report.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
@@ -29,6 +30,7 @@ struct Options : ReportOptions {
     bool is_view_worker = false;
     bool list = false;
     bool keys = false;
+    bool measures = false;
 };
 
 void print_list(const report::TextStyle& style) {
@@ -53,6 +55,31 @@ void print_keys() {
     }
 }
 
+/// Names the interval that a sweep gives the mean of such a measure (docs/sweeps.md, "Intervals").
+std::string interval_of(const report::MeasureLaw& law) {
+    using Kind = report::MeasureLaw::Kind;
+    if (!law.whole.empty()) return fmt::format("Wilson over `{}`", law.whole);
+    if (law.kind == Kind::truth) return "Wilson over runs";
+    if (law.kind == Kind::share) return "Student or Wilson";
+    if (law.kind == Kind::events) return "Poisson";
+    return law.kind == Kind::tally ? "Student or Poisson" : "Student";
+}
+
+std::string_view unit_of(const report::MeasureRow& row) {
+    if (row.law.kind == report::MeasureLaw::Kind::truth) return "true or false";
+    if (row.unit == "%") return "share";
+    return row.unit.empty() ? "number" : row.unit;
+}
+
+void print_measures() {
+    for (const report::MeasureRow& row : report::measure_table()) {
+        if (row.words.empty()) continue;
+        fmt::print("{} ({}; interval: {})\n    {}.{}{}\n", row.name, unit_of(row),
+                   interval_of(row.law), fmt::format(fmt::runtime(row.words), "*"),
+                   row.note.empty() ? "" : " ", row.note);
+    }
+}
+
 ExitCode simulate(const Options& options) {
     if (options.list) {
         print_list(output_style(options.colour));
@@ -60,6 +87,10 @@ ExitCode simulate(const Options& options) {
     }
     if (options.keys) {
         print_keys();
+        return ExitCode::good;
+    }
+    if (options.measures) {
+        print_measures();
         return ExitCode::good;
     }
     if (options.is_view_worker) return exit_code_of(work_for_view());
@@ -105,6 +136,8 @@ void add_flags(CLI::App& app, Options& options) {
     add_verbose_flag(app, options.report.detail);
     app.add_flag("--list", options.list, "List the built-in scenarios, networks and attacks");
     app.add_flag("--keys", options.keys, "List the keys of a scenario with types and defaults");
+    app.add_flag("--measures", options.measures,
+                 "List the measures of a run with units and meanings");
     add_colour_flag(app, options.colour);
 }
 

@@ -14,12 +14,14 @@ namespace bezant::report {
 enum class KeyFigure : std::uint8_t { no, yes, unless_zero };
 
 /// All that is known of a measure. The JSON of a run, its reports, sweeps and the page read it
-/// here, and a test compares it with docs/output.md.
+/// here, and docs/measures.md is generated from it.
 struct MeasureRow {
     /// Its path in the JSON. A "*" stands for any part, which replaces "{}" in the words.
     std::string_view name;
     std::string_view unit;   ///< as in Words
     std::string_view words;  ///< as in Words
+    /// Whole sentences that define what the words leave open, for `bezant simulate --measures`.
+    std::string_view note{};
     /// Returns its value, which is null without samples; nothing if such a run lacks the member.
     /// With a "*" the value is an object with a member for each part, or a list of counts.
     /// `relay` is null in a run of full nodes. An attack's figures are all read by one row.

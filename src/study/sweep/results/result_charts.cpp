@@ -191,7 +191,7 @@ Result<void> check_name(const Plan& plan, std::string_view part, const std::stri
     std::vector<std::string_view> names;
     if (may_be_key) names.assign(plan.keys.begin(), plan.keys.end());
     std::string advice = fmt::format(
-        "write {}{}{}{}", may_be_measure ? "a measure of docs/output.md" : "",
+        "write {}{}{}{}", may_be_measure ? "a measure of docs/measures.md" : "",
         may_be_measure && !names.empty() ? ", or " : "",
         names.empty() && may_be_measure ? "" : "one of the varied keys: ", fmt::join(names, ", "));
     if (may_be_measure && !measure.suggestion.empty()) names.emplace_back(measure.suggestion);

@@ -6,13 +6,11 @@
 #include <gtest/gtest.h>
 
 #include <boost/json/parse.hpp>
-#include <sstream>
 
 #include "sim/attacks/make_attack.hpp"
 #include "study/report/measure_table.hpp"
 #include "study/report/models/model_run.hpp"
 #include "study/report/population.hpp"
-#include "tests/support/project_file.hpp"
 #include "tests/unit/sim/whole_kinds/trials.hpp"
 
 namespace bezant::report {
@@ -101,27 +99,6 @@ TEST(MeasureTable, RefersOnlyToItsOwnRows) {
         for (const std::string_view other : {row.law.whole, row.theory})
             EXPECT_TRUE(other.empty() || look_up_measure(other).can_be) << other;
     }
-}
-
-TEST(MeasureTable, IsThatOfTheManual) {
-    std::vector<std::string> in_code;
-    for (const MeasureRow& row : measure_table()) {
-        if (row.words.empty()) continue;
-        const std::string_view unit = row.law.kind == Law::truth ? "true or false"
-                                      : row.unit == "%"          ? "share"
-                                                                 : row.unit;
-        in_code.push_back(fmt::format("| `{}` | {} | {} |", row.name, unit,
-                                      fmt::format(fmt::runtime(row.words), "\\*")));
-    }
-    std::istringstream manual{project_file("docs/output.md")};
-    bool is_in_table = false;
-    for (std::string line; std::getline(manual, line);) {
-        is_in_table = line.starts_with("| measure |") || (is_in_table && !line.empty());
-        if (!is_in_table || !line.starts_with("| `")) continue;
-        line.resize(line.rfind('|', line.size() - 2) + 1);  // without the notes
-        EXPECT_EQ(std::erase(in_code, line), 1U) << "only in the manual: " << line;
-    }
-    EXPECT_THAT(in_code, testing::IsEmpty()) << "missing in docs/output.md";
 }
 
 void expect_own_rows(const json::value& value, const std::string& path) {
