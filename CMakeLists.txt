@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 3.25)
-project(bezant VERSION 0.4.0 LANGUAGES CXX)
+project(bezant VERSION 0.5.0 LANGUAGES CXX)
 
 # As a part of another project Bezant is what extensions of the simulator use: layers without the network, the disk and
 # the program. docs/extending.md shows how.

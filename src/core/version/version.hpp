@@ -6,7 +6,7 @@
 namespace bezant {
 
 /// Returns the program's version: its release and the sources that it was built from, such as
-/// "0.4.0+0123456789" (docs/stability.md, "Versions"). It has at most 64 characters. The build
+/// "0.5.0+0123456789" (docs/stability.md, "Versions"). It has at most 64 characters. The build
 /// writes the definition (cmake/write_version.cmake).
 [[nodiscard]] std::string_view program_version();
 
