@@ -34,11 +34,11 @@ inline constexpr std::size_t watched_owners_max = 250'000;
 inline constexpr Duration others_blocks_hold = seconds(1);
 /// There a new payment waits so long for its block, so that one reply tells of both.
 inline constexpr Duration new_payment_hold = milliseconds(100);
-/// A server remembers the owners of so many of the newest blocks, and so many owners at most.
+/// The number of newest blocks whose owners a server remembers, and the limit on those owners.
 inline constexpr std::size_t recent_blocks_max = 64;
 inline constexpr std::size_t recent_owners_max = 50'000;
-/// The owners of so many of the newest blocks are served apart from the crowd, also while they only
-/// wait for their next payment.
+/// Owners in this number of newest blocks get the priority queue, also while they only wait for
+/// their next payment.
 inline constexpr std::uint32_t concerned_blocks = 8;
 
 // A reply with payments ends early when it has taken so much work.

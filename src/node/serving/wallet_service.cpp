@@ -2,6 +2,7 @@
 #include "node/serving/wallet_service.hpp"
 
 #include <algorithm>
+#include <cstring>
 
 #include "system/os/machine.hpp"
 
@@ -43,8 +44,13 @@ light::Refusal refusal_of(const DecodeError& error) {
 
 }  // namespace
 
-Host client_of(const system::RequestHead& head) {
-    Host client = is_loopback(head.client) ? head.forwarded_for.value_or(head.client) : head.client;
+Host client_of(const system::RequestHead& head, std::uint64_t request) {
+    const bool may_be_proxy = is_loopback(head.client) && head.client.bytes.back() == 1;
+    Host client = may_be_proxy ? head.forwarded_for.value_or(Host{}) : head.client;
+    if (may_be_proxy && !head.forwarded_for) {
+        std::memcpy(&client.bytes.at(Host::size_bytes / 2), &request, sizeof(request));
+        return client;
+    }
     if (!is_ipv4(client) && reach_of(client) == Reach::everybody)
         std::ranges::fill(std::span{client.bytes}.last(Host::size_bytes / 2), Byte{});
     return client;
@@ -54,7 +60,10 @@ Host client_of(const system::RequestHead& head) {
 class WalletService::Visit {
 public:
     Visit(WalletService& service, const system::RequestHead& head)
-        : service_(service), head_(head), pause_(service.executor_) {
+        : service_(service),
+          head_(head),
+          number_(++service.visit_count_),
+          pause_(service.executor_) {
         service_.visits_.emplace(&head_, &pause_);
     }
     Visit(const Visit&) = delete;
@@ -62,11 +71,12 @@ public:
     ~Visit() { service_.visits_.erase(&head_); }
 
     [[nodiscard]] Pause& pause() { return pause_; }
-    [[nodiscard]] Host client() const { return client_of(head_); }
+    [[nodiscard]] Host client() const { return client_of(head_, number_); }
 
 private:
     WalletService& service_;
     const system::RequestHead& head_;
+    std::uint64_t number_;
     Pause pause_;
 };
 

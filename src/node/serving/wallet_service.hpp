@@ -14,9 +14,11 @@
 
 namespace bezant::serving {
 
-/// Returns who takes turns with a request. Only a proxy on this machine may name another client. A
-/// public IPv6 address counts as its network of 64 bits, which one subscriber gets.
-[[nodiscard]] Host client_of(const system::RequestHead& head);
+/// Returns who takes turns with a request. Only a proxy at 127.0.0.1 or ::1 may name another
+/// client. If it names none, the request is a client of its own, made from its number: otherwise
+/// all honest wallets would share one turn, and a client that forges names would get many. A public
+/// IPv6 address counts as its network of 64 bits, which one subscriber gets.
+[[nodiscard]] Host client_of(const system::RequestHead& head, std::uint64_t request);
 
 /// Decides what each HTTP request at the port for wallets is answered, and when. All work for a
 /// request, whatever it asks, takes a turn of the wallets' share of the thread.
@@ -63,6 +65,7 @@ private:
     WalletSite site_;
     ThreadShare share_;
     std::map<const system::RequestHead*, Pause*> visits_;
+    std::uint64_t visit_count_ = 0;
     rpc::ServedWallets::Counts counts_;
     std::string own_trial_query_;
     PlainClients clients_ = PlainClients::all;

@@ -101,13 +101,19 @@ TEST_F(ThreadShareTest, ClientsThatAlwaysComeBackStarveNobody) {
 }
 
 TEST(ClientOfARequest, IsForwardedOnlyFromLoopbackAndIsAWholePublicIpv6Network) {
-    const auto client = [](std::string_view peer, std::string_view forwarded = {}) {
+    std::uint64_t requests = 0;
+    const auto client = [&](std::string_view peer, std::string_view forwarded = {}) {
         return to_text(client_of({.method = "POST",
                                   .target = "/light",
                                   .client = host_from_text(peer).value(),
-                                  .forwarded_for = host_from_text(forwarded)}));
+                                  .forwarded_for = host_from_text(forwarded)},
+                                 ++requests));
     };
-    EXPECT_EQ(client("127.0.0.1"), "127.0.0.1");
+    for (const char* proxy : {"127.0.0.1", "::1"}) {
+        const std::string first = client(proxy);
+        EXPECT_NE(client(proxy), first) << "a proxy that names nobody stands for many";
+    }
+    EXPECT_EQ(client("127.0.0.2"), "127.0.0.2");
     EXPECT_EQ(client("127.0.0.1", "192.0.2.7"), "192.0.2.7");
     EXPECT_EQ(client("10.0.0.1", "192.0.2.7"), "10.0.0.1");
     EXPECT_EQ(client("::1", "2a00:1:2:3:4:5:6:7"), "2a00:1:2:3::");
