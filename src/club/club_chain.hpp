@@ -99,7 +99,7 @@ private:
 [[nodiscard]] Bytes encoded_books(const ClubChain& chain, const RegisterKeys& keys,
                                   const ClubIdentity& club);
 
-/// What a device keeps between two commands (docs/formats.md, "Books file").
+/// What a device keeps between two commands (docs/spec/formats.md, "Books file").
 struct BooksCache {
     ClubChain chain{};
     RegisterKeys keys{};  ///< without the secrets of vouchers

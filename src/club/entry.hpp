@@ -7,7 +7,7 @@
 
 namespace bezant {
 
-// The entries of a club's register (docs/formats.md, "Register"). Blocks store them, so their
+// The entries of a club's register (docs/spec/formats.md, "Register"). Blocks store them, so their
 // format may never change. An *entry* is a payment to the board whose references carry *records*.
 
 /// Admits a member, renames her, or admits her again.

@@ -10,8 +10,8 @@
 
 namespace bezant::node {
 
-/// Keeps a node's pool over restarts (docs/formats.md, "Pool file"), but no payment for longer than
-/// `pool_time_max`. Each call costs a pass over the pool.
+/// Keeps a node's pool over restarts (docs/spec/formats.md, "Pool file"), but no payment for longer
+/// than `pool_time_max`. Each call costs a pass over the pool.
 class KeptPool {
 public:
     /// The driver must outlive this.

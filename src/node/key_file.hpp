@@ -8,8 +8,8 @@
 
 namespace bezant::node {
 
-/// Reads the seed of a key from its file (docs/formats.md, "Key file"). If the file does not exist,
-/// writes one with a new random seed; it is on the disk when this returns.
+/// Reads the seed of a key from its file (docs/spec/formats.md, "Key file"). If the file does not
+/// exist, writes one with a new random seed; it is on the disk when this returns.
 [[nodiscard]] Result<SecretSeed> load_or_make_key(const std::filesystem::path& path);
 
 }  // namespace bezant::node

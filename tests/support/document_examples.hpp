@@ -11,8 +11,8 @@ namespace bezant {
 /// The text of docs/spec/formats.md.
 [[nodiscard]] std::string formats_document();
 
-/// The lines of the fenced block "```example NAME" in docs/spec/formats.md. The test fails if there
-/// is none.
+/// The lines of the fenced block "```example NAME" in docs/spec/formats.md or
+/// docs/spec/vectors.txt. The test fails if there is none.
 [[nodiscard]] std::string example(std::string_view name);
 
 /// The bytes of an example: the first word of each line that does not begin with "=>".

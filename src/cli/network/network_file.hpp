@@ -15,7 +15,7 @@
 
 namespace bezant::cli {
 
-/// The content of a network file (docs/formats.md, "Network file").
+/// The content of a network file (docs/spec/formats.md, "Network file").
 struct NetworkFile {
     // The rules
     std::string name;

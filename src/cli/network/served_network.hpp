@@ -11,7 +11,7 @@
 
 namespace bezant::cli {
 
-// What a server of wallets tells a node that joins (docs/formats.md, "Joining nodes").
+// What a server of wallets tells a node that joins (docs/spec/formats.md, "Joining nodes").
 
 /// Returns a server's reply. `peers_at` is where its node accepts peers, if it does. An unspecified
 /// host stands for that of the server's URL.

@@ -17,8 +17,8 @@ struct MixTag;
 using Mix = FixedBytes<MixTag, 16>;
 
 /// A running 128-bit hash of integers. It is fast and gives the same result on every machine, but
-/// it does not resist forgery. Two lanes of SplitMix64's mixer feed each other (docs/formats.md,
-/// "Mix").
+/// it does not resist forgery. Two lanes of SplitMix64's mixer feed each other
+/// (docs/spec/formats.md, "Mix").
 class Mixer {
 public:
     [[gnu::always_inline]] void word(std::uint64_t value) {

@@ -25,8 +25,8 @@ public:
     /// The context of that child.
     [[nodiscard]] ParentContext context() const;
 
-    /// Writes and reads all that it knows (docs/formats.md, "Checkpoint"). Reading refuses numbers
-    /// with which the rules could overflow.
+    /// Writes and reads all that it knows (docs/spec/formats.md, "Checkpoint"). Reading refuses
+    /// numbers with which the rules could overflow.
     void encode(Encoder& out) const;
     [[nodiscard]] static RecentHeaders decode(Decoder& in);
 

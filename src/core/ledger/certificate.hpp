@@ -9,7 +9,7 @@
 
 namespace bezant {
 
-// What signers sign (docs/design/signed.md; docs/formats.md, "Signed networks").
+// What signers sign (docs/design/signed.md; docs/spec/formats.md, "Signed networks").
 
 inline constexpr std::size_t signers_max = 16;
 /// All handovers of a chain must fit into one message.

@@ -33,7 +33,7 @@ enum class DecodeReason : std::uint8_t {
 struct DecodeError {
     DecodeReason reason{};
     std::size_t offset = 0;  ///< of the field's first byte
-    std::string_view field;  ///< as docs/formats.md names it
+    std::string_view field;  ///< as docs/spec/formats.md names it
 };
 [[nodiscard]] std::string to_text(const DecodeError& error);
 
@@ -128,7 +128,7 @@ private:
     DecodeError error_;
 };
 
-/// Writes a value as docs/formats.md specifies it.
+/// Writes a value as docs/spec/formats.md specifies it.
 void encode(Encoder& out, const BlockHeader& header);
 void encode(Encoder& out, const Output& output);
 void encode(Encoder& out, const Transaction& transaction);

@@ -16,7 +16,7 @@
 namespace bezant {
 
 // A ledger as one file (`.bzt`): the network's parameters, one chain of blocks, and a checksum. See
-// docs/formats.md, "Ledger file".
+// docs/spec/formats.md, "Ledger file".
 
 /// The first eight bytes of the file. They contain a byte outside ASCII and both kinds of line end,
 /// as in PNG (RFC 2083, section 12.11), so a transfer in text mode is detected.

@@ -11,8 +11,8 @@
 
 namespace bezant {
 
-/// Proves that a transaction is in a block (docs/formats.md, "Merkle proof"). The root does not
-/// commit to `position` and `count`: they only say on which side each sibling is.
+/// Proves that a transaction is in a block (docs/spec/formats.md, "Merkle proof"). The root does
+/// not commit to `position` and `count`: they only say on which side each sibling is.
 struct MerkleProof {
     std::uint32_t position = 0;  ///< of the transaction in its block
     std::uint32_t count = 1;     ///< of the block's transactions

@@ -20,8 +20,8 @@ inline constexpr std::uint32_t block_bytes_most = 64'000'000;
 /// The name of the last field of parameters. Its length precedes it, in four bytes.
 inline constexpr std::string_view genesis_field = "genesis block";
 
-/// Returns the first field with an invalid value, named as in docs/formats.md, or nothing if the
-/// parameters are valid. Section "Parameters" there defines valid values.
+/// Returns the first field with an invalid value, named as in docs/spec/formats.md, or nothing if
+/// the parameters are valid. Section "Parameters" there defines valid values.
 [[nodiscard]] std::optional<std::string_view> invalid_field(const Parameters& parameters);
 
 /// Whether title and unit are each one line of UTF-8, not empty, and within their bounds.

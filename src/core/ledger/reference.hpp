@@ -5,7 +5,7 @@
 
 namespace bezant {
 
-// On a network with a currency of its own, a payment can say what it is for (docs/rules.md,
+// On a network with a currency of its own, a payment can say what it is for (docs/spec/rules.md,
 // "Networks with a currency").
 
 /// Tells a payee what a payment is for. Zeros mean nothing.

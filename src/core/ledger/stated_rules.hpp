@@ -8,7 +8,7 @@ namespace bezant {
 
 // A ledger states its rules beside its genesis block, and people know a network by that block's
 // hash. These functions say how far the block backs the statement. They take valid parameters. See
-// docs/formats.md, "Genesis block".
+// docs/spec/formats.md, "Genesis block".
 
 /// Whether blocks need not prove their work. Encoded parameters say so by a mark in the schedule.
 [[nodiscard]] inline bool is_sampled(const Parameters& parameters) {

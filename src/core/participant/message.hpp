@@ -22,12 +22,13 @@
 
 namespace bezant {
 
-/// The version of the protocol (docs/formats.md, "Versions"). A peer with a lower one is refused.
+/// The version of the protocol (docs/spec/formats.md, "Versions"). A peer with a lower one is
+/// refused.
 inline constexpr std::uint32_t protocol_version = 5;
 
 // The messages between participants. In memory a message refers to facts by their index in the
-// archive; core/participant/messages/message_codec.hpp converts it to the bytes of docs/formats.md
-// and back.
+// archive; core/participant/messages/message_codec.hpp converts it to the bytes of
+// docs/spec/formats.md and back.
 
 /// The first message from each side of a connection: its network and the height of its chain.
 struct Hello {

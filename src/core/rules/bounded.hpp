@@ -8,8 +8,8 @@
 namespace bezant {
 
 // The schedule `bounded`: ASERT with a floor, in which one gap counts only up to a limit. A block's
-// own time never changes its target. docs/rules.md specifies it, and docs/design/consensus.md has
-// its invariants with their argument.
+// own time never changes its target. docs/spec/rules.md specifies it, and docs/design/consensus.md
+// has its invariants with their argument.
 
 /// The difficulty falls to the first one divided by this at most.
 inline constexpr std::uint32_t bounded_easing_max = 16;

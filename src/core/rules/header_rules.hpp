@@ -32,7 +32,7 @@ struct ParentContext {
 /// can set the clock back. The rule is Bitcoin's.
 inline constexpr std::size_t median_time_blocks = 11;
 
-/// The target that a child of this parent must have unless it is overdue (docs/rules.md).
+/// The target that a child of this parent must have unless it is overdue (docs/spec/rules.md).
 [[nodiscard]] CompactTarget next_target(const ParentContext& parent, const Parameters& parameters);
 
 /// The easiest target that a child with this time may have. Only with the schedule `realtime` can

@@ -9,8 +9,8 @@
 namespace bezant {
 
 // The schedule `realtime`: ASERT that leaves pauses out, with a target that eases while a block is
-// overdue. docs/rules.md specifies it, and docs/design/consensus.md has the reasons. A block's gap
-// is the number of seconds from its parent's time to its own. The schedule `bounded` shares the
+// overdue. docs/spec/rules.md specifies it, and docs/design/consensus.md has the reasons. A block's
+// gap is the number of seconds from its parent's time to its own. The schedule `bounded` shares the
 // state, of which it uses only the lag, and the defaults.
 
 /// What the schedule remembers of a chain. It follows from the gaps alone.

@@ -49,7 +49,7 @@ enum class Reason : std::uint8_t {
     outputs_exceed_inputs,
     // A block's sums.
     coinbase_overclaims,  ///< the coinbase claims more than subsidy and fees
-    // Only on a network with a currency. docs/rules.md says when they are checked.
+    // Only on a network with a currency. docs/spec/rules.md says when they are checked.
     fractional_amount,  ///< an amount is no multiple of 0.01
     duplicate_id,       ///< two references of a payment have one id
     id_already_used,    ///< the chain has a reference with this payer and id

@@ -37,9 +37,9 @@ struct CopyScan {
     bool is_on_same_disk = false;     ///< as the node's folder
 };
 
-/// The files of a second copy of signed blocks (docs/formats.md, "A copy of the blocks"). It only
-/// appends, and only to a file that this object has made. Each method may block for as long as the
-/// device does, and one thread may use the object at a time.
+/// The files of a second copy of signed blocks (docs/spec/formats.md, "A copy of the blocks"). It
+/// only appends, and only to a file that this object has made. Each method may block for as long as
+/// the device does, and one thread may use the object at a time.
 class CopyFolder {
 public:
     CopyFolder(CopyOptions options, std::filesystem::path node_folder)

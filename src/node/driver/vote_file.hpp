@@ -9,8 +9,9 @@
 
 namespace bezant::node {
 
-/// Writes the file `.votes`, so that a vote costs one synchronous write (docs/formats.md, "Files of
-/// signers"). The file has two slots, each with a whole VoteRecord and the number of its write.
+/// Writes the file `.votes`, so that a vote costs one synchronous write (docs/spec/formats.md,
+/// "Files of signers"). The file has two slots, each with a whole VoteRecord and the number of its
+/// write.
 ///
 /// A new record overwrites the slot that has the *copy*, and is synced. Then it is copied to the
 /// other slot, without a sync. So at any moment one slot is complete on the disk, and has each vote

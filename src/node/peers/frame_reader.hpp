@@ -11,7 +11,7 @@
 
 namespace bezant::node {
 
-/// Length of the field before each message that holds its length (docs/formats.md, "Frames").
+/// Length of the field before each message that holds its length (docs/spec/formats.md, "Frames").
 inline constexpr std::size_t frame_head_bytes = 4;
 
 /// Maximum length of the first message, which is a hello. It bounds the memory that a peer can use

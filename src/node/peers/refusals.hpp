@@ -11,7 +11,7 @@
 namespace bezant::node {
 
 /// Why a node refuses a connection before the handshake. The caller learns it from a TLS alert,
-/// which costs no cryptography (docs/formats.md, "Frames").
+/// which costs no cryptography (docs/spec/formats.md, "Frames").
 struct ConnectionRefusal {
     std::uint8_t alert = 0;
     std::string_view for_operator;

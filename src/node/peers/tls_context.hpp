@@ -19,7 +19,7 @@ using TlsStream = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
 
 /// The encryption between nodes: TLS 1.3 only, without session resumption or certificate
 /// authorities. Each side shows a self-made certificate, whose Ed25519 key is its identity
-/// (docs/formats.md, "Frames"). Only this class uses OpenSSL.
+/// (docs/spec/formats.md, "Frames"). Only this class uses OpenSSL.
 class TlsContext {
 public:
     using Refused = std::function<void(const PublicKey&)>;

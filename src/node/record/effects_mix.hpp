@@ -9,8 +9,8 @@
 namespace bezant::node {
 
 /// Hashes all effects of a participant into one running digest, and passes them on
-/// (docs/formats.md, "Outcome"). Two participants that did the same have the same digest; once they
-/// differ, their digests never agree again. Blocks and payments are hashed by content, not by
+/// (docs/spec/formats.md, "Outcome"). Two participants that did the same have the same digest; once
+/// they differ, their digests never agree again. Blocks and payments are hashed by content, not by
 /// index. It leaves out charged work, which depends on what is cached, ClockDiffers and
 /// DataRefused.
 class EffectsMix final : public ForwardingEffects {

@@ -15,9 +15,9 @@ struct TimedEvent {
     Time at;
 };
 
-/// Encodes an event as the content of a frame (docs/formats.md, "Events"). A message is encoded as
-/// the participant would send it; use encode_arrival for the bytes that a peer sent. A submitted
-/// payment must be in the archive.
+/// Encodes an event as the content of a frame (docs/spec/formats.md, "Events"). A message is
+/// encoded as the participant would send it; use encode_arrival for the bytes that a peer sent. A
+/// submitted payment must be in the archive.
 void encode_event(Encoder& out, const Event& event, Time at, const Archive& archive);
 
 /// Encodes the arrival of a message from the bytes that were received, valid or not.

@@ -6,7 +6,7 @@
 
 namespace bezant::node {
 
-/// Encodes the options as in docs/formats.md, "Options".
+/// Encodes the options as in docs/spec/formats.md, "Options".
 void encode(Encoder& out, const ParticipantOptions& options);
 /// Decodes options. Fails if no participant can be made with them.
 [[nodiscard]] ParticipantOptions decode_participant_options(Decoder& in);

@@ -13,7 +13,7 @@
 
 namespace bezant::node {
 
-// Contents of a record's frames, except events (docs/formats.md, "Record").
+// Contents of a record's frames, except events (docs/spec/formats.md, "Record").
 
 enum class FrameKind : std::uint8_t {
     start = 0,

@@ -12,8 +12,9 @@
 
 namespace bezant::node {
 
-/// Produces the bytes of a record, frame by frame (docs/formats.md, "Record"). Each frame ends with
-/// a checksum of everything before it, so that no frame can be changed, removed or moved unnoticed.
+/// Produces the bytes of a record, frame by frame (docs/spec/formats.md, "Record"). Each frame ends
+/// with a checksum of everything before it, so that no frame can be changed, removed or moved
+/// unnoticed.
 class FrameChain {
 public:
     /// Returns the bytes at the start of a record.

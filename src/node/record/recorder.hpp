@@ -26,10 +26,10 @@ struct RecordOptions {
 /// Returns where the copy of the store is kept with which a record began, if anything was stored.
 [[nodiscard]] std::filesystem::path recorded_store(const std::filesystem::path& record);
 
-/// Records all events of a participant, and a digest of their effects, in a file (docs/formats.md,
-/// "Record"). Each event is written before it is handled, so that the record includes an event that
-/// crashes the program. If writing fails, the record ends and the node goes on. Costs one or two
-/// writes for each event, none of which waits for the disk.
+/// Records all events of a participant, and a digest of their effects, in a file
+/// (docs/spec/formats.md, "Record"). Each event is written before it is handled, so that the record
+/// includes an event that crashes the program. If writing fails, the record ends and the node goes
+/// on. Costs one or two writes for each event, none of which waits for the disk.
 class Recorder {
 public:
     /// Creates the file. If blocks are stored, copies the store to FILE.store beside it, without

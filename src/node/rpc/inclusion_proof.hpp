@@ -7,8 +7,8 @@
 
 namespace bezant::rpc {
 
-/// Proves that transactions are in a block (docs/formats.md, "Inclusion proof"). It carries them
-/// whole, because the leaves of the tree are full ids, from which the ids do not follow.
+/// Proves that transactions are in a block (docs/spec/formats.md, "Inclusion proof"). It carries
+/// them whole, because the leaves of the tree are full ids, from which the ids do not follow.
 struct InclusionProof {
     struct Entry {
         MerkleProof proof;

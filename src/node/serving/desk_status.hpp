@@ -7,7 +7,7 @@
 
 namespace bezant::serving {
 
-/// Where the desk asks for the node's conditions (docs/formats.md, "Desk").
+/// Where the desk asks for the node's conditions (docs/spec/formats.md, "Desk").
 inline constexpr std::string_view status_path = "/status";
 
 /// Tells the node's conditions to the club's present treasurer, and to nobody else.

@@ -10,7 +10,7 @@
 
 namespace bezant::serving {
 
-/// Where a node that joins asks for the network (docs/formats.md, "Joining nodes").
+/// Where a node that joins asks for the network (docs/spec/formats.md, "Joining nodes").
 inline constexpr std::string_view joining_path = "/join";
 
 inline constexpr std::string_view trial_query_start = "?key=";

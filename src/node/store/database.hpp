@@ -17,7 +17,7 @@
 
 namespace bezant::store {
 
-/// The kinds of records in a store. Each kind has its own keys (docs/formats.md, "Store").
+/// The kinds of records in a store. Each kind has its own keys (docs/spec/formats.md, "Store").
 enum class Family : std::uint8_t {
     meta,               ///< facts about the whole store, by name
     blocks,             ///< blocks by hash

@@ -14,7 +14,7 @@
 
 namespace bezant::store {
 
-// The records of a store, as docs/formats.md, "Store", specifies them.
+// The records of a store, as docs/spec/formats.md, "Store", specifies them.
 
 /// The version of the store's format. It rises when a record changes its form or meaning, and each
 /// store contains its own.

@@ -11,7 +11,7 @@
 
 namespace bezant::stratum {
 
-/// The 32 bytes of a coinbase that its signature does not cover (docs/formats.md, "Coinbase").
+/// The 32 bytes of a coinbase that its signature does not cover (docs/spec/formats.md, "Coinbase").
 using Extranonce = std::array<Byte, 32>;
 
 /// The protocol by which a block is given to a mining program. It is the first byte of the

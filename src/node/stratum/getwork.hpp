@@ -11,8 +11,8 @@
 
 namespace bezant::stratum {
 
-/// A header in the format of getwork (docs/formats.md, "Work for mining programs"): padded to the
-/// two blocks that SHA-256 reads, with each group of four bytes reversed.
+/// A header in the format of getwork (docs/spec/formats.md, "Work for mining programs"): padded to
+/// the two blocks that SHA-256 reads, with each group of four bytes reversed.
 using GetworkData = std::array<Byte, 128>;
 
 /// Converts a header to this format.

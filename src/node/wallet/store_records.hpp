@@ -9,7 +9,7 @@
 
 namespace bezant::node {
 
-// What a node's store knows of a wallet (docs/formats.md, "Wallet records"). There a wallet is
+// What a node's store knows of a wallet (docs/spec/formats.md, "Wallet records"). There a wallet is
 // named by the owner of its first address.
 
 /// By these numbers a wallet notices that its file or its database is an old copy.

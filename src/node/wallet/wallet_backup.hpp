@@ -8,7 +8,8 @@
 
 namespace bezant::node {
 
-// A backup is one file with a wallet's file and its database (docs/formats.md, "Wallet backup").
+// A backup is one file with a wallet's file and its database (docs/spec/formats.md, "Wallet
+// backup").
 
 struct BackupPaths {
     std::filesystem::path wallet;

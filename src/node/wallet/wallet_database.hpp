@@ -47,8 +47,9 @@ struct WalletContent {
     WalletProgress progress;
 };
 
-/// A wallet's database (docs/formats.md, "Wallet database"). Changes are gathered in a transaction
-/// until `commit`. Beside the process that uses the wallet, others read, and change only the keys.
+/// A wallet's database (docs/spec/formats.md, "Wallet database"). Changes are gathered in a
+/// transaction until `commit`. Beside the process that uses the wallet, others read, and change
+/// only the keys.
 class WalletDatabase {
 public:
     /// Opens the database, or creates it for the owner of the wallet's file.

@@ -21,7 +21,8 @@ public:
     /// Loses all blocks that are not safe.
     void crash();
 
-    /// Replaces the address book, a file as in docs/formats.md, "Address book". It is safe at once.
+    /// Replaces the address book, a file as in docs/spec/formats.md, "Address book". It is safe at
+    /// once.
     void store_peers(Bytes file) { peers_ = std::move(file); }
     [[nodiscard]] const Bytes& peers() const { return peers_; }
 

@@ -8,7 +8,7 @@
 #include "sim/scenario.hpp"
 
 // A payment has no field for padding. With `workload.payment_bytes` it spends one coin, and splits
-// its change into as many outputs as give it that size (docs/formats.md, "Transaction").
+// its change into as many outputs as give it that size (docs/spec/formats.md, "Transaction").
 
 namespace bezant::sim {
 

@@ -14,7 +14,8 @@ namespace bezant {
 /// (-mempoolexpiry).
 inline constexpr Duration pool_time_max = seconds(std::int64_t{14} * 24 * 3'600);
 
-/// The limit of a node's pool for a payment's ancestors, and for its descendants (docs/rules.md).
+/// The limit of a node's pool for a payment's ancestors, and for its descendants
+/// (docs/spec/rules.md).
 inline constexpr std::size_t pool_chain_max = 25;
 
 /// A tip is old 15 block intervals after the future limit. With steady mining, less than one block

@@ -15,7 +15,7 @@
 
 namespace bezant {
 
-// How a wallet chooses ids and topics on a network with a currency (docs/formats.md, "Ids and
+// How a wallet chooses ids and topics on a network with a currency (docs/spec/formats.md, "Ids and
 // topics"). Chains store the results, and a restored wallet must compute them again. So none of
 // these functions may ever change.
 //

@@ -11,7 +11,7 @@
 namespace bezant::keys {
 
 // A card is a wallet on paper. Browsers keep and sync each link that they open, so a card's link
-// has its secret only under a PIN, which is printed beside it (docs/formats.md, "Cards").
+// has its secret only under a PIN, which is printed beside it (docs/spec/formats.md, "Cards").
 
 /// The entropy of a card's twelve words. Whoever has it can spend the card's money.
 using CardSecret = FixedBytes<struct CardSecretTag, 16>;

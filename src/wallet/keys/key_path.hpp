@@ -12,7 +12,7 @@
 namespace bezant::keys {
 
 // The position of a key in the tree is m/44'/coin type'/account'/branch'/index' (BIP 44, but with
-// all steps hardened, as SLIP-0010 requires for ed25519). See docs/formats.md, "Keys".
+// all steps hardened, as SLIP-0010 requires for ed25519). See docs/spec/formats.md, "Keys".
 
 /// The purpose of a key.
 enum class KeyBranch : Byte {

@@ -11,7 +11,7 @@
 namespace bezant::keys {
 
 /// Proves that the owner of a key wrote a text, on one network. It says nothing about the time or
-/// about coins. See docs/formats.md, "Signed message".
+/// about coins. See docs/spec/formats.md, "Signed message".
 struct MessageProof {
     PublicKey public_key;
     Signature signature;

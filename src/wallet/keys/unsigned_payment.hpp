@@ -17,7 +17,7 @@
 namespace bezant::keys {
 
 // A payment without its signatures, with all that is needed to check and sign it. One machine
-// prepares it, and another, which may be offline, signs it. See docs/formats.md, "Unsigned
+// prepares it, and another, which may be offline, signs it. See docs/spec/formats.md, "Unsigned
 // payment".
 
 /// The first eight bytes of the file, built like those of a ledger file.

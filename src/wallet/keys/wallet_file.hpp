@@ -15,7 +15,7 @@
 namespace bezant::keys {
 
 // A wallet as a file (`.bzw`): the public keys in the clear, and the secret encrypted with a
-// password. docs/formats.md, "Wallet file", explains what is in the clear and why.
+// password. docs/spec/formats.md, "Wallet file", explains what is in the clear and why.
 
 /// The first eight bytes of the file, built like those of a ledger file.
 inline constexpr std::array<Byte, 8> wallet_file_magic{0x89, 'B', 'Z', 'W', '\r', '\n', 0x1a, '\n'};

@@ -44,7 +44,8 @@ struct SealedSecret {
     friend bool operator==(const SealedSecret&, const SealedSecret&) = default;
 };
 
-/// Returns the bytes to be encrypted; see docs/formats.md, "Wallet file". The secret must be valid.
+/// Returns the bytes to be encrypted; see docs/spec/formats.md, "Wallet file". The secret must be
+/// valid.
 [[nodiscard]] SecretBuffer encoded_secret(const WalletSecret& secret);
 [[nodiscard]] Result<WalletSecret, SecretError> secret_from_bytes(ByteView bytes);
 

@@ -23,7 +23,7 @@ namespace bezant::light {
 using Fingerprint = std::string;
 
 /// A server's URL, and what follows its `#`: an invitation to a network, or a request to pay
-/// (docs/formats.md, "Links"). Browsers do not send that part to the server.
+/// (docs/spec/formats.md, "Links"). Browsers do not send that part to the server.
 struct Link {
     /// A checkpoint that the author of the link vouches for.
     struct Block {

@@ -13,8 +13,9 @@
 
 namespace bezant::light {
 
-// What light wallets and their servers send each other (docs/formats.md, "Light wallets"). Each
-// request is the body of an HTTP POST, and gets one reply. A server remembers nothing between two.
+// What light wallets and their servers send each other (docs/spec/formats.md, "Light wallets").
+// Each request is the body of an HTTP POST, and gets one reply. A server remembers nothing between
+// two.
 
 inline constexpr std::uint8_t protocol_version = 1;
 /// Where requests go, below the server's URL.
@@ -153,7 +154,7 @@ struct Refusal {
     };
 
     Why why{};
-    std::string rule{};  ///< for `payment`: a name of docs/rules.md, of `a` to `z` and `_`
+    std::string rule{};  ///< for `payment`: a name of docs/spec/rules.md, of `a` to `z` and `_`
 };
 
 using Question = std::variant<GetNetwork, GetStatus, GetHeaders, GetPayments, Submit, GetServers>;

@@ -66,8 +66,8 @@ struct RecentChanges {
     WalletRecords records{};
 };
 
-/// What a light wallet keeps between two starts, besides its keys (docs/formats.md, "Light wallet
-/// file"). It has only what was proved, or what the owner did. The words restore all but the
+/// What a light wallet keeps between two starts, besides its keys (docs/spec/formats.md, "Light
+/// wallet file"). It has only what was proved, or what the owner did. The words restore all but the
 /// records, and payments that no server has got.
 struct StoredState {
     Parameters parameters;

@@ -18,7 +18,7 @@ struct RememberedPeers {
     std::vector<NetworkAddress> anchors;
 };
 
-/// Encodes the file described in docs/formats.md, "Address book". At most anchors_max anchors.
+/// Encodes the file described in docs/spec/formats.md, "Address book". At most anchors_max anchors.
 [[nodiscard]] Bytes encode_address_book(const AddressBook& book,
                                         std::span<const NetworkAddress> anchors);
 

@@ -18,7 +18,7 @@ inline void encode(Encoder& out, const NetworkAddress& address) {
     out.u16(address.port);
 }
 
-/// Reads an address. The arguments are the names of its fields in docs/formats.md.
+/// Reads an address. The arguments are the names of its fields in docs/spec/formats.md.
 [[nodiscard]] inline NetworkAddress decode_network_address(Decoder& in, std::string_view host_field,
                                                            std::string_view port_field) {
     NetworkAddress address;

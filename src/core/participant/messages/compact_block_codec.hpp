@@ -8,7 +8,7 @@
 
 namespace bezant {
 
-// Encodes and decodes the fields of messages about compact blocks (docs/formats.md, "Compact
+// Encodes and decodes the fields of messages about compact blocks (docs/spec/formats.md, "Compact
 // block") that need no archive.
 
 /// Writes all fields after the header.

@@ -11,9 +11,9 @@ namespace bezant {
 /// and the byte for the kind.
 [[nodiscard]] std::size_t message_bytes_max(const Parameters& parameters);
 
-/// Encodes a message: one byte for its kind, then its fields (docs/formats.md, "Messages"). The
-/// transport adds length and checksum. Malformed, which only simulated attackers send, is encoded
-/// as bytes that decode to Malformed.
+/// Encodes a message: one byte for its kind, then its fields (docs/spec/formats.md, "Messages").
+/// The transport adds length and checksum. Malformed, which only simulated attackers send, is
+/// encoded as bytes that decode to Malformed.
 [[nodiscard]] Bytes encode_message(const Message& message, const Archive& archive);
 
 /// Encodes a message with a block that is already encoded.

@@ -8,7 +8,7 @@
 
 namespace bezant {
 
-/// The first byte of an encoded message (docs/formats.md, "Messages").
+/// The first byte of an encoded message (docs/spec/formats.md, "Messages").
 enum class MessageKind : std::uint8_t {
     none = 0,  ///< no valid message has this number
     hello = 1,

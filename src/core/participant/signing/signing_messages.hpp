@@ -11,8 +11,8 @@
 
 namespace bezant {
 
-// What the peers of a signed network send instead of headers and blocks (docs/formats.md, "Signed
-// networks").
+// What the peers of a signed network send instead of headers and blocks (docs/spec/formats.md,
+// "Signed networks").
 
 /// All that the sender knows of its newest heights. It replaces the one before.
 struct SigningStatus {

@@ -10,7 +10,7 @@
 
 namespace bezant::report {
 
-/// Returns the rules of docs/rules.md that matter most, with the figures of this block.
+/// Returns the rules of docs/spec/rules.md that matter most, with the figures of this block.
 [[nodiscard]] std::vector<std::string> checks_of(const ShownBlock& block,
                                                  const Parameters& parameters);
 

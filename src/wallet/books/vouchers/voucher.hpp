@@ -11,7 +11,7 @@
 
 namespace bezant {
 
-/// A coin and its key, as a link carries them (docs/formats.md, "Links").
+/// A coin and its key, as a link carries them (docs/spec/formats.md, "Links").
 struct Voucher {
     using Secret = FixedBytes<struct VoucherSecretTag, 16>;
 
