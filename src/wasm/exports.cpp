@@ -2,8 +2,6 @@
 // What a WebAssembly module offers to the script that holds it (page/src/worker/simulator.ts). One
 // instance holds one run, phone or wallet. cmake/BezantModule.cmake lists these functions for the
 // linker.
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
@@ -25,6 +23,8 @@ std::size_t reply_bytes();
 const char* reply_type();
 /// Simulates a few events. Returns 0 if there is nothing more to simulate.
 int advance();
+/// Not exported: malloc calls it for more memory, in whole pages.
+void* sbrk(std::intptr_t bytes);
 }
 
 namespace bezant::web {
@@ -55,9 +55,8 @@ Instance& instance() {
 
 using bezant::web::instance;
 
-// malloc takes its memory from here. The C library's own version grows the module by 64 kB at a
-// time, and each step costs the browser a pass over its heap. This one grows it by a sixteenth, or
-// near the limit by what is asked.
+// The C library's own version grows the module by 64 kB at a time, and each step costs the browser
+// a pass over its heap. This one grows it by a sixteenth, or near the limit by what is asked.
 void* sbrk(std::intptr_t bytes) {
     constexpr std::size_t page = 65'536;
     static std::size_t used = __builtin_wasm_memory_size(0);
