@@ -14,7 +14,7 @@ list(TRANSFORM exports PREPEND LINKER:--export=)
 function(bezant_module name layer memory)
   list(TRANSFORM ARGN PREPEND ${folder}/)
   bezant_units(units ${name}_module ${PROJECT_SOURCE_DIR}/src ${folder}/exports.cpp ${folder}/sodium.cpp ${ARGN})
-  add_executable(${name}.wasm ${units})
+  add_executable(${name}.wasm ${units} ${folder}/libraries/sbrk.cpp)
   target_link_libraries(${name}.wasm PRIVATE bezant_${layer})
   # The stack comes first, so that its overflow stops the module.
   target_link_options(${name}.wasm PRIVATE -mexec-model=reactor ${exports}

@@ -2,8 +2,6 @@
 // What a WebAssembly module offers to the script that holds it (page/src/worker/simulator.ts). One
 // instance holds one run, phone or wallet. cmake/BezantModule.cmake lists these functions for the
 // linker.
-#include <algorithm>
-#include <cstdint>
 #include <cstdlib>
 #include <new>
 #include <string>
@@ -23,8 +21,6 @@ std::size_t reply_bytes();
 const char* reply_type();
 /// Simulates a few events. Returns 0 if there is nothing more to simulate.
 int advance();
-/// Not exported: malloc calls it for more memory, in whole pages.
-void* sbrk(std::intptr_t bytes);
 }
 
 namespace bezant::web {
@@ -54,19 +50,6 @@ Instance& instance() {
 }  // namespace bezant::web
 
 using bezant::web::instance;
-
-// The C library's own version grows the module by 64 kB at a time, and each step costs the browser
-// a pass over its heap. This one grows it by a sixteenth, or near the limit by what is asked.
-void* sbrk(std::intptr_t bytes) {
-    constexpr std::size_t page = 65'536;
-    static std::size_t used = __builtin_wasm_memory_size(0);
-    const std::size_t pages = __builtin_wasm_memory_size(0);
-    const std::size_t needed = used + static_cast<std::size_t>(bytes) / page;
-    const auto grow = [](std::size_t by) { return __builtin_wasm_memory_grow(0, by) != SIZE_MAX; };
-    if (needed > pages && !grow(std::max(needed - pages, pages / 16)) && !grow(needed - pages))
-        return reinterpret_cast<void*>(-1);
-    return reinterpret_cast<void*>(std::exchange(used, needed) * page);
-}
 
 // A request or a reply may have a wallet's whole history, so each is freed as early as possible.
 char* request_buffer(std::size_t bytes) {
