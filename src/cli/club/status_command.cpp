@@ -2,6 +2,8 @@
 // `bezant status`: says on one screen whether a node is well, and what to do if not.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdlib>
 
@@ -15,6 +17,7 @@
 #include "cli/network/signers/signers.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "node/condition_table.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 
@@ -128,6 +131,70 @@ std::string advice_without_club() {
         last.string());
 }
 
+struct ConditionMeaning {
+    std::string_view name;
+    std::string_view text;
+};
+
+constexpr auto condition_meanings = std::to_array<ConditionMeaning>({
+    {"stalled", "The node is not up to date, or has stopped"},
+    {"no_quorum", "Too few signers are reachable"},
+    {"no_server", "Wallets can reach no server"},
+    {"other_signers",
+     "A machine of the club follows a forced handover that this node has not accepted"},
+    {"old_signers", "This node follows a forced handover, but the replaced signers go on"},
+    {"copied_key",
+     "Two nodes run with the same key or directory. A key stops signing only when its own node has "
+     "the proof"},
+    {"no_spare", "A signer is unreachable, and one more failure would stop payments"},
+    {"few_signers", "There are only two or three signers, or they do not take turns"},
+    {"single_point", "One failure would cut the others off from a quorum"},
+    {"unlinked", "A needed signer is connected only through machines that are not admitted"},
+    {"no_page", "The server of the members' page does not answer"},
+    {"single_server", "One failure would leave wallets without a server"},
+    {"copy",
+     "The directory of --copy is missing, full, too slow or unreadable, or a restored node cannot "
+     "use its blocks"},
+    {"disk", "A machine has less than 100 MB and less than 5 % of its disk free"},
+    {"clock", "A machine's clock differs from the signers' by two minutes or more"},
+    {"flood", "Signers rate-limit free payments, and hold some"},
+    {"overloaded", "This node has refused a wallet as busy within the last minute"},
+    {"absent_signers", "A signer is unreachable, but the club can bear another failure"},
+    {"undone_blocks", "A peer still has blocks that a forced handover has undone"},
+    {"silent_server", "A node runs, but does not answer wallets"},
+    {"own_address", "Other machines can open this one's web address, but it cannot"},
+    {"untried", "No other machine has tried this one's public address"},
+    {"only_copy", "The lone signer's disk has the only copy of new payments"},
+    {"lone_signer", "The club has one signer"},
+});
+
+constexpr std::string_view meaning_of(const node::ConditionRow& row) {
+    for (const ConditionMeaning& each : condition_meanings)
+        if (each.name == row.name) return each.text;
+    return {};
+}
+
+static_assert(std::ranges::all_of(node::condition_table,
+                                  [](const node::ConditionRow& row) {
+                                      return row.kind == ConditionKind::none ||
+                                             !meaning_of(row).empty();
+                                  }),
+              "the help explains each condition");
+
+/// Returns the help's list of the conditions that JSON and metrics name.
+std::string help_on_conditions() {
+    std::string problems = "Problems, by their names in JSON and metrics:\n";
+    std::string notes = "Notes:\n";
+    std::string_view previous;
+    for (const node::ConditionRow& row : node::condition_table) {
+        if (row.name == previous) continue;  // all stalls have one name, and `none` has no name
+        previous = row.name;
+        (is_problem(row.kind) ? problems : notes) += report::wrapped(
+            {}, fmt::format("  {:<17}", std::string{row.name} + ':'), meaning_of(row));
+    }
+    return problems + '\n' + notes;
+}
+
 ExitCode show_status(const NodeLocation& location, bool is_json) {
     auto node = connect_to_node(location);
     auto answers = node ? answers_of(*node) : unexpected{node.error()};
@@ -167,6 +234,7 @@ Command add_status(CLI::App& program) {
         ->check(allow_name_of("folder"));
     add_json_flag(*app, *is_json);
     add_node_location(*app, *location);
+    app->footer(help_on_conditions);
     app->footer(
         "The exit code is 1 if a problem stops or endangers payments now.\n"
         "Example: bezant status");

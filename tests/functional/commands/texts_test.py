@@ -55,6 +55,15 @@ class TextsTest(ProgramTest):
                               "show add replace remove admit drop resume force accept return".split())
         self.assertIn("next.bzh", self.run_good("signers", "submit", "--help"))
 
+    def test_help_explains_the_names_of_conditions_and_of_a_light_wallet_s_problems(self):
+        problems, notes = " ".join(self.run_good("help", "status").split()).split("Notes:")
+        self.assertEqual(problems.count("stalled:"), 1)
+        self.assertIn("no_quorum: Too few signers are reachable", problems)
+        self.assertIn("lone_signer: The club has one signer", notes)
+        servers = " ".join(self.run_good("help", "wallet", "servers").split())
+        for entry in ("silent: SERVER does not answer", "conflict: signers have signed two", "expired: a payment has waited"):
+            self.assertIn(entry, servers)
+
     def test_help_is_a_command_too(self):
         for command in ([], ["node"], ["wallet"], ["wallet", "send"], ["bench", "sim"], ["help"]):
             self.assertEqual(self.run_good("help", *command), self.run_good(*command, "--help"))

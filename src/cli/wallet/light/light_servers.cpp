@@ -5,12 +5,15 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
 
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/light/light_driver.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "study/report/wrapped_text.hpp"
 #include "system/wall_clock.hpp"
+#include "wallet/light/problem.hpp"
 
 namespace bezant::cli {
 
@@ -67,6 +70,18 @@ Result<void> list_servers(const ServersFlags& flags) {
     return {};
 }
 
+/// Returns the help's list of problems, each with the warning that a wallet gives for it.
+std::string help_on_problems() {
+    std::string text = "Problems of servers and light wallets, with their warnings:\n";
+    for (int number = 0; number <= std::to_underlying(light::ProblemKind::expired); ++number) {
+        const auto kind = static_cast<light::ProblemKind>(number);
+        text +=
+            report::wrapped({}, fmt::format("  {:<21}", std::string{to_text(kind)} + ':'),
+                            to_text(light::problem_of(kind, "SERVER", std::string{"..."}).phrase));
+    }
+    return text;
+}
+
 }  // namespace
 
 Command add_wallet_servers(CLI::App& wallet) {
@@ -80,8 +95,9 @@ Command add_wallet_servers(CLI::App& wallet) {
         ->check(allow_server())
         ->option_text("URL")
         ->allow_extra_args(false);
+    app->footer(help_on_problems);
     app->footer(
-        "It asks each server, and prints 'ok' or what is wrong with it.\n"
+        "The command asks each server, and prints 'ok' or what is wrong with it.\n"
         "Example: bezant wallet servers --wallet mia.bzw --remove http://ada:7434");
     return {app, [flags] { return exit_code_of(list_servers(*flags)); }};
 }
