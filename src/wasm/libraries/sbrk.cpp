@@ -2,6 +2,8 @@
 // Where malloc gets its memory, in whole pages. The C library's own version grows the module by
 // 64 kB at a time, and each step costs the browser a pass over its heap. This one grows it by a
 // sixteenth, or near the limit by what is asked.
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <utility>
