@@ -10,7 +10,7 @@ namespace bezant::node {
 
 namespace {
 
-/// The numbers of effects in docs/spec/formats.md.
+/// The numbers of effects in a record. They are part of its format, so none may change.
 enum class Mixed : std::uint8_t {
     end_of_event = 0,
     send = 1,

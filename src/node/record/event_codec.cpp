@@ -9,7 +9,7 @@ namespace bezant::node {
 
 namespace {
 
-/// The numbers of events in docs/spec/formats.md.
+/// The numbers of events in a record. They are part of its format, so none may change.
 enum class EventKind : std::uint8_t {
     started = 0,
     peer_connected = 1,

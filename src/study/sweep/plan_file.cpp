@@ -322,7 +322,7 @@ private:
         if (known.can_be) return *std::move(name);
         return error_at(node, fmt::format("there is no measure '{}'", *name),
                         known.suggestion.empty()
-                            ? "write the name of a number in a run's summary: see docs/sweeps.md"
+                            ? "write the name of a number in a run's summary: see docs/measures.md"
                             : fmt::format("did you mean '{}'?", known.suggestion));
     }
 

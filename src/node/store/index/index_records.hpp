@@ -12,7 +12,7 @@
 
 namespace bezant::store {
 
-// The records of the index, as docs/spec/formats.md, "Index records", specifies them.
+// The records of the index (docs/spec/formats.md, "Index records").
 
 /// The location of a transaction on the indexed chain.
 struct TransactionLocation {
