@@ -239,7 +239,7 @@ def compare_with_etcd(club: Club, etcd: EtcdMembers) -> None:
         pairs.append((own, etcd.seconds_of_write(sample % 5 % 4)))
     own, rival = (statistics.median(each) for each in zip(*pairs))
     print(f"until final at a node: median {1000 * own:.1f} ms, a write to etcd {1000 * rival:.1f} ms; "
-          f"ratio {own / rival:.1f}, target at most 4.5")
+          f"ratio {own / rival:.1f}, target at most 3")
     own = longest_wait_while_frozen([node.process for node in club.nodes], club.seconds_of_payment)
     rival = longest_wait_while_frozen(etcd.processes, etcd.seconds_of_write)
     print(f"longest wait with one member frozen: {own:.2f} s, etcd {rival:.2f} s; ratio {own / rival:.1f}, target at most 2")

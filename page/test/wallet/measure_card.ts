@@ -25,7 +25,7 @@ try {
     await phone.page.context().close();
   }
   times.sort((one, other) => one - other);
-  console.log(`a card opens, slowed four times: median ${times[visits >> 1]} ms, target 4000; longest ${times[visits - 1]} ms`);
+  console.log(`a card opens, slowed four times: median ${times[visits >> 1]} ms, target 2500; longest ${times[visits - 1]} ms`);
 } finally {
   for (const end of ends) await end();
 }
