@@ -91,7 +91,6 @@ EXCEPTIONS = {
     ("src/core/base/file_reader.cpp", "an operating system"): "a scenario names files relative to its own path",
     ("src/core/text/shell_word.hpp", "an operating system"): "a report quotes its command for the shell of its system",
     ("src/wasm/libraries/toml.cpp", "a file or a standard stream"): "toml++ needs the name of one",
-    ("src/wasm/libraries/sbrk.cpp", "a file or a standard stream"): "unistd.h declares sbrk",
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
