@@ -4,6 +4,7 @@
 the bar's phone, the desk and the terminal need at each age. Needs the target `wallet_site`, and `npm ci` in page/."""
 import argparse
 import json
+import os
 import re
 import resource
 import shutil
@@ -16,10 +17,9 @@ import time
 from contextlib import closing
 from pathlib import Path
 
-from club_books_bench import buy
 from measured_node import Node
 from serving_bench import LETTERS, address_of
-from signed_bench import COIN, PASSWORD, Caller, Payer, call, call_each
+from signed_bench import COIN, PASSWORD, Caller, Payer, call, call_each, tagged
 
 MEMBERS, SALES, TOP_UPS = 200, 1_300, 165  # the last two are of one month, as are each member's dues
 MONEY_OF_MEMBER = 100_000  # so that the flood gate holds nothing
@@ -38,6 +38,17 @@ def payee_of(link: str) -> tuple[bytes, bytes]:
     size, padding = divmod(5 * len(letters), 8)
     payload = (value >> padding).to_bytes(size)
     return payload[:32], payload[32:].ljust(16, b"\0")
+
+
+def buy(member: Payer, genesis: bytes, payee: bytes, topic: bytes, units: int) -> str:
+    """Returns a payment of a wallet's shape."""
+    spent = struct.pack("<Q", member.units) + member.owner
+    member.units -= units
+    head = struct.pack("<IB", 1, 1) + member.coin + bytes(member.key.verify_key)
+    reference = topic + os.urandom(16)
+    tail = struct.pack("<BQ32sQ32sQ32sI", 3, units, payee, 0, reference, member.units, member.owner, 0)
+    member.coin = tagged("transaction-id", head + tail) + struct.pack("<I", 2)
+    return (head + bytes(member.key.sign(tagged("signature", genesis + head + tail + spent)).signature) + tail).hex()
 
 
 class Club:
