@@ -60,6 +60,7 @@ Result<NodeProcess> NodeProcess::start(const NodeLaunch& launch) {
         const std::vector<std::string> before = own_clock_words(launch.folder);
         words.insert(words.begin(), before.begin(), before.end());
     }
+    rpc::AddressFile::remove(launch.folder);  // another node may have that port by now
     auto process =
         system::Process::start({.command = words, .output_file = output_in(launch.folder)});
     if (!process) {

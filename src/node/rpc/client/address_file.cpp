@@ -35,6 +35,11 @@ std::optional<NetworkAddress> AddressFile::read(const std::filesystem::path& dat
     return address ? std::optional{*address} : std::nullopt;
 }
 
+void AddressFile::remove(const std::filesystem::path& data_folder) {
+    std::error_code ignored;
+    std::filesystem::remove(path_in(data_folder), ignored);
+}
+
 AddressFile::AddressFile(AddressFile&& other) noexcept : path_(std::exchange(other.path_, {})) {}
 
 AddressFile::~AddressFile() {

@@ -20,6 +20,8 @@ public:
     /// running.
     [[nodiscard]] static std::optional<NetworkAddress> read(
         const std::filesystem::path& data_folder);
+    /// Removes the file that a killed node has left, if there is one.
+    static void remove(const std::filesystem::path& data_folder);
 
     AddressFile(AddressFile&& other) noexcept;
     AddressFile& operator=(AddressFile&&) = delete;
