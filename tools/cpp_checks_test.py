@@ -136,8 +136,9 @@ class Project(unittest.TestCase):
     def test_every_source_is_in_a_unit_also_those_of_the_module(self):
         read = {source for unit in tidy.units_of(Path(os.environ["BEZANT"]).parent) for source in cpp_units.sources_of(unit.path)}
         sources = {file for file in cpp_units.files_in("src") | tidy.later_files() if file.suffix == ".cpp"}
-        # These only instantiate libraries, and compile only with the standard library for WebAssembly.
-        self.assertEqual(sources - read, {tidy.ROOT / "src/wasm/libraries" / name for name in ("compiled_parts.cpp", "toml.cpp")})
+        # These only complete libraries, and compile only for WebAssembly.
+        names = "compiled_parts.cpp", "sbrk.cpp", "toml.cpp"
+        self.assertEqual(sources - read, {tidy.ROOT / "src/wasm/libraries" / name for name in names})
 
 
 if __name__ == "__main__":
