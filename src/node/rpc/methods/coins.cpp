@@ -11,6 +11,7 @@
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/store/records.hpp"
+#include "wallet/books/wallet_meaning.hpp"
 
 namespace bezant::rpc {
 
