@@ -11,7 +11,8 @@ Do not edit it by hand.
 
 A measure's name is its path in [the summary](output.md#the-summary), and `*` stands for a miner's number or a list's entry.
 Shares go from 0 to 1. [Method](method.md#what-is-counted) defines the times, and [Sweeps](sweeps.md#intervals) the intervals.
-*Mining strategies* are selfish mining and its variants. Where theory predicts `attack.figures.NAME`, that value is `attack.theory.NAME`.
+*Mining strategies* are selfish mining and its variants.
+Where theory predicts `attack.figures.NAME`, that value is `attack.theory.NAME`.
 """
 TITLES = {"compact_blocks": "Compact blocks", "attack": "Attacks"}
 
