@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import sys
+import time
 import unittest
 from pathlib import Path
 
@@ -126,6 +127,12 @@ class FailingServerTest(LightWalletTest):
         self.proxy.changes = dict.fromkeys((NETWORK, STATUS), self.proxy.stay_silent)
         paid = self.mia("send", STRANGER, 1, "--server", self.proxy.url, "--server", self.url, *PASSWORD)
         self.assertIn(f"{self.proxy.url} does not answer (silent for 2 s)", paid.stderr)
+        self.assertEqual(len(self.mempool()), 1)
+
+    def test_the_only_server_keeps_its_whole_time_once_it_is_synced(self):
+        self.proxy.changes = {SUBMIT: lambda ask: time.sleep(3) or ask()}
+        paid = self.mia("send", STRANGER, 1, "--server", self.proxy.url, *PASSWORD)
+        self.assertNotIn("silent", paid.stderr)
         self.assertEqual(len(self.mempool()), 1)
 
     def test_replies_that_are_none(self):

@@ -179,8 +179,8 @@ void LightDriver::send_requests(Offers offers) {
 }
 
 void LightDriver::take_replies() {
-    const auto patience =
-        has_synced_server(wallet_) ? patience_with_further_server : patience_with_only_server;
+    const bool has_another = wallet_.stored().servers.size() > 1 && has_synced_server(wallet_);
+    const auto patience = has_another ? patience_with_further_server : patience_with_only_server;
     for (const WebClient::Ended& ended : client_.wait(patience)) {
         if (ended.reply) {
             wallet_.source().answered(ended.number, *ended.reply, system::time_of_day());
