@@ -184,7 +184,7 @@ void NodeLog::write(const TipMoved& notice) const {
         log.warn("reorganisation: {} blocks undone, {} connected", change.disconnected.size(),
                  change.connected.size());
     }
-    log.info("tip {} at height {}, {} payments confirmed", name_of_block(change.to),
+    log.info("tip {} at height {}, {} payments of the mempool confirmed", name_of_block(change.to),
              archive_.blocks()[change.to].height.value, notice.pool.confirmed.size());
 }
 

@@ -100,9 +100,8 @@ std::string advice_without_peers(const SignedChain& chain) {
                         chain.certified().tip().height == Height{0};
     return fmt::format(
         "no peer is connected, so payments wait for {}: {}check this machine's network. The log "
-        "says "
-        "why connections fail. Nodes need the port for peers (7433), which no https tunnel "
-        "carries, and --connect names a node to dial{}",
+        "says why connections fail. Nodes need the port for peers (7433 by default), which no "
+        "https tunnel carries, and --connect names a node to dial{}",
         names_of_signers(chain, awaited_others(chain)),
         is_new ? "if this machine has joined by a file, start another of the club's nodes with "
                  "--join and this machine's invitation. Otherwise "
@@ -293,11 +292,12 @@ std::string advice_on(const Condition& condition, const SignedChain& chain) {
         case ConditionKind::single_point:
             return fmt::format(
                 "payments would wait without {}{}, because links lead only through it: open the "
-                "port for peers (7433) on the other signers' machines",
+                "port for peers (7433 by default) on the other signers' machines",
                 count > 1 ? "any one of " : "", names);
         case ConditionKind::unlinked:
             return fmt::format(
-                "no link between the club's machines leads to {}: open its port for peers (7433), "
+                "no link between the club's machines leads to {}: open its port for peers (7433 by "
+                "default), "
                 "or let a signer admit the machine through which it is connected",
                 names);
         case ConditionKind::disk:

@@ -94,12 +94,12 @@ TEST_F(NodeLogTest, LogsNewTipsAndReorganisations) {
     const BlockIndex rival = node_.extend(genesis_index);
     const BlockIndex second = node_.extend(rival);
     EXPECT_THAT(lines(), ElementsAre("info    chain   tip " + name_of(first) +
-                                         " at height 1, 0 payments confirmed",
+                                         " at height 1, 0 payments of the mempool confirmed",
                                      "info    chain   block " + name_of(rival) +
                                          " is stale: its branch has no more work than the tip",
                                      "warning chain   reorganisation: 1 blocks undone, 2 connected",
                                      "info    chain   tip " + name_of(second) +
-                                         " at height 2, 0 payments confirmed"));
+                                         " at height 2, 0 payments of the mempool confirmed"));
 }
 
 TEST_F(NodeLogTest, WarnsOfDoubleSpendsAgainstThisWalletInCapitals) {
