@@ -162,7 +162,7 @@ constexpr auto helps = [] {
     return result;
 }();
 
-constexpr auto names = [] {
+constexpr auto generator_names = [] {
     std::array<std::string_view, generators.size()> result;
     std::ranges::transform(helps, result.begin(), &GeneratorHelp::name);
     return result;
@@ -179,15 +179,16 @@ std::vector<std::string_view> split(std::string_view text) {
 }
 
 const Generator* find_generator(std::string_view name) {
-    const auto found = std::ranges::find(names, name);
-    return found == names.end() ? nullptr
-                                : &generators.at(static_cast<std::size_t>(found - names.begin()));
+    const auto found = std::ranges::find(generator_names, name);
+    return found == generator_names.end()
+               ? nullptr
+               : &generators.at(static_cast<std::size_t>(found - generator_names.begin()));
 }
 
 TopologyError unknown_name(std::string_view name) {
-    const auto meant = nearest(name, names);
+    const auto meant = nearest(name, generator_names);
     std::string known;
-    for (const std::string_view each : names)
+    for (const std::string_view each : generator_names)
         known += (known.empty() ? "" : ", ") + std::string{each};
     return {TopologyErrorKind::unknown_name, 0,
             fmt::format("there is no topology {}; {}", in_quotes(name),
