@@ -89,6 +89,26 @@ class LoneSigner(ClubTest):
         self.at(ada, "signers", "accept", re.search(r"accept (\w{32})", advice)[1], "--yes")
         self.pay(ada, 1, height=3)
 
+    def test_a_return_lost_the_blocks_that_all_nodes_had_undone(self):
+        self.ben.stop()
+        self.pay(self.ada, 50, height=2)
+        self.pay(self.ada, 5, height=3)
+        tip = self.ask(self.ada, "getblockchaininfo")["bestblockhash"]
+        self.ada.stop()
+        ben = self.start("ben")
+        epoch = self.force(ben, "ben")
+        ada = self.start("ada", ben)
+        self.wait_for(ada, way_out="accept")
+        self.at(ada, "signers", "accept", epoch, "--yes")
+        self.wait_for(ada, epoch=epoch, blocks=2)
+        ada.stop()
+        ada = self.start("ada", ben)
+        for node in ben, ada:
+            self.at(node, "signers", "return", "--yes")
+        self.wait_for(ben, blocks=3)
+        self.assertEqual(self.ask(ben, "getblockchaininfo")["bestblockhash"], tip)
+        self.pay(ada, 1, height=4)
+
     def back_up_data(self):
         """Returns Ada's node, which runs again. Her key's files are not in the backup."""
         self.ada.stop()

@@ -118,7 +118,8 @@ LinkGraph::Tolerance ClubLinks::tolerance(const Signers& keys,
 }
 
 // If one of two clocks is ahead, the earlier one is right. If one is behind, it misdates a block by
-// at most the age of the tip.
+// at most the age of the tip, unless the tip is misdated. The tip's time is no lower bound, because
+// one date in the future would then spread to all later blocks.
 Time ClubLinks::median_time(Time now) const {
     if (!machines_.own()) return now;
     const auto reached = graph().reached();

@@ -128,6 +128,25 @@ void Recovery::leave(Turn& turn, const Consent& consent) {
     chain_.leave(turn, consent.withdrawn.value());
 }
 
+// Every node may have accepted the mistaken handover, and a peer offers only its present chain. So
+// the blocks that the acceptance has undone come back from the node's own store. If that has two
+// branches, the node does not know which one the club follows, and leaves the choice to its peers.
+void Recovery::take_undone_blocks(Turn& turn) {
+    const BlockTree& blocks = self_.archive.blocks();
+    while (chain_.mode() == CertifiedChain::Mode::following) {
+        std::vector<SignedBlock> children;
+        for (BlockIndex child = blocks[self_.chain.tip()].first_child; child != no_block;
+             child = blocks[child].next_sibling) {
+            if (!self_.chain.is_connected(child)) continue;
+            const std::optional<Certificate> certificate = self_.archive.certificate(child);
+            if (certificate && !certificate->decision.is_forced())
+                children.push_back({self_.archive.assemble(child), *certificate});
+        }
+        if (children.size() != 1) return;
+        if (consensus_.take_block(turn, children.front()) != Consensus::Verdict::taken) return;
+    }
+}
+
 // Resuming closes the withdrawn epoch.
 bool Recovery::is_returning() const {
     return withdrawn_ && !voter_.last_seal(*withdrawn_).value_or(LastSeal{{}, {}, true}).is_closed;
@@ -157,8 +176,12 @@ void Recovery::check_own_handovers(Turn& turn, const Consent& consent) {
 
 void Recovery::accept(Turn& turn, const Consent& consent) {
     auto target = chain_.epochs().replaced_by(consent.handovers);
-    if (target && consent.withdrawn) leave(turn, consent);
-    if (!target || chain_.epochs().find(target->current().id) != nullptr) return;
+    if (!target) return;
+    if (consent.withdrawn) leave(turn, consent);
+    if (chain_.epochs().find(target->current().id) != nullptr) {
+        if (consent.withdrawn) take_undone_blocks(turn);
+        return;
+    }
     withdrawn_ = consent.withdrawn;
     if (const SignedBlock* const last = voter_.last_block()) note_block(turn, *last);
     turn.effects.keep({SigningInput::Kind::consent, file_with(consent)});

@@ -61,7 +61,8 @@ public:
     /// Turns to the epoch that the operator has accepted, closes the others in the record, and
     /// undoes the blocks that are known not to lead there. The stored consent is the point of no
     /// return: what is written before it has no effect, and each start gives it again, and does the
-    /// rest. That includes leaving an epoch which the consent has withdrawn.
+    /// rest. That includes leaving an epoch which the consent has withdrawn, and taking back the
+    /// final blocks that its acceptance had undone.
     void accept(Turn& turn, const Consent& consent);
     /// Suspends the key if a consent has a handover that it has forced, and that its files lack.
     /// They are then older than that handover, and the key may have signed blocks after it.
@@ -110,6 +111,7 @@ private:
     void note_other_epochs();
     [[nodiscard]] bool is_held() const;
     void leave(Turn& turn, const Consent& consent);
+    void take_undone_blocks(Turn& turn);
     void stop_awaiting(Turn& turn);
     void note_block(Turn& turn, const SignedBlock& block);
     void keep_notes(Turn& turn);
