@@ -114,10 +114,23 @@ private:
         return club_[i].height() > before && club_[i].participant->mempool().size() == 0;
     }
 
+    /// Whether a signer's own status says that it lacks links to other signers. No clock is read
+    /// through a stranger, so that signer may know only its own.
+    [[nodiscard]] bool has_unlinked_signer() const {
+        for (std::size_t i = 0; i < Club::size; ++i) {
+            if (club_.is_up(i) &&
+                position_in(club_[i].signing().certified().signers(), club_member(i).public_key) &&
+                std::ranges::count(conditions_at(i), ConditionKind::unlinked, &Condition::kind) > 0)
+                return true;
+        }
+        return false;
+    }
+
     void check_payment(std::size_t i) {
         const Time before = club_.world.now;
         const std::vector<Condition> said = conditions_at(i);
-        const bool has_median = club_[i].signing().certified().signers().size() > 2;
+        const bool has_median =
+            club_[i].signing().certified().signers().size() > 2 && !has_unlinked_signer();
         if (has_unreported_clock(i, said)) club_.breach = "a signer's wrong clock is not reported";
         if (!pays(i)) {
             club_.breach = "all is well, but a payment waits";

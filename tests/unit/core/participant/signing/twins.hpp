@@ -33,6 +33,7 @@ inline Signers keys_of_members(const std::vector<std::size_t>& numbers) {
 /// SigningInvariants after each event.
 class Twins {
 public:
+    /// Unlike a node's store, it keeps no undone blocks, so a restart is harder here.
     struct Disk {
         std::vector<BlockIndex> chain;
         std::map<SigningInput::Kind, Bytes> files;
