@@ -114,14 +114,15 @@ private:
         return club_[i].height() > before && club_[i].participant->mempool().size() == 0;
     }
 
-    /// Whether a signer's own status says that it lacks links to other signers. No clock is read
-    /// through a stranger, so that signer may know only its own.
-    [[nodiscard]] bool has_unlinked_signer() const {
+    /// Whether a signer has a wrong clock, and links to fewer than two others. No clock is read
+    /// through a stranger, so that signer has no median.
+    [[nodiscard]] bool has_unlinked_wrong_clock() const {
         for (std::size_t i = 0; i < Club::size; ++i) {
-            if (club_.is_up(i) &&
-                position_in(club_[i].signing().certified().signers(), club_member(i).public_key) &&
-                std::ranges::count(conditions_at(i), ConditionKind::unlinked, &Condition::kind) > 0)
-                return true;
+            if (!club_.is_up(i) || club_[i].clock_ahead == Duration{}) continue;
+            const SignedChain& chain = club_[i].signing();
+            const Signers& signers = chain.certified().signers();
+            if (position_in(signers, club_member(i).public_key))
+                return signers.size() - chain.links().unlinked_of(signers).size() < 3;
         }
         return false;
     }
@@ -130,7 +131,7 @@ private:
         const Time before = club_.world.now;
         const std::vector<Condition> said = conditions_at(i);
         const bool has_median =
-            club_[i].signing().certified().signers().size() > 2 && !has_unlinked_signer();
+            club_[i].signing().certified().signers().size() > 2 && !has_unlinked_wrong_clock();
         if (has_unreported_clock(i, said)) club_.breach = "a signer's wrong clock is not reported";
         if (!pays(i)) {
             club_.breach = "all is well, but a payment waits";
