@@ -11,6 +11,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.light_wallets import PASSWORD, url_of  # noqa: E402
+from support.nodes import wait_until  # noqa: E402
 from support.program import INPUT, bezant  # noqa: E402
 from support.signed_club import ClubTest  # noqa: E402
 
@@ -100,7 +101,8 @@ class LoneSigner(ClubTest):
         ada = self.start("ada", ben)
         self.wait_for(ada, way_out="accept")
         self.at(ada, "signers", "accept", epoch, "--yes")
-        self.wait_for(ada, epoch=epoch, blocks=2)
+        self.wait_for(ada, epoch=epoch)
+        wait_until(lambda: self.ask(ada, "getmempoolinfo")["size"] == 0, "the undone payments are final again")
         ada.stop()
         ada = self.start("ada", ben)
         for node in ben, ada:
