@@ -12,8 +12,8 @@
 
 namespace bezant {
 
-// The limits of every TOML text, as docs/scenarios.md states them. The parser recurses once for
-// each part of a key, and searches a list with an entry for each dot in a key.
+// The limits of every TOML text. The parser recurses once for each part of a key, and searches a
+// list with an entry for each dot in a key.
 inline constexpr std::size_t toml_bytes_max = std::size_t{2}
                                               << 20U;  ///< 256 regions need more than 1 MiB
 inline constexpr std::size_t toml_key_parts_max = 16;

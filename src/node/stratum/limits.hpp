@@ -8,8 +8,7 @@
 
 namespace bezant::stratum {
 
-// All limits on what mining programs can make a node store or do. docs/mining.md lists those that
-// an operator may notice.
+// All limits on what mining programs can make a node store or do.
 
 /// For each tip, solutions of this many blocks are accepted. When there are more, the oldest is
 /// forgotten.
