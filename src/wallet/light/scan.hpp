@@ -40,8 +40,8 @@ public:
         next_ = {place.height, place.position + 1};
         return {};
     }
-    /// Goes on to the next batch of owners. Call it after a page that is complete. A payment comes
-    /// once in each batch that it concerns.
+    /// Goes on to the next batch of owners; a request names at most `owners_max`. Call it after a
+    /// reply with `is_complete`. A payment comes once in each batch that it concerns.
     void end_batch() {
         owners_.resize(owners_.size() - batch_size());
         next_ = {next(after_), 0};
@@ -50,7 +50,7 @@ public:
 private:
     [[nodiscard]] std::size_t batch_size() const { return std::min(owners_.size(), owners_max); }
 
-    std::vector<PublicKeyHash> owners_;  ///< that are left; the present batch is at the end
+    std::vector<PublicKeyHash> owners_;  ///< still to ask for; the present batch is at the end
     Height after_;
     BlockName last_;
     Place next_;  ///< where the next page begins

@@ -14,6 +14,7 @@ constexpr Duration rest_max = seconds(32);
 /// A server that cannot hold a waiting request is asked at this interval.
 constexpr Duration polling_interval = seconds(5);
 
+/// Whether a long poll that began without pending payments has returned some.
 bool has_new_payments(const Question& question, const Status& status) {
     const auto* asked = std::get_if<GetStatus>(&question);
     return asked != nullptr && asked->seen && !status.waiting.empty() &&
@@ -48,6 +49,7 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
         // A longer rest means that the clock was set back.
         const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
         if (session.has_lied() || (session.open && !session.is_waiting())) continue;
+        // After a failure, a rest delays every request. Otherwise it delays only the long poll.
         if (rests && !session.status) continue;
         auto question = next_question(server(i), now);
         auto* const status = question ? std::get_if<GetStatus>(&*question) : nullptr;
@@ -89,7 +91,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
         const Verdict verdict =
             read ? take(server(i), open.question, *std::move(read), now)
                  : unexpected{problem_of(ProblemKind::malformed, stored_.servers[i].url)};
-        // The block of a payment that waits on a signed network is due at once.
+        // A signed network confirms a pending payment at once, so the next long poll is due soon.
         if (verdict && stored_.finality && session.status &&
             (!session.accepted.empty() || has_new_payments(open.question, *session.status)))
             session.resting_until =
@@ -110,7 +112,8 @@ void Synchronizer::failed(std::uint64_t request, const std::string& why, Time no
     }
 }
 
-// Proxies and busy servers end waiting requests. A plain one then shows whether the server is gone.
+// Proxies and busy servers cut off long polls, so that alone is no failure of the server. The next
+// request is a plain one, which shows whether the server is gone.
 void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem problem,
                                       Time now) {
     if (!has_waited || !is_transient(problem.kind))
@@ -120,7 +123,8 @@ void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem
     session.resting_until = now + polling_interval;
 }
 
-// A fork that is half checked and a scan that is half done go on after the rest.
+// Records a failure, forgets the server's status, and begins a rest. After a transient problem, a
+// half-checked fork and a half-done scan continue later.
 void Synchronizer::set_back(Session& session, Problem problem, Time now) {
     is_ledger_old_ = true;
     session.resting_until =
@@ -173,8 +177,7 @@ void Synchronizer::wake() {
     }
 }
 
-// It keeps the work that it has seen, or else a server could now show it a cheaper chain. Signed
-// headers stay.
+// The work seen so far becomes the minimum, or else a server could now show a cheaper chain.
 void Synchronizer::rescan() {
     if (!stored_.finality) {
         stored_.least_work = std::max(stored_.least_work, chain().tip().work);
@@ -210,7 +213,7 @@ void Synchronizer::change_records() {
     is_ledger_old_ = true;
 }
 
-/// Passes a new or changed payment to all that follows the stored ones.
+/// Passes a new or changed payment to the caches: the ledger, `recent` and each `told_below`.
 void Synchronizer::note(const PaymentFacts& stored) {
     is_ledger_old_ = true;
     if (ledger_) ledger_->note(stored);
@@ -246,9 +249,9 @@ const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
     return &known;
 }
 
-/// Marks the keys that a payment pays as used, if a block of it counts, and returns whether one
-/// does. An overdue block must not move the gap limit. Each key that is marked may bring further
-/// keys, to which the same payment pays.
+/// If a payment is in a confirming block, marks the keys that it pays as used, and returns true. An
+/// overdue block does not confirm, so it cannot move the gap limit. Marking a key may derive
+/// further keys, which the same payment may pay, so the loop repeats.
 bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     const auto counts = [&](const Sighting& seen) {
         return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
@@ -262,8 +265,8 @@ bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     return true;
 }
 
-/// Marks the keys of the payments that count by now. It reads all payments only if there are new
-/// keys, which an old payment may pay.
+/// Marks the keys of the payments that are confirmed by now. It reads all payments only if there
+/// are new keys, which an old payment may pay.
 void Synchronizer::mark_keys() {
     if (std::exchange(marked_key_count_, keyring_.key_count()) == keyring_.key_count()) {
         std::erase_if(unmarked_, [&](const PaymentFacts* each) { return mark_keys_of(*each); });
@@ -274,6 +277,7 @@ void Synchronizer::mark_keys() {
         if (!payment.sightings.empty() && !mark_keys_of(payment)) unmarked_.insert(&payment);
 }
 
+/// Stores the genesis transaction if it pays the wallet. No scan covers the genesis block.
 void Synchronizer::learn_genesis() {
     const Block& genesis = stored_.parameters.genesis;
     if (!concerns(genesis.transactions.front(), {}, keyring_)) return;

@@ -14,23 +14,23 @@
 
 namespace bezant::light {
 
-/// A request for the driver to POST to `request_path` of a server. It replaces an open one to the
-/// same server, which the driver may cancel.
+/// A request for the driver to POST to `request_path` of a server. It replaces any open request to
+/// the same server, which the driver may cancel.
 struct Outgoing {
     std::uint64_t number = 0;
     std::string server;
     Bytes body;
-    bool is_waiting = false;  ///< the server may hold it for `wait_max`
+    bool is_waiting = false;  ///< a long poll: the server may hold it for `wait_max`
 };
 
 /// How far a wallet is from being up to date, in blocks.
 struct Progress {
     Height checked;  ///< the tip of its headers
-    Height scanned;  ///< up to here it has the payments of all its keys
+    Height scanned;  ///< up to here the wallet has the payments of all its keys
     Height target;   ///< the highest tip that a server claims
 };
 
-/// What the owner of a wallet is asked to accept.
+/// What the owner is asked to accept before her wallet follows other signers.
 struct HandoverTerms {
     Signers signers;
     std::vector<TransactionId> undone;  ///< her payments whose blocks are given up
@@ -38,17 +38,17 @@ struct HandoverTerms {
 
 /// A light wallet's source of the chain (Nakamoto 2008, section 8). It checks the headers of its
 /// servers, follows the chain with most work, counts a payment as confirmed only with a Merkle
-/// proof, and offers waiting payments. It decides nothing for the owner.
+/// proof, and *offers* (submits) unconfirmed payments to servers. It decides nothing for the owner.
 ///
 /// A deterministic state machine: it owns no clock, socket or file. After each change its driver
 /// does this, in this order:
 ///   1. takes `requests`;
 ///   2. if `take_changed`, stores state and keys so that they survive a crash;
-///   3. sends the requests, and gives each one's end to `answered` or `failed`;
+///   3. sends the requests, and gives each outcome to `answered` or `failed`;
 ///   4. begins again at `next_request_at`, if nothing else happens before.
 class Synchronizer {
 public:
-    /// Both must outlive it, and be of one wallet (StoredState::first_owner).
+    /// Both arguments must outlive it, and belong to one wallet (StoredState::first_owner).
     Synchronizer(StoredState& stored, keys::Keyring& keyring);
     Synchronizer(const Synchronizer&) = delete;
     Synchronizer& operator=(const Synchronizer&) = delete;
@@ -60,10 +60,10 @@ public:
     void answered(std::uint64_t request, ByteView reply, Time now);
     /// Says that a request has no reply. `why` is a few words, such as "connection refused".
     void failed(std::uint64_t request, const std::string& why, Time now);
-    /// Returns when a server is to be asked again after a rest; nothing if none rests.
+    /// Returns when the next *rest*, the pause between two requests to a server, ends, if any does.
     [[nodiscard]] std::optional<Time> next_request_at() const;
-    /// Whether each server has told all that it knows, or has failed. Once one is synced, a server
-    /// that was silent lately counts as failed until it answers. Ask after `requests`.
+    /// Whether each server has told all that it knows, or has failed. On a signed network with a
+    /// synced server, it skips servers that timed out within the last hour. Call `requests` first.
     [[nodiscard]] bool is_settled() const;
     /// Forgets the open requests and all rests, as after sleep or a change of the network.
     void wake();
@@ -71,26 +71,26 @@ public:
     /// Returns whether state or keys have changed since the last call.
     [[nodiscard]] bool take_changed();
 
-    /// Checks all headers again, and asks for all payments.
+    /// Asks for all payments again. On a mined network it also checks all headers again.
     void rescan();
 
     /// Notes that the books are out of date, and that state or keys must be stored.
     void change();
-    /// Does that after an element of StoredState::payments was added or changed.
+    /// Call this form after an element of StoredState::payments was added or changed.
     void change(const PaymentFacts& stored);
-    /// Does that after records or keys have changed. With StoredState::is_cache the light file has
-    /// neither, so it need not be stored.
+    /// Call this after records or keys have changed. With StoredState::is_cache the light file has
+    /// neither records nor keys, so only the books become out of date.
     void change_records();
-    /// Does that after keys were added or handed out, and lets servers be asked for them. If
-    /// the wallet `has_lacked` keys, no server is synced until then.
+    /// Call this after keys were added or handed out, so that servers are asked for their payments.
+    /// If the wallet `has_lacked` keys, no server counts as synced until it has been asked.
     void follow_keys(bool has_lacked = false);
 
-    // Its servers (synchronizer_servers.cpp). It adds and removes those of the signers by itself.
+    // Servers (synchronizer_servers.cpp). The wallet adds and removes signers' servers by itself.
 
-    /// Adds the server of a link as the owner's choice, if need be in place of one that the wallet
-    /// has added. Fails for another network, and for too many.
+    /// Adds a link's server as the owner's choice. If the list is full, it replaces a server that
+    /// the wallet added by itself. Fails for another network, a bad URL, or too many servers.
     [[nodiscard]] Result<void> add_server(const Link& link);
-    /// The wallet will not add it again by itself, not even at another URL of the same signer.
+    /// The wallet will not add this server again by itself, even at another URL of the same signer.
     void remove_server(std::string_view url);
     /// Returns the servers that the owner might add: those `named` by a link, and those that the
     /// wallet's servers have listed. Nothing shows that they are the club's.
@@ -99,7 +99,7 @@ public:
     /// `acknowledge_servers`.
     [[nodiscard]] std::vector<std::string> new_servers() const;
     void acknowledge_servers();
-    /// Lets `is_settled` wait for servers that were silent lately.
+    /// Forgets which servers have timed out, so that `is_settled` waits for them again.
     void forget_silence();
 
     /// Notes the servers of a link that the owner has opened (synchronizer_leads.cpp). While none
@@ -107,42 +107,44 @@ public:
     /// wallets. It tells them none of its addresses, and adds only URLs that signers have signed.
     void note_leads(const Link& link);
 
-    // What it knows (synchronizer_view.cpp).
+    // What the wallet knows (synchronizer_view.cpp).
 
     [[nodiscard]] WalletState state(Time now) const;
     /// Returns all that the owner should know. It is not empty if the state is `unsure`.
     [[nodiscard]] std::vector<Problem> problems(Time now) const;
     [[nodiscard]] Progress progress() const;
-    /// Returns the servers that have the wallet's chain, and have told all their payments.
+    /// Returns the *synced* servers: the wallet lately had their tip, and all its payments there.
     [[nodiscard]] std::vector<std::string> synced_servers(Time now) const;
     /// Returns balance, coins and history. Valid until anything else of the wallet is called.
     [[nodiscard]] WalletBooks& books() const { return ledger().books(); }
     [[nodiscard]] LightLedger& ledger() const;
-    /// Returns an invitation for others, with a checkpoint that this wallet has checked, or with
-    /// those of the signers' servers that its page can ask, and that do not fail. It does not
-    /// reveal the other servers that the owner has chosen.
+    /// Returns an invitation to `server`. On a mined network it names a checkpoint of this wallet.
+    /// On a signed network it names the epoch, and the signers' servers that do not fail and that a
+    /// page from `server` can ask. It does not reveal other servers that the owner has chosen.
     [[nodiscard]] Link invitation(std::string server) const;
-    /// Returns the highest fee rate that a synced server advises, unless that is more than
-    /// `peers_factor_max` times the lowest; nothing if none is synced.
+    /// Returns the highest fee rate that a synced server advises, ignoring advice above
+    /// `peers_factor_max` times the lowest. Returns nothing if no server is synced.
     [[nodiscard]] std::optional<std::uint64_t> fee_rate(Time now) const;
     /// Whether a server has this payment in its mempool, or has proved it.
     [[nodiscard]] bool is_delivered(const TransactionId& payment) const;
-    /// Whether a server refuses it, and is believed.
+    /// Whether a server refuses this pending payment of the wallet's coins. A server that is not
+    /// synced is believed only while the payment is not delivered.
     [[nodiscard]] bool is_refused(const TransactionId& payment, Time now) const;
 
     // Signed networks (synchronizer_signing.cpp).
 
-    /// Fetches the chain of the epoch with this name, which the owner has given. That changes
-    /// nothing that needs her consent. An empty name ends it.
+    /// Fetches the chain of the epoch that the owner has named. If following that chain needs her
+    /// consent, the wallet only checks it, for `handover`. An empty name cancels this.
     void consider(const std::string& epoch);
-    /// Returns nothing until that chain is checked, and if no consent is needed.
+    /// Returns the terms; nothing until that chain is checked, or if it needs no consent.
     [[nodiscard]] std::optional<HandoverTerms> handover() const;
-    /// Follows that chain, unless it undoes more payments than the owner has seen.
+    /// Follows that chain, unless it undoes more payments than the `undone` that she was shown.
     [[nodiscard]] Result<void> accept_handover(std::size_t undone);
     /// Returns the terms of leaving the last forced handover, if the chain has one.
     [[nodiscard]] std::optional<HandoverTerms> withdrawal() const;
-    /// Leaves that handover, and fetches the chain of the signers before it anew.
+    /// Leaves that handover, which must exist, and fetches the earlier signers' chain anew.
     void withdraw_handover();
+    /// Returns the proof that signers have signed two blocks for one height, if the wallet has one.
     [[nodiscard]] std::optional<ConflictProof> proof() const;
 
 private:
@@ -157,7 +159,7 @@ private:
     struct Lead {
         std::string url;
         std::optional<std::uint64_t> open{};  ///< the number of its request
-        std::optional<Signers> signers{};     ///< whom its verified handovers lead to
+        std::optional<Signers> signers{};     ///< the present ones, by its verified handovers
         bool is_done = false;                 ///< until `wake`
     };
 
@@ -255,17 +257,17 @@ private:
     keys::Keyring& keyring_;
     std::vector<Session> sessions_;  ///< by server
     std::vector<Lead> leads_;
-    std::optional<Time> leads_due_at_;  ///< if its own servers stay silent until then
-    std::uint64_t requests_ = 0;
-    std::string considered_;
+    std::optional<Time> leads_due_at_;  ///< when to ask leads if the servers stay silent
+    std::uint64_t requests_ = 0;        ///< the number of the last request
+    std::string considered_;            ///< the epoch that was given to `consider`
     std::optional<Offer> offer_;
     Time now_;  ///< of the last reply
     bool has_changed_ = false;
     std::size_t unsaved_payments_ = 0;  ///< that scans have added since `take_changed`
     std::optional<PaymentTrimmer> trimmer_;
-    /// Stored payments of which no block counted when their keys were last marked.
+    /// Stored payments that were in no confirming block when keys were last marked as used.
     std::set<const PaymentFacts*> unmarked_;
-    std::size_t marked_key_count_ = 0;  ///< of the keyring, when all other payments were marked
+    std::size_t marked_key_count_ = 0;             ///< the keyring's size at the last `mark_keys`
     mutable std::unique_ptr<LightLedger> ledger_;  ///< null until it is needed, also after a fork
     mutable bool is_ledger_old_ = true;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a light wallet asks a server next: its status, then headers, then payments. Then it offers
-// waiting payments, and at last waits for news. A server's chain `needs_consent` if it has a
-// forced handover, which only the owner can accept. `session.open` is its unanswered request.
+// What a light wallet asks a server next: its status, then headers, then the payments of the
+// wallet's keys (a *scan*). Then the wallet submits pending payments, and at last long-polls. An
+// *owner* is the hash of a public key. `session.open` is the server's unanswered request.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -11,11 +11,11 @@ namespace bezant::light {
 
 namespace {
 
-/// A server has so long to deliver a chain with more work than that of a synced server.
+/// A server that claims more work than a synced server has must deliver it within this time.
 constexpr Duration claim_time_max = seconds(30);
-/// A server's time ahead shrinks so many times more slowly than it grows.
+/// The time that a server has used of that budget shrinks this many times more slowly than it grew.
 constexpr std::int64_t claim_forgetting_factor = 20;
-/// A wallet expects a payment for so long after another one, or after it has made a request.
+/// A wallet expects a payment for this long after another payment, or after a payment request.
 constexpr Duration expectation_span = seconds(600);
 
 /// Returns the chain, cut below the first handover that only one of the two histories has. A server
@@ -35,8 +35,8 @@ HeaderChain without_other_handovers(HeaderChain chain, const Epochs& own, const 
 
 }  // namespace
 
-// The wallet goes on asking it, because it may be an honest server on a slow link. The times of its
-// claims add up, or else it could begin a new one after each block.
+// Blames a server that claims more work for too long. The wallet goes on asking it, because it may
+// be honest and slow. The times add up, or else it could begin a new claim after each block.
 void Synchronizer::watch_claim(Server server, Time now) {
     Session& session = server.session;
     const Duration passed = std::max(Duration{}, now - std::exchange(session.watched_at, now));
@@ -67,8 +67,8 @@ std::optional<Question> Synchronizer::reading_question(Server server) {
     return payments_question(server);
 }
 
-/// Returns the owners of the next scan if the wallet expects a payment, and otherwise none. They
-/// make a waiting request several times as long.
+/// Returns the owners to scan along with a long poll, so that one reply brings a payment's proof.
+/// They make the request several times as long, so there are none unless a payment is expected.
 std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now) const {
     const Session& session = server.session;
     const KeyCounts all = watched();
@@ -84,7 +84,8 @@ std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now
     return expects ? owners_between({}, all) : std::vector<PublicKeyHash>{};
 }
 
-// The server has told all that its status promises.
+// Runs once the server has delivered all that its status promises, and may mark it as synced.
+// Returns a payment to submit, a request for the list of servers, or the next status request.
 std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
     Session& session = server.session;
     if (!std::exchange(session.leaving, {}).empty()) is_ledger_old_ = true;
@@ -107,12 +108,13 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
         session.failures = session.stalls = 0;
     }
     if (is_list_due(session, now)) return GetServers{};
-    // The status must not expire while a request waits.
+    // Long-poll only if the status cannot expire meanwhile. Otherwise ask for a fresh one.
     const Duration age_max = session.open ? status_age_max : status_age_max - wait_max - seconds(5);
     return status_question(session, now - session.status_at <= age_max);
 }
 
-// With more keys than a request may name, the newest ones and standing requests matter most.
+// A request names at most `owners_max` keys: the newest of each of the two branches. Older
+// addresses of standing payment requests replace up to a twentieth of them.
 GetStatus Synchronizer::status_question(const Session& session, bool waits) const {
     const KeyCounts end = watched_in_mempool();
     KeyCounts first{};
@@ -135,6 +137,8 @@ GetStatus Synchronizer::status_question(const Session& session, bool waits) cons
     return question;
 }
 
+// If the server lacks the wallet's tip or is in another epoch, its headers extend `session.branch`,
+// a copy of the wallet's chain that is cut where the two may differ.
 std::optional<Question> Synchronizer::headers_question(Session& session) const {
     const bool has_other_epoch = session.epochs && session.epochs->current().id !=
                                                        stored_.finality.value().epochs.current().id;
@@ -155,7 +159,7 @@ std::optional<Question> Synchronizer::payments_question(Server server) {
     if (!scan) scan = next_scan(server);
     if (!scan) return std::nullopt;
     if (!scan->page.empty()) {
-        // The hash of this payment's block is no longer kept.
+        // The hash of this payment's block is not kept, so ask for the headers up to a known hash.
         const ProvenPayment& payment = scan->page.front();
         return GetHeaders{.after = {payment.height, block_hash(payment.header)},
                           .count = chain().next_known(payment.height).value - payment.height.value};
@@ -163,7 +167,8 @@ std::optional<Question> Synchronizer::payments_question(Server server) {
     return scan->pages.question();
 }
 
-// New keys catch up with the others first, and then all go on to the shared block.
+// Keys that the server was never asked for are scanned first, up to the height that the older keys
+// have reached. Then all keys are scanned up to the newest block that both chains share.
 std::optional<KeyScan> Synchronizer::next_scan(Server server) {
     if (chain().tip().work < stored_.least_work) return std::nullopt;
     KnownServer& known = server.known;
@@ -183,6 +188,7 @@ std::optional<KeyScan> Synchronizer::next_scan(Server server) {
     return shared.height > done ? std::optional{scan(done, shared, {})} : std::nullopt;
 }
 
+/// Returns the next stored, unconfirmed payment that the server lacks, each once per block.
 std::optional<Question> Synchronizer::offer(Session& session, Time now) const {
     if (!session.synced) return std::nullopt;
     std::set<TransactionId> held;
@@ -200,6 +206,7 @@ std::optional<Question> Synchronizer::offer(Session& session, Time now) const {
     return std::nullopt;
 }
 
+/// Returns how many keys of each branch a scan covers: all issued ones, and up to the gap limit.
 KeyCounts Synchronizer::watched() const {
     KeyCounts counts{};
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -211,8 +218,9 @@ KeyCounts Synchronizer::watched() const {
     return counts;
 }
 
-// A request that waits for news is repeated often, and a server keeps its owners in memory. So a
-// payment to an address beyond the next request is seen only in its block.
+// Returns how many keys a status request covers. Long polls are frequent, and a server keeps their
+// owners in memory. So they reach only a little beyond the address that the wallet may hand out
+// next, and a payment to a later address is seen only in its block. Branch 0 is for receiving.
 KeyCounts Synchronizer::watched_in_mempool() const {
     KeyCounts counts = watched();
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -233,6 +241,7 @@ std::vector<PublicKeyHash> Synchronizer::owners_between(KeyCounts first, KeyCoun
     return owners;
 }
 
+/// Whether the server was asked for the payments of all watched keys, up to the wallet's tip.
 bool Synchronizer::is_scanned(const KnownServer& server) const {
     const KeyCounts all = watched();
     return std::max(server.height, stored_.born) == chain().tip().height() &&

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// How a light wallet checks the replies of its servers.
+// How a light wallet checks the replies of its servers. A failed Verdict blames the server. A
+// *stall* is a reply that brings the wallet no further. An *ancestry* is the run of headers from an
+// old block to a hash that the wallet keeps; it proves that the block is on the chain.
 #include <algorithm>
 
 #include "core/rules/transaction_format.hpp"
@@ -18,10 +20,10 @@ unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
     return unexpected{problem_of(kind, server.url, detail)};
 }
 
-/// Returns when a proved payment was made. That is its block's time. But nothing checks that time
-/// on a signed network, and a small computer may start with a wrong clock. So no block is from the
-/// future, and one that is new since the server's last answer was made after that answer. Many new
-/// blocks at once come from a server that catches up, and keep their times.
+/// Returns when a proved payment was made: normally its block's time. On a signed network nothing
+/// checks that time, and a signer's clock may be wrong. There the result is `now` if the block is
+/// from the future, or if it is new since the server was last synced but dated earlier. More than
+/// `new_blocks_max` new blocks come from a server that catches up, and keep their times.
 Time time_of(const ProvenPayment& payment, const Session& session, const StoredState& stored,
              Time now) {
     constexpr std::uint32_t new_blocks_max = 8;
@@ -40,8 +42,8 @@ Result<void, Rejection> check_format(const Transaction& transaction, const Param
                : check_payment_format(transaction, rules, maximum_supply(rules));
 }
 
-/// Notes the coins of a payment, and returns whether one was spent before. No mempool or chain has
-/// such rivals, and the books take more than quadratic time for them.
+/// Adds a payment's coins to `spent`, and returns whether one was there already. No mempool or
+/// chain has such double spends, and the books take more than quadratic time for them.
 bool is_rival(const Transaction& payment, std::set<OutPoint>& spent) {
     return !payment.is_coinbase() && std::ranges::any_of(payment.inputs, [&](const Input& input) {
         return !spent.insert(input.previous).second;
@@ -56,7 +58,7 @@ bool fit_one_mempool(const std::vector<Transaction>& payments) {
     });
 }
 
-/// Whether a request is for the headers that lead from an old block to a known hash.
+/// Whether a request is for an ancestry. All other requests for headers ask for `headers_max`.
 bool asks_for_ancestry(const Question& question) {
     const auto* headers = std::get_if<GetHeaders>(&question);
     return headers != nullptr && headers->count < headers_max;
@@ -89,6 +91,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
         take_servers(server.session, *servers);
         return {};
     }
+    // Only Accepted is left, because the Synchronizer never sends GetNetwork.
     const TransactionId id = transaction_id(std::get<Submit>(question).payment);
     server.session.accepted.insert(id);
     server.session.payment_at = now;
@@ -104,7 +107,7 @@ Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& 
         server.session.refused[transaction_id(offered->payment)] = refusal.rule;
         return {};
     }
-    // A club upgrades its nodes one by one.
+    // A server of 0.4.0 cannot read a request for News. That is no fault: ask it the plain way.
     if (const auto* asked = std::get_if<GetStatus>(&question);
         asked != nullptr && !asked->scanned.empty() && refusal.why == Refusal::Why::malformed) {
         server.session.lacks_news = true;
@@ -119,7 +122,7 @@ Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& 
     return stall(server);
 }
 
-// Once proves nothing: the server's chain may have changed since it sent the payment.
+// One failure proves no lie: the server's chain may have changed since it sent the payment.
 Synchronizer::Verdict Synchronizer::fail_ancestry(Server server) {
     server.session.scan.reset();
     if (++server.session.failed_ancestries < failed_ancestries_max) return stall(server);
@@ -170,10 +173,10 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
     return {};
 }
 
-/// Takes the parts as the same replies would be taken one by one. A part counts only if the wallet
-/// would now ask exactly the question that it answers. So a scan advances only for the owners that
-/// the request has named. Any other part is dropped without blame, because the wallet's keys or
-/// chain may have changed while the request waited.
+/// News has a status, headers and payments, which are taken like three separate replies. Headers
+/// and payments count only if the wallet would now ask exactly the question that they answer. So a
+/// scan advances only for the owners that the request has named. Otherwise they are dropped without
+/// blame, because the wallet's keys or chain may have changed while the request waited.
 Synchronizer::Verdict Synchronizer::take_news(Server server, const GetStatus& question, News news,
                                               Time now) {
     const Session& session = server.session;
@@ -191,6 +194,8 @@ Synchronizer::Verdict Synchronizer::take_news(Server server, const GetStatus& qu
     return verdict;
 }
 
+// Extends the wallet's chain or the server's branch. A branch with more work replaces the chain.
+// The valid headers before an invalid one are kept.
 Synchronizer::Verdict Synchronizer::take_headers(Server server, const GetHeaders& question,
                                                  const Headers& reply, Time now) {
     Session& session = server.session;
@@ -215,7 +220,7 @@ Synchronizer::Verdict Synchronizer::take_headers(Server server, const GetHeaders
     }
     if (reply.headers.size() < question.count && tip.work < session.status->work)
         return stall(server);
-    // Its chain has grown meanwhile. To ask for a new status first would never end on a fast chain.
+    // The server's chain has grown. Asking for a new status first would never end on a fast chain.
     if (tip.work > session.status->work) {
         session.status->tip = tip.name();
         session.status->work = tip.work;
@@ -235,6 +240,7 @@ Synchronizer::Verdict Synchronizer::take_old_headers(Server server, const BlockN
     return check_page(server);
 }
 
+// Checks the Merkle proof and format of each payment of a reply, and queues it for `check_page`.
 Synchronizer::Verdict Synchronizer::take_payments(Server server, Payments reply) {
     if (!server.session.scan) return {};
     KeyScan& scan = *server.session.scan;
@@ -261,7 +267,8 @@ Synchronizer::Verdict Synchronizer::take_payments(Server server, Payments reply)
     return check_page(server);
 }
 
-// Stops at a payment whose block's hash is not kept; the next request is for the headers after it.
+// Stores the queued payments whose blocks are on the chain, and advances the scan. It stops at a
+// payment whose block's hash is not kept; the next request is for that block's ancestry.
 Synchronizer::Verdict Synchronizer::check_page(Server server) {
     KeyScan& scan = *server.session.scan;
     for (; !scan.page.empty(); scan.page.pop_front()) {
@@ -276,7 +283,7 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
             {payment.height, payment.proof.position, *hash, payment.header.time});
         const TransactionId id = facts.id;
         const PaymentFacts* const kept = learn(std::move(facts));
-        // What the wallet does not keep cannot slow its books, and must not fill its memory here.
+        // Forget the inputs that were not stored. They cannot slow the books, but fill memory.
         const std::span inputs{payment.transaction.inputs};
         for (const Input& input :
              inputs.subspan(kept == nullptr ? 0 : kept->transaction.inputs.size()))

@@ -28,7 +28,8 @@ void Synchronizer::note_leads(const Link& link) {
     std::ranges::for_each(link.further_servers, note);
 }
 
-// Before the wallet has reached the epoch of its invitation, its signers may be retired ones.
+// Leads are asked only while no server has a fresh status, and each has failed or is slow. They are
+// not asked before the wallet has reached its invitation's epoch: its signers may be retired ones.
 void Synchronizer::ask_leads(std::vector<Outgoing>& requests, Time now) {
     leads_due_at_.reset();
     for (Lead& lead : leads_)
@@ -57,7 +58,7 @@ void Synchronizer::ask_leads(std::vector<Outgoing>& requests, Time now) {
     }
 }
 
-/// Takes the end of a request, if it was to a lead. A failure has an empty reply.
+/// Takes the outcome of a request, if it was to a lead. A failure has an empty reply.
 void Synchronizer::take_from_lead(std::uint64_t request, ByteView reply) {
     const auto lead = std::ranges::find(leads_, request, &Lead::open);
     if (lead == leads_.end()) return;
@@ -75,8 +76,8 @@ void Synchronizer::take_from_lead(std::uint64_t request, ByteView reply) {
     }
 }
 
-/// Returns the signers to whom ordinary handovers lead from the wallet's own. Anybody can make a
-/// forced handover, and the signers before it may be thieves, so then it returns nothing.
+/// Returns the signers that a lead's handovers reach from the wallet's epoch, or nothing if one of
+/// these handovers is forced. Anybody can make one, and the signers before it may be thieves.
 std::optional<Signers> Synchronizer::signers_shown_in(const Status& status) const {
     const Epochs& own = stored_.finality.value().epochs;
     if (!status.signing) return std::nullopt;
@@ -88,8 +89,9 @@ std::optional<Signers> Synchronizer::signers_shown_in(const Status& status) cons
     return theirs->current().signers;
 }
 
-// The notices are not kept, because the wallet may not have reached their signers' epoch. It gets
-// them again from the first server that brings it there.
+// Adds the servers of the signers' valid notices. A full list drops a signer's server that has no
+// status. The notices are not stored, because the wallet may not have reached their signers' epoch.
+// It gets them again from the first server that brings it to that epoch.
 void Synchronizer::add_signed_servers(const Signers& signers, const Servers& reply) {
     const std::map<PublicKey, ServerNotice>& kept = stored_.club.notices;
     std::set<PublicKey> seen;

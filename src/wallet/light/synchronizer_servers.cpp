@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which servers a light wallet has. A server learns the wallet's addresses, so only the owner and
-// the signers, whom she trusts with the ledger, can add one.
+// the signers, whom she trusts with the ledger, can add one. A signer does so with a *notice*: its
+// server's URL, signed. `stored_.servers` and `sessions_` are parallel lists.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -11,9 +12,10 @@ namespace {
 
 using Source = KnownServer::Source;
 
-/// An open wallet asks each server so often for the others.
+/// An open wallet asks each server for its list of servers at this interval.
 constexpr Duration listing_interval = seconds(300);
-/// A failure that comes sooner, such as a refused connection, has not held the wallet up.
+/// A request that fails after at least this time is a *silence*. A quicker failure, such as a
+/// refused connection, has not held the wallet up.
 constexpr Duration silence_min = seconds(1);
 /// After this time the wallet waits for a silent server again, which may be merely slow.
 constexpr Duration silence_memory = seconds(3'600);
@@ -102,7 +104,7 @@ void Synchronizer::acknowledge_servers() {
     }
 }
 
-// Before the wallet has reached the epoch of its invitation, its signers may be retired ones.
+// A wallet that has not reached its invitation's epoch does not ask: its signers may be retired.
 bool Synchronizer::is_list_due(const Session& session, Time now) const {
     const std::optional<Finality>& own = stored_.finality;
     if (!own || !own->invited.empty() || !is_synced(session, now)) return false;
@@ -110,7 +112,8 @@ bool Synchronizer::is_list_due(const Session& session, Time now) const {
            now - session.listed->at >= listing_interval;
 }
 
-/// Keeps the newest valid notice of each present signer, and the URLs of all others as offers.
+/// Stores the newest valid notice of each present signer. The URLs of other keys are only listed,
+/// for `offered_servers`.
 void Synchronizer::take_servers(Session& session, const Servers& reply) {
     const Epoch& epoch = stored_.finality.value().epochs.current();
     std::map<PublicKey, ServerNotice>& kept = stored_.club.notices;
@@ -129,8 +132,9 @@ void Synchronizer::take_servers(Session& session, const Servers& reply) {
     }
 }
 
-/// Makes the servers that the wallet has added by itself those that the present signers name. It
-/// runs only after a list has come, so that a retiring signer's server can name its successors.
+/// Adds the servers that the present signers' notices name, and removes those that the wallet added
+/// earlier and that no such notice names any more. It runs only after a reply to GetServers, so
+/// that a retiring signer's server can name its successors.
 void Synchronizer::follow_notices() {
     std::map<PublicKey, ServerNotice>& notices = stored_.club.notices;
     const Signers& signers = stored_.finality.value().epochs.current().signers;
@@ -144,7 +148,7 @@ void Synchronizer::follow_notices() {
     for (std::size_t i = stored_.servers.size(); i > 0; --i) {
         const KnownServer& known = stored_.servers[i - 1];
         const auto names_it = [&](const auto& each) { return each.second.url == known.url; };
-        // The only one that works stays until another does.
+        // The only synced server stays until another one is synced.
         const auto replaces_it = [&](const Session& other) {
             return &other != &sessions_[i - 1] && is_synced(other, now_);
         };
@@ -183,7 +187,7 @@ void Synchronizer::note_silence(Server server, Time now) {
     has_changed_ = true;
 }
 
-// A time far ahead means that the clock was set back.
+// Whether the server had a silence lately. A time far ahead means that the clock was set back.
 bool Synchronizer::was_silent(const KnownServer& server, Time now) {
     return server.silent_at != Time{} && now - server.silent_at < silence_memory &&
            server.silent_at - now < silence_memory;

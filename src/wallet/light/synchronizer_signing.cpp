@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// How a light wallet follows a signed network (docs/design/signed.md, "Light wallets").
+// How a light wallet follows a signed network (docs/design/signed.md, "Light wallets"). A header
+// counts only if a certificate, a quorum of the signers' votes, covers it or a descendant. The
+// wallet follows ordinary handovers by itself, and a forced one only with its owner's consent.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -10,8 +12,8 @@ namespace {
 
 enum class Certified : std::uint8_t { yes, no, by_unknown_handover };
 
-/// Checks that the headers follow a block, have exactly the handovers of these epochs, and end with
-/// a certified one.
+/// Checks that the headers follow `last`, that their handovers are exactly those of `epochs`, and
+/// that the reply's certificate is valid for the final header.
 Certified check_certified(const Headers& reply, BlockName last, const Epochs& epochs) {
     for (const BlockHeader& header : reply.headers) {
         if (header.previous != last.hash) return Certified::no;
@@ -32,6 +34,7 @@ Certified check_certified(const Headers& reply, BlockName last, const Epochs& ep
 
 }  // namespace
 
+// Returns the certificates to show a server. Three places are kept for the tip and a conflict.
 GetStatus::Shown Synchronizer::shown() const {
     const Finality& own = stored_.finality.value();
     const std::span all{own.epochs.handovers()};
@@ -44,6 +47,8 @@ GetStatus::Shown Synchronizer::shown() const {
     return known;
 }
 
+/// Verifies the server's handovers, and decides whether the wallet may follow it. A status without
+/// handovers means that the server is in the epoch that the question named.
 Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& question,
                                                 const Status& status) {
     Session& session = server.session;
@@ -59,6 +64,7 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     look_for_conflict(question.shown.value().certificates, status.signing->evidence);
     look_for_conflict(question.shown.value().certificates, theirs->handovers());
     const auto objection = objection_to(*theirs, question, status);
+    // The server's copy of the epoch that was given to `consider`, if that is still to be fetched.
     const Epoch* const named =
         offer_ || own.named(considered_) != nullptr ? nullptr : theirs->named(considered_);
     session.needs_consent = objection && named != nullptr && !theirs->is_forced_from(named->first);
@@ -69,6 +75,8 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     return {};
 }
 
+/// Stores two valid certificates that contradict each other, if there are any. A stored conflict is
+/// replaced only by one that halts the wallet.
 void Synchronizer::look_for_conflict(std::vector<Certificate> known,
                                      std::span<const Certificate> given) {
     Finality& own = stored_.finality.value();
@@ -92,6 +100,7 @@ void Synchronizer::look_for_conflict(std::vector<Certificate> known,
 }
 
 /// Says why the wallet does not follow a server unasked. One that is merely behind is no danger.
+/// `common` is the wallet's epoch, or its invitation's, if the server has that epoch.
 std::optional<ProblemKind> Synchronizer::objection_to(const Epochs& theirs,
                                                       const GetStatus& question,
                                                       const Status& status) const {
@@ -128,7 +137,8 @@ Synchronizer::Verdict Synchronizer::take_signed_headers(Server server, const Get
                                          std::string{to_text(valid.error().reason)})};
     }
     if (session.branch) {
-        // Retired keys may have signed what comes before the last handover.
+        // Retired keys may have signed the blocks before the last handover, so wait until the
+        // branch includes that handover.
         if (next(extended.tip().height()) < epochs.current().first) return {};
         if (auto ended = end_branch(server, reply.certificate.value());
             !ended || session.is_status_old)
@@ -172,7 +182,7 @@ void Synchronizer::consider(const std::string& epoch) {
         if (!session.has_lied()) session = {};
 }
 
-/// Returns the payments in the chain's blocks above a height, but for the blocks that are `kept`.
+/// Returns the payments in the chain's blocks above a height, except in blocks that `kept` has too.
 std::vector<TransactionId> Synchronizer::payments_above(Height height,
                                                         const HeaderChain* kept) const {
     const auto is_above = [&](const Sighting& seen) {
@@ -210,7 +220,7 @@ std::optional<HandoverTerms> Synchronizer::withdrawal() const {
                          payments_above(Height{forced->decision.block.height.value - 1}, nullptr)};
 }
 
-// It begins like a wallet that was invited to the earlier epoch, so retired keys cannot fool it.
+// The wallet starts again as if invited to the earlier epoch, so retired keys cannot fool it.
 void Synchronizer::withdraw_handover() {
     Finality& own = stored_.finality.value();
     const Epoch& earlier = *own.epochs.find(own.epochs.last_forced()->decision.epoch);

@@ -11,11 +11,11 @@ namespace bezant::light {
 
 namespace {
 
-/// A server may be so many blocks ahead or behind while a block spreads.
+/// A server may be this many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
 
-// A payment that was given up comes back only if all servers hold it, also the `unheard` ones that
-// the owner has added. A signer's server is not missed, because one of them is often off.
+// Merges the servers' mempools. An abandoned payment counts only if all these servers hold it, and
+// no server that the owner added is `unheard`. Signers' servers may be unheard: one is often off.
 MempoolReports mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
                           const StoredState& stored) {
     MempoolReports all;
@@ -53,6 +53,9 @@ std::vector<std::string> Synchronizer::synced_servers(Time now) const {
     return urls;
 }
 
+// The wallet is `catching_up` while headers or a fresh status are missing, and `scanning` while
+// only payments are. It is `up_to_date` if a synced server has no problem and has omitted no
+// payment, and no problem of the wallet itself affects the balance.
 WalletState Synchronizer::state(Time now) const {
     const bool has_synced = !synced_servers(now).empty();
     bool is_scanning = false;
@@ -115,7 +118,7 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
     return all;
 }
 
-// Another server may only pretend to hold the payment.
+// A synced server's refusal counts even if another server holds the payment: that one may pretend.
 bool Synchronizer::is_refused(const Session& session, const TransactionId& payment,
                               Time now) const {
     const PaymentFacts* facts = books().graph().find(payment);
@@ -125,6 +128,7 @@ bool Synchronizer::is_refused(const Session& session, const TransactionId& payme
            (is_synced(session, now) || !is_delivered(payment));
 }
 
+/// Returns the problem of a server that lags, or that is on a fork without more work.
 std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) const {
     const Session& session = sessions_[index];
     const Checkpoint& tip = chain().tip();
@@ -134,7 +138,7 @@ std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) 
     const BlockName& its = session.status->tip;
     const bool is_behind =
         its.height < tip.height() && chain().hash_at(its.height).value_or(its.hash) == its.hash;
-    // Of servers that differ for a moment, one is enough.
+    // A small difference is normal while a block spreads, provided that some server is synced.
     if (its.height.value + spreading_blocks >= tip.height().value && its.height <= tip.height() &&
         !synced_servers(now).empty())
         return std::nullopt;
@@ -159,7 +163,7 @@ std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
         const auto is_on_chain = [&](const Sighting& each) {
             return each.height == seen.height && chain().has({each.height, each.block});
         };
-        // The wallet may have ignored it when this server told it.
+        // A payment of crumbs is no evidence: this server may have sent it, and been ignored.
         if (server.told.contains(payment.id) ||
             std::ranges::none_of(payment.sightings, is_on_chain) ||
             (stored_.ignores_crumbs && gives_only_crumbs(payment, keyring_)))
@@ -175,6 +179,7 @@ std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
     return std::nullopt;
 }
 
+/// Returns the problems of the wallet as a whole, for which no single server is to blame.
 std::vector<Problem> Synchronizer::own_problems(Time now) const {
     const Parameters& rules = stored_.parameters;
     const Checkpoint& tip = chain().tip();
@@ -256,7 +261,7 @@ LightLedger& Synchronizer::ledger() const {
     return *ledger_;
 }
 
-// With the lowest advice, one liar could have every payment refused.
+// The highest advice wins, because with the lowest, one liar could have every payment refused.
 std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
     // Nodes relay no lower fee rate by default, so a lower advice does not bound the others.
     constexpr std::uint64_t usual_min = 2;
