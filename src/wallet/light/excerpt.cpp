@@ -9,6 +9,7 @@ namespace bezant::light {
 
 namespace {
 
+/// Makes a payment an excerpt: only its first input and the outputs with these indexes stay.
 void reduce_to(PaymentFacts& payment, std::vector<std::uint32_t> indexes) {
     std::vector<Output> outputs;
     outputs.reserve(indexes.size());
@@ -26,7 +27,8 @@ PaymentTrimmer::PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring
     trim_stored();
     if (!has_trimmed_stored_) return;
     stored_.recent.reset();
-    // The keys may be from an earlier moment. What was cut for lack of a key must be asked again.
+    // The keyring may be older than the stored state, so outputs to keys that it lacks may have
+    // been cut. Servers must be asked for those keys again.
     for (KnownServer& server : stored_.servers) {
         for (std::size_t i = 0; i < server.keys.size(); ++i)
             server.keys.at(i) = static_cast<std::uint32_t>(
@@ -34,8 +36,9 @@ PaymentTrimmer::PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring
     }
 }
 
-// An undone payment stays as it is, so that it can be offered again. If crumbs are ignored already,
-// the stored ones were admitted before. Otherwise the oldest are kept, as in a scan.
+// Counts the stored crumbs, and trims the payments that are on the chain. An undone payment stays
+// whole, so that it can be submitted again. If the wallet ignores crumbs already, the stored ones
+// have passed `admits`, and all stay. Otherwise the oldest stay, as in a scan.
 void PaymentTrimmer::trim_stored() {
     const bool were_admitted = stored_.ignores_crumbs;
     const auto is_on_chain = [&](const Sighting& seen) {
@@ -87,6 +90,7 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
     bool has_ignored = false;
     for (std::uint32_t i = 0; i < payment.transaction.outputs.size(); ++i) {
         const auto& [amount, owner] = payment.transaction.outputs[i];
+        // A reference (a topic or order id) stays if the output before it stays.
         if (is_reference(payment.transaction, i)) {
             if (!kept.empty() && kept.back() + 1 == i) kept.push_back(i);
             continue;
@@ -124,6 +128,7 @@ bool PaymentTrimmer::admits(const OutPoint& coin, const PublicKeyHash& owner) {
     return spent_->contains(coin);
 }
 
+// Whether a payment always stays whole. A coinbase of height 0 is the genesis transaction.
 bool PaymentTrimmer::is_exempt(const PaymentFacts& payment) const {
     return concerns({}, payment.spent, keyring_) || is_plain_reward(payment.transaction) ||
            (payment.transaction.is_coinbase() && payment.transaction.lock_height == Height{0});

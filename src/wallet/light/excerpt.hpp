@@ -9,17 +9,17 @@
 
 namespace bezant::light {
 
-/// A light wallet keeps so many crumbs of others (keys::is_crumb) before it ignores further ones.
+/// A light wallet keeps this many crumbs (outputs below 0.001 BZT) from others, then ignores more.
 inline constexpr std::size_t crumbs_max = 20'000;
-/// Even then it keeps the first few of each address, so that a request still sees its payments.
+/// Even then it keeps the first few of each address, so that a payment request sees them.
 inline constexpr std::size_t crumbs_of_address_min = 10;
-/// A payment of others is kept whole if it has at most so many bytes, or gives the wallet at least
-/// `units_per_kept_byte` for each byte. The wallet can offer only whole payments again.
+/// A payment of others is kept whole if it has at most this many bytes, or gives the wallet at
+/// least `units_per_kept_byte` for each byte. The wallet can offer only whole payments again.
 inline constexpr std::size_t whole_bytes_max = 1'000;
 inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 
-/// Decides how much a light wallet keeps of a proved payment, so that others cannot decide its
-/// size: beyond `crumbs_max`, it grows only with its own payments and with the money that it gets.
+/// Decides how much a light wallet keeps of a proved payment, so that others cannot bloat its
+/// file: beyond `crumbs_max`, that grows only with own payments and with the money received.
 ///
 /// - A payment that spends a coin of the wallet, a reward with one output, and the genesis
 ///   transaction stay whole.
@@ -33,14 +33,14 @@ inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 /// keys that come later return when the servers are asked for those keys.
 class PaymentTrimmer {
 public:
-    /// Both must outlive it. It first trims the stored payments that are on the chain, because
-    /// older releases and a node's database have them whole.
+    /// Both arguments must outlive it. It first trims the stored payments that are on the chain,
+    /// because older releases and a node's database have them whole.
     PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring);
 
     /// Whether the constructor has changed the stored state.
     [[nodiscard]] bool has_trimmed_stored() const { return has_trimmed_stored_; }
-    /// Returns what the wallet must store of a whole payment; nothing if that is nothing. The
-    /// result has all that is stored of it already.
+    /// Returns what the wallet must store of a whole payment, or nothing if it ignores the payment.
+    /// The result includes all outputs that are stored already.
     [[nodiscard]] std::optional<PaymentFacts> trim(PaymentFacts whole);
 
 private:
@@ -52,9 +52,9 @@ private:
     StoredState& stored_;
     const keys::Keyring& keyring_;
     std::size_t crumbs_ = 0;                                ///< stored at the start, or met since
-    std::map<PublicKeyHash, std::size_t> crumbs_by_owner_;  ///< the same
-    std::optional<std::set<OutPoint>>
-        spent_;  ///< by own payments, once a crumb is beyond the limit
+    std::map<PublicKeyHash, std::size_t> crumbs_by_owner_;  ///< `crumbs_` for each address
+    /// The coins that the wallet's own payments spend; collected when first needed.
+    std::optional<std::set<OutPoint>> spent_;
     bool has_trimmed_stored_ = false;
 };
 

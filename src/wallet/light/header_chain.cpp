@@ -17,6 +17,7 @@ Height checkpoint_after(const Checkpoint& checkpoint) {
     return Height{(checkpoint.height().value / interval + 1) * interval};
 }
 
+/// Reads an amount of work, counted in hashes. It has the same bound as in `decode_work`.
 double read_hashes(Decoder& in) {
     const auto hashes = std::bit_cast<double>(in.u64("hashes"));
     if (hashes >= 0 && hashes <= 0x1p200) return hashes;
@@ -37,7 +38,8 @@ HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Check
     estimate_weights();
 }
 
-/// Assumes that all blocks between two checkpoints took the same work, and no more than the tip.
+/// Estimates the weights from the checkpoints alone. It assumes that all blocks between two
+/// checkpoints took the same work, and for `newest_work_` no more than the tip did.
 void HeaderChain::estimate_weights() {
     usual_work_ = {checkpoints_.front().work.to_double()};
     newest_work_.clear();
@@ -60,6 +62,7 @@ double HeaderChain::work_from(Height height) const {
     if (height == Height{0}) return tip_.work.to_double();
     if (height > tip_.height()) return 0;
     const Height before{height.value - 1};
+    // Count from the next checkpoint if that covers at least as many blocks as `newest_work_` does.
     const auto known = std::ranges::lower_bound(checkpoints_, before, {}, &Checkpoint::height);
     if (known != checkpoints_.end() &&
         tip_.height().value - known->height().value >= newest_work_.size())
@@ -174,6 +177,7 @@ void HeaderChain::encode(Encoder& out, const std::set<Height>& kept) const {
     write_list(out, blocks);
 }
 
+// Checkpoints must be at the start, unless that is 0, and then at each multiple of the interval.
 HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
     HeaderChain chain{parameters};
     chain.start_ = Height{in.u32("start")};

@@ -24,15 +24,15 @@ public:
     explicit HeaderChain(const Parameters& parameters, const std::optional<Checkpoint>& start = {});
 
     [[nodiscard]] const Checkpoint& tip() const { return tip_; }
-    /// The height from which it has checked the headers: that of its trusted checkpoint, or 0.
+    /// The height from which the headers were checked: that of the trusted checkpoint, or 0.
     [[nodiscard]] Height start() const { return start_; }
-    /// The height of the last block that has the usual work. With the schedule `realtime` an
-    /// overdue block may cost nearly nothing, so it proves nothing until a usual one follows.
+    /// The height of the last block that may confirm payments. With the schedule `realtime` an
+    /// overdue block may cost nearly nothing, so it counts only once a usual block follows.
     [[nodiscard]] Height firm_height() const { return firm_; }
-    /// The usual work of a block at the tip (wallet/books/usual_work.hpp).
+    /// The recent average work of a block, in hashes, against which confirmations are weighed.
     [[nodiscard]] double usual_work() const { return usual_work_.back(); }
-    /// Returns the work of the blocks from this height on. It may leave out those before the next
-    /// checkpoint, unless they are among the newest thousand.
+    /// Returns the work of the blocks from this height to the tip, in hashes. For a height below
+    /// the newest thousand blocks, it may leave out the blocks up to the next checkpoint.
     [[nodiscard]] double work_from(Height height) const;
 
     /// Checks a child of the tip by all rules of headers, and makes it the tip.
@@ -44,7 +44,8 @@ public:
     [[nodiscard]] bool has(const BlockName& block) const {
         return hash_at(block.height) == block.hash;
     }
-    /// Returns the first height from this one on whose hash is kept. It must not be above the tip.
+    /// Returns the first height from `height` on whose hash is kept. `height` must not pass the
+    /// tip.
     [[nodiscard]] Height next_known(Height height) const;
     /// Keeps the hashes of a block and of the headers after it, if these lead to a known hash.
     /// Returns whether they do.
@@ -60,14 +61,14 @@ public:
     [[nodiscard]] std::vector<BlockName> locator() const;
     /// Returns the chain up to its last checkpoint at or below this height.
     [[nodiscard]] HeaderChain cut_at(Height height) const;
-    /// Returns its last checkpoint that is at least so far below the tip, or else its start.
+    /// Returns the last checkpoint at least `depth` blocks below the tip, or else the start.
     [[nodiscard]] const Checkpoint& checkpoint_below(std::uint32_t depth) const;
 
     /// Writes the chain with the hashes of these heights, as far as it has them.
     void encode(Encoder& out, const std::set<Height>& kept) const;
     [[nodiscard]] static HeaderChain decode(Decoder& in, const Parameters& parameters);
-    /// Writes and reads the usual work, and that of the newest blocks. `decode` only estimates
-    /// them.
+    /// These write and read the *weights*: the usual work, and the work of each newest block. Files
+    /// of version 1 lack them, so `decode` estimates them.
     void encode_weights(Encoder& out) const;
     void decode_weights(Decoder& in);
 
@@ -78,10 +79,10 @@ private:
     Checkpoint tip_;
     Height start_;
     Height firm_;
-    std::map<Height, BlockHash> older_;
-    std::vector<BlockHash> newest_;   ///< of the blocks up to the tip; never empty
-    std::vector<double> usual_work_;  ///< at each checkpoint, and then at the tip
-    std::deque<double> newest_work_;  ///< of each block from the tip down
+    std::map<Height, BlockHash> older_;  ///< single hashes from the file, and from `link`
+    std::vector<BlockHash> newest_;      ///< of consecutive blocks up to the tip; never empty
+    std::vector<double> usual_work_;     ///< at each checkpoint, and then at the tip
+    std::deque<double> newest_work_;     ///< of up to 1,000 blocks, from the tip down
 };
 
 }  // namespace bezant::light

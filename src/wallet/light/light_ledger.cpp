@@ -28,8 +28,8 @@ void LightLedger::update(const MempoolReports& reports, bool is_behind, Time now
     std::ignore = books_->take_changed();
 }
 
-/// Leaves only confirmed payments in the graph. It starts from nothing at first, and in the rare
-/// case that one of those has changed.
+/// Leaves only confirmed payments in the graph. It starts from an empty graph in the first update,
+/// and in the rare case that a confirmed payment has changed.
 void LightLedger::remove_unconfirmed() {
     held_.clear();
     unverified_payees_.clear();
@@ -50,8 +50,8 @@ void LightLedger::remove_unconfirmed() {
     for (const auto& [id, payment] : stored_.payments) unconfirmed_.push_back(&payment);
 }
 
-/// Adds the stored payments that the graph lacks, and returns those that are as good as in a
-/// mempool: a server has accepted them, or their block does not count yet.
+/// Adds the stored payments that the graph lacks, confirmed ones first. Returns those that count as
+/// pending: those of blocks that do not confirm yet, in order, and then the `accepted` ones.
 std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<TransactionId>& accepted,
                                                           Time now) {
     std::vector<std::pair<TransactionId, Sighting>> sightings;
@@ -70,9 +70,8 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     confirmed_count_ = graph_.all().size();
     std::multimap<Place, Pending> in_order;
     for (const PaymentFacts* payment : unconfirmed_) {
-        // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
-        // Only those that were signed here, or that a node has checked, have the amounts of their
-        // coins.
+        // An overdue or stale block may be a liar's, so its payments are checked like a mempool's.
+        // If the amounts of a payment's coins are known, it was signed here or checked by a node.
         const bool is_checked = payment->sightings.empty() || payment->transaction.is_coinbase() ||
                                 payment->spent.front().amount > Amount{};
         if (is_checked || may_be_valid(payment->transaction)) add(*payment);
@@ -88,7 +87,8 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     return all;
 }
 
-// A server may list a child before its parent.
+// Holds each pending payment that fits and may be valid. A server may list a child before its
+// parent, so this takes up to one pass for each payment of the longest chain that a mempool allows.
 void LightLedger::add_pending(std::vector<Pending> pending, Time now) {
     const auto add = [&](const Pending& each) {
         const PaymentFacts* const known = graph_.find(each.id);
@@ -117,7 +117,8 @@ bool LightLedger::is_own(const Input& input) const {
     return keyring_.path_of(public_key_hash(input.public_key)).has_value();
 }
 
-// The mempools of two servers may have rivals, of each other or of a confirmed payment.
+// Whether a payment can be held: its known parents are held or confirmed, and no rival is. The
+// mempools of two servers may have rivals, of each other or of a confirmed payment.
 bool LightLedger::fits_held(const Transaction& payment) const {
     const auto stands = [&](const PaymentFacts* each) {
         return holds(each->id) || is_confirmed(*each);
@@ -179,8 +180,8 @@ bool LightLedger::has_coin(const OutPoint& coin) const {
     const PaymentFacts* const creator = graph_.find(coin.transaction);
     if (output != nullptr && is_ours(*output, keyring_))
         return creator != nullptr && is_confirmed(*creator);
-    // It may be an ignored crumb. To call it gone would let the wallet repeat a failed payment
-    // without excluding it.
+    // The coin may be a crumb that the wallet has ignored. If it counted as spent, the wallet could
+    // repeat a failed payment without a conflicting input, and both could be confirmed.
     const bool may_be_crumb = output == nullptr && stored_.ignores_crumbs &&
                               (creator == nullptr || is_confirmed(*creator));
     return std::ranges::any_of(spenders, [&](const PaymentFacts* each) {

@@ -16,14 +16,16 @@ struct MempoolReports {
     std::set<TransactionId> accepted;  ///< further stored payments that a server has taken
 };
 
-/// The books of a light wallet, and the ledger as it knows it.
+/// Derives a light wallet's books from its stored payments, its headers and its servers' mempools,
+/// and answers the books' questions about the ledger. A payment is *held* if it is accepted as
+/// pending: a mempool has it, or a block that does not confirm yet.
 ///
 /// It follows one chain while that grows; a fork needs a new object. After `update` it equals a new
 /// one that got the same arguments. An update costs what was noted, and a pass over the unconfirmed
 /// payments, which it removes and judges anew: what servers said before leaves no trace.
 class LightLedger final : public LedgerView {
 public:
-    /// Both must outlive it, and no stored payment may be erased. Call `update` before a question.
+    /// Both arguments must outlive it, and no stored payment may be erased. Call `update` first.
     LightLedger(const StoredState& stored, const keys::Keyring& keyring)
         : stored_(stored), keyring_(keyring) {}
     LightLedger(const LightLedger&) = delete;
@@ -33,7 +35,7 @@ public:
     /// Notes that an element of StoredState::payments is new, or has changed.
     void note(const PaymentFacts& stored) { unconfirmed_.push_back(&stored); }
     /// Follows the stored chain, the keys and the noted payments. It invalidates pointers to
-    /// payments. `is_behind` is as for WalletBooks::update.
+    /// payments. `is_behind` says that the wallet has not scanned all blocks.
     void update(const MempoolReports& reports, bool is_behind, Time now);
 
     [[nodiscard]] WalletBooks& books() { return *books_; }
@@ -79,7 +81,7 @@ public:
         const TransactionId& payment) const override;
 
 private:
-    /// A transaction, or an excerpt of one, that a mempool or a block which does not count yet has.
+    /// A transaction, or its excerpt, from a mempool or from a block that does not confirm yet.
     struct Pending {
         TransactionId id;
         const Transaction* transaction = nullptr;
@@ -100,10 +102,10 @@ private:
     const StoredState& stored_;
     const keys::Keyring& keyring_;
     Height height_;  ///< of the last block that confirms payments
-    /// Copies of the confirmed payments come first, and stay.
+    /// The first `confirmed_count_` payments are confirmed, and stay. An update replaces the rest.
     PaymentGraph graph_;
     std::size_t confirmed_count_ = 0;
-    std::vector<const PaymentFacts*> unconfirmed_;  ///< of the stored ones, and those noted since
+    std::vector<const PaymentFacts*> unconfirmed_;  ///< stored payments to judge in the next update
     std::set<TransactionId> held_;
     std::set<TransactionId> unverified_;
     std::set<PublicKeyHash> unverified_payees_;

@@ -6,7 +6,8 @@ namespace bezant::light {
 LightWallet::LightWallet(StoredState stored, keys::Keyring keyring, std::set<TransactionId> made)
     : stored_(std::move(stored)), keyring_(std::move(keyring)), made_(std::move(made)) {}
 
-// No server tells its dust limit, but it advises at least the fee rate from which that follows.
+// No server tells its dust limit. That limit follows from a fee rate, and a server advises at least
+// that rate, so the wallet derives the limit from the advice.
 UserWallet LightWallet::at(Time now) const {
     const auto rate = source_.fee_rate(now);
     return {books(),

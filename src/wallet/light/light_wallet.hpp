@@ -5,11 +5,12 @@
 
 namespace bezant::light {
 
-/// A wallet without a node. Its Synchronizer brings the facts, a UserWallet decides, and this
-/// applies the changes to the state that its driver stores.
+/// A wallet without a node. Its Synchronizer gathers payments from servers, a UserWallet decides,
+/// and this class applies the decisions to the state, which the caller (the driver) stores.
 class LightWallet {
 public:
-    /// `made` are the payments that are known to be made with these records, with or without a key.
+    /// `made` are the payments that are known to be made with these records, with or without an
+    /// idempotency key. Other payments of the wallet's coins may be from another device.
     LightWallet(StoredState stored, keys::Keyring keyring, std::set<TransactionId> made = {});
 
     [[nodiscard]] Synchronizer& source() { return source_; }
@@ -17,20 +18,21 @@ public:
     [[nodiscard]] const StoredState& stored() const { return stored_; }
     [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
     [[nodiscard]] WalletBooks& books() const { return source_.books(); }
-    /// Without a synced server, it neither pays nor makes requests.
+    /// Returns the UserWallet for this moment. Without a synced server, that neither pays nor makes
+    /// payment requests.
     [[nodiscard]] UserWallet at(Time now) const;
 
     /// An unlocked wallet signs, and derives keys as it needs them.
     [[nodiscard]] Result<void, keys::KeyringError> unlock(const SecretBytes<64>& seed);
     void lock() { keyring_.lock(); }
 
-    /// Returns the files that a driver must store, which keeps a base
-    /// (wallet/light/stored_state.hpp).
+    /// Encodes the state as a large base file and a small file of later changes. `stored_base` is
+    /// the checksum of the base that the driver has.
     [[nodiscard]] SplitFile split_file(const std::optional<Hash256>& stored_base) {
         return split(stored_, stored_base);
     }
 
-    /// Labels must pass `check_note`.
+    /// Applies a decision, in memory. The texts of its labels must pass `check_note`.
     void apply(ChangeSet changes);
     template <class Value, class Failure>
     [[nodiscard]] Result<Value, Failure> apply(Result<Decided<Value>, Failure> decided) {
@@ -42,7 +44,7 @@ public:
     /// that into the database first.
     [[nodiscard]] std::vector<ChangeSet> take_applied() { return std::exchange(applied_, {}); }
 
-    // These apply the decisions of the same name.
+    // These call the method of UserWallet with the same name, and apply its decision.
     [[nodiscard]] Result<Receipt, SendError> pay(const SendOrder& order, Time now) {
         return apply(at(now).pay(order));
     }
@@ -56,6 +58,7 @@ public:
     [[nodiscard]] Result<void> submit(const Transaction& payment, Time now);
 
 private:
+    /// Returns the sorted ids of the payments of the wallet's coins that are not in `made_`.
     [[nodiscard]] std::vector<TransactionId> found() const;
 
     StoredState stored_;

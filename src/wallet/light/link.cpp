@@ -17,6 +17,7 @@ namespace bezant::light {
 
 namespace {
 
+/// The lengths of the fingerprints. An epoch's name is as long as a checkpoint's.
 constexpr std::size_t network_bytes = 8;
 constexpr std::size_t checkpoint_bytes = 16;
 /// The room for further servers in an invitation, and in a link that has other long fields.
@@ -68,14 +69,16 @@ std::optional<Link::Block> block_in(std::string_view text) {
     return checkpoint ? std::optional{Link::Block{height, *checkpoint}} : std::nullopt;
 }
 
-// Both forms share a field, so a page of 0.4.0 refuses a locked card. It would skip another field,
-// and show the phone's old wallet in place of the card's.
+// A locked card and a bare secret share the field `card`, so a page of 0.4.0 refuses a locked card.
+// That page would skip a new field, and show the phone's old wallet in place of the card's.
 std::optional<Link::Card> card_in(std::string_view text) {
     if (const auto locked = fixed_from_hex<keys::LockedCard>(text)) return *locked;
     if (const auto secret = fixed_from_hex<keys::CardSecret>(text)) return *secret;
     return std::nullopt;
 }
 
+/// Normalises a URL: `http` by default, scheme and host in lower case, no query, no final slash.
+/// The limit on its length leaves 8 bytes for "https://".
 Result<std::string> server_in(std::string_view url) {
     if (url.empty()) return std::string{};
     const std::size_t scheme_end = url.find("://");
@@ -101,7 +104,7 @@ Result<std::string> server_in(std::string_view url) {
     return scheme + "://" + rest;
 }
 
-/// Skips what is no URL, because later versions may know other schemes.
+/// Reads a list of URLs. It skips invalid ones, because later versions may know other schemes.
 std::vector<std::string> servers_in(std::string_view list) {
     std::vector<std::string> urls;
     for (std::size_t at = 0; at < list.size() && urls.size() + 1 < servers_max;) {
@@ -130,7 +133,7 @@ Link cut_to(Link link, std::size_t list_bytes) {
     return link;
 }
 
-/// Returns whether the value is one that the field allows.
+/// Stores a field's value in `link`, and returns whether it is valid. An unknown field is skipped.
 bool read_field(Link& link, std::string_view name, std::string_view text) {
     const auto value = percent_decoded(text);
     if (!value) return false;
@@ -271,7 +274,7 @@ Result<void> check_note(std::string_view note) {
         plural_phrase("it may have {count} byte", "it may have {count} bytes", note_bytes_max))};
 }
 
-// Servers of 0.4.0 refuse the question if its genesis is zero.
+// The genesis hash is not known yet. The 1 is a dummy, because servers of 0.4.0 may refuse zeros.
 Bytes network_request(const Link& link) {
     return encoded(Request{
         .genesis = {{1}},

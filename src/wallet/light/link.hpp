@@ -38,7 +38,7 @@ struct Link {
     /// Only a card that 0.4.0 has printed has its bare secret in the link.
     using Card = std::variant<keys::LockedCard, keys::CardSecret>;
 
-    std::string server;     ///< without a slash at its end; empty if only the rest is known
+    std::string server;     ///< without a final slash; empty if the text begins with `#`
     Fingerprint network{};  ///< empty if the link names none
     std::optional<Block> block{};
     std::string address{};  ///< to be paid, not yet checked; empty in an invitation
@@ -46,8 +46,8 @@ struct Link {
     std::string note{};
     Kind kind{};
     Fingerprint epoch{};  ///< the name of a signed network's epoch, unless it is the first
-    std::string name{};   ///< that the payee claims, or for whom a voucher is
-    std::optional<Voucher> voucher{};  ///< of `amount`
+    std::string name{};   ///< the name that the payee claims, or the voucher's recipient
+    std::optional<Voucher> voucher{};  ///< a coin of `amount`, and its key
     /// Other servers of the network, the most trusted first. Nothing verifies them.
     std::vector<std::string> further_servers{};
     std::optional<Card> card{};
@@ -56,7 +56,7 @@ struct Link {
     friend bool operator==(const Link&, const Link&) = default;
 };
 
-/// An invitation names a block with at least so many on top, which no reorganisation should reach.
+/// An invitation names a block at least this far below the tip, out of a reorganisation's reach.
 inline constexpr std::uint32_t checkpoint_depth = 100;
 inline constexpr std::size_t url_bytes_max = 300;
 inline constexpr std::size_t note_bytes_max = 200;
@@ -71,12 +71,12 @@ inline constexpr std::size_t servers_max = 8;
 [[nodiscard]] Fingerprint fingerprint_of(const BlockHash& genesis);
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
                                  const Checkpoint& checkpoint);
-/// The same for a signed network.
+/// Returns an invitation to a signed network, which names the current epoch, not a checkpoint.
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
                                  const Epochs& epochs);
 
 /// Returns the invitation with these further servers, as many as fit into a QR code on a screen. It
-/// skips repetitions, what is no server's URL, and loopback URLs unless its own is one.
+/// skips repetitions, invalid URLs, and loopback URLs unless the invitation's server is one.
 [[nodiscard]] Link with_servers(Link invitation, std::span<const std::string> urls);
 /// Returns the invitation with only those further servers that leave room in a QR code for a
 /// request or a voucher.
@@ -89,7 +89,7 @@ inline constexpr std::size_t servers_max = 8;
 
 /// Returns "once", "standing", "card" or an empty text.
 [[nodiscard]] std::string_view to_text(Link::Kind kind);
-/// It leaves out for whom a voucher is, because a browser's history keeps the link.
+/// Writes a link. It leaves out a voucher's recipient, because a browser's history keeps the link.
 [[nodiscard]] std::string to_text(const Link& link);
 /// Reads a link or a plain URL. Without a scheme it is `http`. Unknown fields are skipped, because
 /// later versions may add some.

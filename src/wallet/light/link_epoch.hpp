@@ -5,11 +5,11 @@
 
 namespace bezant::light {
 
-// After a forced handover there can be two chains, and a payment on one does not count on the
-// other. Anybody can write any epoch into a link. So an unknown one causes only a warning, which
-// does not name it.
+// Warnings for a link whose epoch (list of signers) the wallet does not know. After a forced
+// handover there can be two chains, and a payment on one does not count on the other. Anybody can
+// write any epoch into a link, so this is only a warning, and it does not name the epoch.
 
-/// Returns a warning if the link names an epoch that is not among these. Its advice is for a phone.
+/// Returns a warning if the link names an epoch that is not `known`. Its advice is for a phone.
 [[nodiscard]] std::optional<Error> epoch_warning(const Link& link, const Epochs& known);
 /// Does the same for a light wallet. Without a synced server it returns nothing, because the wallet
 /// may still learn of an ordinary handover, and does not pay until then.

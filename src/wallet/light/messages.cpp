@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// The codec of the light wallets' protocol. The fields for signed networks come last and have no
+// flag, so a reader finds them by `in.left()`. The strings name fields in error messages.
 #include "wallet/light/messages.hpp"
 
 #include <algorithm>
@@ -11,7 +13,7 @@ namespace bezant::light {
 namespace {
 
 constexpr std::size_t rule_bytes_max = 40;
-/// The kind before it is that of a refusal.
+/// Kinds 0 to 4 are the indexes in Question and Reply. Kind 5 is a Refusal, which has no question.
 constexpr std::uint8_t kind_of_servers = 6;
 constexpr std::uint8_t kind_of_news = 7;
 
@@ -149,7 +151,7 @@ ProvenPayment read_proven_payment(Decoder& in) {
             .proof = decode_merkle_proof(in)};
 }
 
-// A server has no way to put words of its own before a person's eyes.
+// The rule is shown to the user, so it may be only a short identifier, and never free text.
 Refusal read_refusal(Decoder& in) {
     const auto why = static_cast<Refusal::Why>(in.u8("why"));
     if (why > Refusal::Why::payment) in.fail(DecodeReason::bad_value, "why");

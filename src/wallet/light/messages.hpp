@@ -14,13 +14,14 @@
 namespace bezant::light {
 
 // What light wallets and their servers send each other (docs/spec/formats.md, "Light wallets").
-// Each request is the body of an HTTP POST, and gets one reply. A server remembers nothing between
-// two.
+// Each request is the body of an HTTP POST, and gets one reply. A server keeps no state between
+// requests. An *owner* is the hash of a public key, and a *waiting* payment is in a mempool.
 
 inline constexpr std::uint8_t protocol_version = 1;
 /// Where requests go, below the server's URL.
 inline constexpr std::string_view request_path = "/light";
 
+// The longest lists that one message may have.
 inline constexpr std::size_t owners_max = 1'000;
 inline constexpr std::size_t locator_max = 32;
 inline constexpr std::size_t headers_max = 4'000;
@@ -30,7 +31,7 @@ inline constexpr std::size_t notices_max = 100;
 inline constexpr std::size_t request_bytes_max = 128'000;
 /// A server stops adding payments at half of this, so that one more of any size fits.
 inline constexpr std::size_t reply_bytes_max = 1'000'000;
-/// A server answers a waiting request after this time at the latest; proxies allow that much.
+/// A server answers a long poll after this time at the latest; proxies allow that much.
 inline constexpr Duration wait_max = seconds(25);
 
 /// A transaction's place in a chain.
@@ -49,7 +50,7 @@ struct Network {
     Parameters parameters;
     Checkpoint checkpoint;
     std::string invited_epoch{};  ///< from the link; a server does not send it
-    std::string server{};         ///< that has told it; not sent either
+    std::string server{};         ///< the URL that gave this reply; not sent either
 };
 
 /// Asks for the tip, and for the payments in the mempool that pay these owners or spend their
@@ -65,12 +66,12 @@ struct GetStatus {
 
     std::vector<BlockName> locator;  ///< blocks of the wallet's chain, newest first, genesis last
     std::vector<PublicKeyHash> owners;
-    std::optional<Seen> seen;  ///< if set, the server waits until the status differs from it
+    std::optional<Seen> seen;  ///< if set, a long poll: the server waits for a change
 
     /// What a wallet of a signed network knows.
     struct Shown {
         EpochId epoch;
-        std::vector<Certificate> certificates;
+        std::vector<Certificate> certificates;  ///< its newest, for the server to compare
     };
     std::optional<Shown> shown{};
     /// The owners for which the wallet would ask in new blocks. With any, the reply may be News.
@@ -79,21 +80,21 @@ struct GetStatus {
 struct Status {
     BlockName tip;
     Uint256 work;
-    std::uint8_t shared = 0;     ///< index of the locator's first block that is on its chain
+    std::uint8_t shared = 0;     ///< index of the first locator block that the server has
     std::uint64_t fee_rate = 0;  ///< for the next block, in units a byte
     std::vector<Transaction> waiting;
 
     /// The reply to GetStatus::shown.
     struct Signing {
-        std::optional<std::vector<Certificate>> handovers{};  ///< all, unless it is in that epoch
-        std::vector<Certificate> evidence{};
-        std::optional<Signers> awaited{};  ///< if payments have waited too long
+        std::optional<std::vector<Certificate>> handovers{};  ///< all; none if the epochs agree
+        std::vector<Certificate> evidence{};  ///< which the wallet searches for a conflict
+        std::optional<Signers> awaited{};  ///< the signers for whom payments have waited too long
         bool is_disputed = false;          ///< the server has seen signs of a second chain
     };
     std::optional<Signing> signing{};
 };
 
-/// Asks for the headers that follow a block of the server's chain: so many, or all up to its tip.
+/// Asks for the headers that follow a block of the server's chain: `count`, or all up to its tip.
 struct GetHeaders {
     BlockName after;
     std::uint32_t count = 0;
@@ -135,7 +136,7 @@ struct Submit {
 /// The payment is in the mempool or in the chain, now or from before.
 struct Accepted {};
 
-/// Asks for the servers that the server knows of. Release 50e74a1 refuses that as malformed.
+/// Asks for the servers that the server knows of. Release 0.2.0 refuses that as malformed.
 struct GetServers {};
 struct Servers {
     std::vector<ServerNotice> notices;  ///< those of the signers first
@@ -162,14 +163,15 @@ struct Request {
     BlockHash genesis;  ///< in GetNetwork, any but zeros says that the wallet knows signed networks
     Question question;
 };
-/// The index of a reply is its kind.
+/// The index of an alternative is its *kind*, the byte that names it on the wire. Keep the order.
 using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal, Servers, News>;
 
 /// Returns the kind of a question, which its reply has too, unless that is a refusal, or a
 /// Status in place of News.
 [[nodiscard]] std::uint8_t kind_of(const Question& question);
 
-/// Return the questions for the blocks above a wallet's tip. The locator must not be empty.
+/// These return the two questions that News answers: for the headers and payments of the blocks
+/// above the wallet's tip. The locator must not be empty.
 [[nodiscard]] GetHeaders implied_headers(const GetStatus& question);
 [[nodiscard]] GetPayments implied_payments(const GetStatus& question, const BlockName& tip);
 

@@ -5,6 +5,8 @@
 
 namespace bezant::light {
 
+// Draws 5 x 5 squares, mirrored left to right. Bytes 1 to 15 of the hash each decide a square, and
+// byte 0 chooses one of 16 hues, 22 degrees apart.
 std::string picture_of(const PublicKeyHash& owner) {
     std::string squares;
     for (std::size_t y = 0; y < 5; ++y)

@@ -10,11 +10,12 @@ namespace bezant::light {
 namespace {
 
 struct Wording {
-    std::string_view name;
-    std::string_view sentence;
-    std::string_view english{};  ///< replaces it in the text, if the detail fits only into English
+    std::string_view name;       ///< for programs
+    std::string_view sentence;   ///< for people; `phrase_id` marks it for translation
+    std::string_view english{};  ///< if set, replaces `sentence` in the untranslated text
 };
 
+/// One row for each ProblemKind, in the order of the enumerators.
 constexpr auto wordings = std::to_array<Wording>({
     {"silent", phrase_id("{server} does not answer; check the connection, or add another server"),
      "{server} does not answer ({detail}); check the connection, or add another server"},

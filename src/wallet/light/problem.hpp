@@ -9,6 +9,8 @@
 
 namespace bezant::light {
 
+/// What a light wallet can warn of. `wordings` in problem.cpp has each kind's sentence, in this
+/// order, and `expired` must stay last.
 enum class ProblemKind : std::uint8_t {
     // A server cannot help now.
     silent,
@@ -23,14 +25,14 @@ enum class ProblemKind : std::uint8_t {
     withholds,    ///< it does not deliver the chain that it claims
     other_signers,
     other_chain,
-    // It has sent something that no honest server sends, and is no longer believed.
+    // A server has sent something that no honest server sends, and is no longer believed.
     too_little_work,
     invalid_header,
     false_certificate,
     false_proof,
     forged_payment,
     stale_proof,
-    // It differs from what the wallet knows.
+    // A server's answers differ from what the wallet knows, or report trouble.
     lags,
     weaker_chain,
     leaves_out,
@@ -38,7 +40,7 @@ enum class ProblemKind : std::uint8_t {
     unverified_payment,
     waits_for_signers,
     disputed,
-    // Of the wallet as a whole.
+    // These concern the wallet as a whole, and keep it from being up to date.
     no_server,
     conflict,
     weak_chain,  ///< the best chain has less work than the invitation's
@@ -92,7 +94,7 @@ struct Problem {
 [[nodiscard]] Problem problem_of(ProblemKind kind, const std::string& server,
                                  const Phrase::Value& detail = {});
 
-// These return what is wrong with a server that has sent this.
+// These return the problem of a server that has sent this refusal, or a header with this fault.
 [[nodiscard]] ProblemKind problem_with(const Refusal& refusal);
 [[nodiscard]] ProblemKind problem_with(const Rejection& of_header);
 

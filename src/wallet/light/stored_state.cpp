@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// The codec of the light wallet file. `light_file` and `read_file` give the order of the parts;
+// later versions append parts. A large wallet has two files: a whole one, the *base*, and one with
+// the changes since then. The strings name fields in error messages.
 #include "wallet/light/stored_state.hpp"
 
 #include <algorithm>
@@ -93,7 +96,7 @@ void read_payments(Decoder& in, std::string_view field, PaymentFacts (*read)(Dec
     }
 }
 
-/// Writes the records that version 1 had.
+/// Writes the records that the file has had since version 1. A *note* is the text of a label.
 void write_orders_and_notes(Encoder& out, const WalletRecords& records) {
     out.size(records.orders.size());
     for (const auto& [key, each] : records.orders)
@@ -182,6 +185,7 @@ void write_club(Encoder& out, const StoredState& stored) {
 void read_club(Decoder& in, StoredState& stored) {
     using Source = KnownServer::Source;
     for (KnownServer& server : stored.servers) {
+        // The second argument is the largest valid value, so `new_notice` must be the last Source.
         server.source = static_cast<Source>(
             in.number("source", static_cast<std::uint64_t>(Source::new_notice)));
         server.silent_at = from_unix_seconds(in.u32("silent at"));
@@ -300,7 +304,7 @@ Hash256 checksum_of(ByteView file) {
     return Decoder{file.last(Hash256::size_bytes)}.fixed<Hash256>("checksum");
 }
 
-/// Completes the state of a file that names this base.
+/// Merges the base into `stored`, which has only the changes since that base, and overrides it.
 void add_base(StoredState& stored, StoredState base) {
     RecentChanges& recent = stored.recent.value();
     for (auto& [id, payment] : stored.payments) {

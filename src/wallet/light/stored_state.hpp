@@ -18,9 +18,10 @@ namespace bezant::light {
 inline constexpr std::array<Byte, 8> light_file_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
 inline constexpr std::uint32_t light_file_version = 3;
 
+/// A number of keys for each branch: receiving keys, then change keys.
 using KeyCounts = std::array<std::uint32_t, keys::key_branches.size()>;
 
-/// A server, and how far it was asked.
+/// A server of the wallet, and how far the wallet has scanned the chain there.
 struct KnownServer {
     /// Why the wallet has it.
     enum class Source : std::uint8_t {
@@ -30,30 +31,30 @@ struct KnownServer {
     };
 
     std::string url;
-    /// It was asked for all payments of so many keys of each branch, up to this height.
+    /// The server was asked for all payments of the first `keys` of each branch, up to `height`.
     KeyCounts keys{};
     Height height{};
     std::set<TransactionId> told{};  ///< the payments that it has proved
     Source source{};
-    Time
-        silent_at{};  ///< when it let the wallet of a signed network wait in vain, until it answers
+    /// When a request to it last timed out, on a signed network. Its next answer resets this.
+    Time silent_at{};
 };
 
 /// Where the signers serve wallets, and which servers the owner does not want.
 struct ClubServers {
     std::map<PublicKey, ServerNotice> notices{};  ///< the newest of each signer, verified
     std::set<std::string> removed_urls{};
-    std::set<PublicKey> removed_keys{};  ///< whose notices named those
+    std::set<PublicKey> removed_keys{};  ///< the signers whose notices named those URLs
 
     friend bool operator==(const ClubServers&, const ClubServers&) = default;
 };
 
-/// Why a wallet of a signed network believes its chain.
+/// What a wallet of a signed network keeps to know that its chain is final.
 struct Finality {
     Epochs epochs;
-    std::string invited{};  ///< the epoch of its invitation, until it has reached it
-    std::optional<Certificate> tip{};
-    std::optional<Equivocation> conflict{};
+    std::string invited{};  ///< the name of the invitation's epoch, until the wallet is in it
+    std::optional<Certificate> tip{};        ///< the signers' votes for the tip
+    std::optional<Equivocation> conflict{};  ///< proof that signers have signed two chains
 
     [[nodiscard]] bool is_halted() const { return conflict && epochs.is_stopped_by(*conflict); }
 };
@@ -61,28 +62,28 @@ struct Finality {
 /// What has changed since a whole light file, the base, was written. Servers, tip and certificates
 /// are short, so they are not listed here.
 struct RecentChanges {
-    Hash256 base;                        ///< its checksum
+    Hash256 base;                        ///< the base's checksum
     std::set<TransactionId> payments{};  ///< that are new or changed, or that a server has proved
     WalletRecords records{};
 };
 
 /// What a light wallet keeps between two starts, besides its keys (docs/spec/formats.md, "Light
-/// wallet file"). It has only what was proved, or what the owner did. The words restore all but the
-/// records, and payments that no server has got.
+/// wallet file"). It has only what was proved, or what the owner did. The seed phrase restores all
+/// but the records (orders, labels, requests), and payments that no server has received.
 struct StoredState {
     Parameters parameters;
-    PublicKeyHash first_owner;  ///< tells whose it is
-    Uint256 least_work;         ///< a chain with less confirms nothing
-    Height born;                ///< no block up to here has a payment of these keys
+    PublicKeyHash first_owner;  ///< of the first receiving key; identifies the wallet
+    Uint256 least_work;         ///< a chain with less work confirms nothing
+    Height born;                ///< no block up to here, except genesis, pays these keys
     HeaderChain chain;
     std::vector<KnownServer> servers{};
     std::map<TransactionId, PaymentFacts> payments{};
     WalletRecords records{};
-    /// The wallet's database has the records, so they are not encoded. So it is in a terminal.
+    /// Whether the wallet's database has the records, as in a terminal. The file then omits them.
     bool is_cache = false;
     std::optional<Finality> finality{};  ///< on a signed network
     ClubServers club{};                  ///< empty on a mined network
-    bool ignores_crumbs = false;         ///< see PaymentTrimmer
+    bool ignores_crumbs = false;         ///< it has received too many tiny outputs to keep more
     /// The changes since the saved base; empty if no base is valid. Code that removes anything from
     /// `payments`, `chain` or `servers` must reset this member.
     std::optional<RecentChanges> recent{};
@@ -104,9 +105,9 @@ void encode(Encoder& out, const StoredState& stored);
 [[nodiscard]] Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes,
                                                                        ByteView base = {});
 
-/// A wallet with up to so many payments needs no base: it is written whole in no time.
+/// A wallet with up to this many payments needs no base, because writing it whole is fast.
 inline constexpr std::size_t payments_without_base_max = 500;
-/// After so many changes a new base is written.
+/// After this many changes a new base is written.
 inline constexpr std::size_t recent_changes_max = 200;
 
 /// A light file that may leave the history to a base. A driver stores both in one transaction.
