@@ -31,7 +31,8 @@ Result<light::Network> network_in(const WebClient::Ended& ended, const light::Li
 
 void tell_user(const std::string& text) { say_aside(text + '\n'); }
 
-/// Asks the first links at once, and each further one when those before it fail or are slow.
+/// Asks the first `at_once` links together, and each further one when those before it fail or are
+/// slow. Returns the first network that fits, or an error that lists all failures.
 Result<light::Network> ask_for_network(std::span<const light::Link> links, std::size_t at_once,
                                        const std::optional<BlockHash>& genesis) {
     WebClient client{light::reply_bytes_max};
@@ -92,7 +93,8 @@ Result<std::vector<light::Link>> links_of(const std::vector<std::string>& server
     return links;
 }
 
-// Whatever the invitation vouches for may come from any server.
+// `vouched` merges what the invitations name: network, epoch and checkpoint. Each server is asked
+// with that link, so any of them may supply the answer.
 Result<light::Network> network_of_servers(std::span<const light::Link> links,
                                           const std::optional<BlockHash>& genesis,
                                           std::uint32_t wait_seconds) {

@@ -13,13 +13,13 @@
 
 namespace bezant::cli {
 
-// How a wallet first meets its servers.
+// How a command reads --server, learns the network from new servers, and tells the user of them.
 
-/// For a server on which the wallet depends.
+/// The timeouts (without a byte, and in all) for a server on which the wallet depends.
 inline constexpr WebClient::Patience patience_with_only_server{std::chrono::seconds{10},
                                                                std::chrono::seconds{60}};
 
-/// For the other servers, once one has told all.
+/// The timeouts for the other servers, once one is synced.
 inline constexpr WebClient::Patience patience_with_further_server{std::chrono::seconds{2},
                                                                   std::chrono::seconds{20}};
 
@@ -31,28 +31,27 @@ CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, c
 /// Reads the values of --server. Invitations among them must be to one network.
 [[nodiscard]] Result<std::vector<light::Link>> links_of(const std::vector<std::string>& servers);
 
-/// Asks all servers for their network, and returns the first answer that fits: that has the
-/// checkpoint of the first invitation, if there is one, and this genesis block, if it is given.
-/// While they fail or are silent, it asks the further servers of the invitations, in their order.
-/// Asks again for so many seconds if none does.
+/// Asks the links' servers for their network, and returns the first answer that fits the
+/// invitations and, if given, `genesis`. While these servers fail or are silent, it asks the
+/// invitations' further servers, in their order. If none fits, it tries again for `wait_seconds`.
 [[nodiscard]] Result<light::Network> network_of_servers(std::span<const light::Link> links,
                                                         const std::optional<BlockHash>& genesis,
                                                         std::uint32_t wait_seconds);
 
-/// Adds the further server that has told the network, because the wallet needs one that runs.
+/// If a further server has told the network, adds it to `links`: the wallet needs one that runs.
 void add_stand_in(std::vector<light::Link>& links, const light::Network& network);
 
-/// Returns the stored state of a wallet that meets these servers. Used keys have all headers
-/// checked, so the work of the checkpoint counts for them only if an invitation vouches for it.
+/// Returns the first stored state of a wallet. With used keys the wallet checks all headers, and
+/// the checkpoint only sets the least work of the chain. It does so only if an invitation names it.
 [[nodiscard]] light::StoredState first_state(light::Network network,
                                              std::span<const light::Link> links,
                                              const keys::Keyring& keyring, light::KeyAge age);
 
 /// Says on standard error what a wallet trusts a new server with.
 void explain_trust(const std::string& server);
-/// Says there which servers the wallet has added by itself.
+/// Says on standard error which servers the wallet has added by itself.
 void explain_signers_servers(const std::vector<std::string>& servers);
-/// Says there which servers the owner could add.
+/// Says on standard error which servers the owner could add.
 void explain_offers(const std::vector<std::string>& servers);
 
 }  // namespace bezant::cli

@@ -17,7 +17,7 @@ namespace bezant::cli {
 
 namespace {
 
-/// A server that is busy, or fails after it has helped, is asked again for so long.
+/// A busy server, or one that fails after progress, is retried this long after the last progress.
 constexpr double retrying_seconds = 10;
 constexpr double saving_seconds = 1;
 
@@ -71,9 +71,10 @@ private:
     const light::LightWallet& wallet_;
     StatusLine line_{errors_go_to_terminal()};
     light::Progress last_;
-    std::optional<double> advanced_at_;
+    std::optional<double> advanced_at_;  ///< the time of the last progress, in `seconds()`
 };
 
+/// Returns the wallet's stored state or, on first use, a new one. It may add a server to `links`.
 Result<light::StoredState> state_for(const LightFlags& flags, const keys::WalletFile& file,
                                      std::vector<light::Link>& links,
                                      std::optional<light::StoredState> first) {
@@ -169,7 +170,7 @@ Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
     return {};
 }
 
-// A command ends before news could come, so it sends no request that only waits.
+// A command ends before news could come, so it sends no long poll.
 void LightDriver::send_requests(Offers offers) {
     for (const light::Outgoing& request : wallet_.source().requests(system::time_of_day())) {
         if (request.is_waiting || (offers == Offers::withhold && is_offer(request))) continue;
@@ -190,8 +191,9 @@ void LightDriver::take_replies() {
     }
 }
 
-// The owner's changes are saved before the first request. All that changes later, servers can tell
-// again, so saving it now and then is enough.
+// The owner's changes are saved before the first request. Servers can tell all later changes again,
+// so saving every `saving_seconds` is enough. Without a synced server, the loop goes on for
+// `wait_seconds`, or while a retry is worth the time.
 Result<void> LightDriver::sync(Offers offers, std::chrono::steady_clock::time_point end) {
     if (auto saved = save(); !saved) return saved;
     SyncProgress progress{wallet_};
@@ -234,6 +236,8 @@ Result<void> LightDriver::forget_wrong_servers() {
     return unexpected{*failure};
 }
 
+// Keys run out, or have an old gap limit, until the password unlocks the wallet. Only missing keys
+// are worth a prompt; the gap limit is raised only with a password file.
 Result<void> LightDriver::refresh(Offers offers) {
     if (auto synced = sync(offers); !synced) return synced;
     if (auto right = forget_wrong_servers(); !right) return right;

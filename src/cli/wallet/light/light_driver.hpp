@@ -19,25 +19,25 @@ struct LightFlags {
     std::string wallet;
     std::vector<std::string> servers{};
     std::string password_file{};
-    std::uint32_t wait_seconds = 0;  ///< for a server that is not ready
-    std::string node_folder{};       ///< which may have the wallet's database
-    std::string link{};  ///< that the command pays or redeems; see Synchronizer::note_leads
+    std::uint32_t wait_seconds = 0;  ///< how long to wait for a server that is not ready
+    std::string node_folder{};       ///< a node's data folder, which may have the wallet's database
+    std::string link{};  ///< the link to pay or redeem; its servers help if the wallet's are down
 };
 
 /// Waits until no other command uses a wallet's light file, for at most ten minutes.
 [[nodiscard]] Result<system::FileLock> lock_light_file(const std::string& wallet);
 
-/// Runs a light wallet for one command: it has the wallet's files, which no other command uses
-/// meanwhile, and the connections to its servers.
+/// Runs a light wallet for one command. It locks and stores the wallet's files, and carries the
+/// Synchronizer's requests to the servers over HTTP.
 class LightDriver {
 public:
-    /// A wallet whose records change must not be that of a running node.
+    /// `change` also locks out nodes, and fails if a running node has the wallet open.
     enum class Use : std::uint8_t { look, change };
-    /// Whether servers are offered the waiting payments that they lack.
+    /// Whether the wallet submits its pending payments to the servers that lack them.
     enum class Offers : std::uint8_t { send, withhold };
 
     /// Reads the wallet, and adds the servers of the flags. A wallet without a light file starts
-    /// with `first` or, without that, asks them for its network.
+    /// with the state `first` or, without that, asks those servers for its network.
     [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open(
         const LightFlags& flags, Use use, std::optional<light::StoredState> first = {});
 
@@ -62,16 +62,16 @@ public:
     /// Takes the password from its file or the terminal, unless the wallet is unlocked. That may
     /// take long and add keys, so it syncs again.
     [[nodiscard]] Result<void> unlock(Offers offers = Offers::send);
-    /// Does the same, and returns the seed. It asks only if this driver has not done so before.
+    /// Unlocks, and returns the seed. It asks for the password at most once in a command.
     [[nodiscard]] Result<SecretBytes<64>> unlock_for_seed();
 
-    /// Says once which servers the owner could add. `sync` does so if an invitation names some.
+    /// Prints, once, which servers the owner could add. `sync` does so if an invitation names some.
     void tell_offers();
     /// Prints the wallet's problems as warnings, each once in a command.
     void warn();
-    /// Returns an error unless the wallet is up to date. `consequence` says what that means.
+    /// Returns an error unless the wallet is up to date. `consequence` ends the error's sentence.
     [[nodiscard]] Result<void> check_up_to_date(std::string_view consequence);
-    /// Returns that error if no server has the wallet's chain and has told all its payments.
+    /// Returns the same error, but only if no server is synced.
     [[nodiscard]] Result<void> check_synced(std::string_view consequence);
 
 private:
@@ -85,8 +85,8 @@ private:
     std::unique_ptr<node::LightStore> store_;
     light::LightWallet& wallet_;
     WebClient client_{light::reply_bytes_max};
-    std::vector<std::string> new_servers_;
-    std::vector<std::string> named_servers_;  ///< the further ones of the flags' invitations
+    std::vector<std::string> new_servers_;    ///< that this command's flags have added
+    std::vector<std::string> named_servers_;  ///< the further servers of the flags' invitations
     bool has_told_offers_ = false;
     std::set<std::string> warnings_;       ///< that were printed
     std::optional<SecretBytes<64>> seed_;  ///< while the wallet is unlocked

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet servers`.
+// `bezant wallet servers` adds and removes a light wallet's servers, asks each, and lists them.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -38,7 +38,7 @@ Result<void> remove_servers(LightDriver& driver, const std::vector<std::string>&
     return {};
 }
 
-/// Returns the names of a server's problems or, without any, whether it has the wallet's chain.
+/// Returns the names of a server's problems or, without any, "ok" if it is synced, else "behind".
 std::vector<std::string_view> conditions_of(const std::string& server,
                                             const light::LightWallet& wallet) {
     const Time now = system::time_of_day();
@@ -49,11 +49,13 @@ std::vector<std::string_view> conditions_of(const std::string& server,
     return {std::ranges::count(wallet.source().synced_servers(now), server) > 0 ? "ok" : "behind"};
 }
 
+// `open` adds the servers of --server, and `refresh` saves the list before it asks the servers.
 Result<void> list_servers(const ServersFlags& flags) {
     const auto opened = LightDriver::open(flags.light, LightDriver::Use::look);
     if (!opened) return unexpected{opened.error()};
     LightDriver& driver = **opened;
     if (auto removed = remove_servers(driver, flags.removed); !removed) return removed;
+    // Wait also for servers that timed out lately, so that each condition is fresh.
     driver.wallet().source().forget_silence();
     if (auto refreshed = driver.refresh(); !refreshed) return refreshed;
     json::array list;
@@ -66,6 +68,7 @@ Result<void> list_servers(const ServersFlags& flags) {
     }
     print_result(flags.is_json, list, text);
     driver.warn();
+    // Name further servers that the user could add.
     driver.tell_offers();
     return {};
 }
@@ -73,6 +76,7 @@ Result<void> list_servers(const ServersFlags& flags) {
 /// Returns the help's list of problems, each with the warning that a wallet gives for it.
 std::string help_on_problems() {
     std::string text = "Problems of servers and light wallets, with their warnings:\n";
+    // `expired` is the last ProblemKind.
     for (int number = 0; number <= std::to_underlying(light::ProblemKind::expired); ++number) {
         const auto kind = static_cast<light::ProblemKind>(number);
         text +=
