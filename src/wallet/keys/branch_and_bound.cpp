@@ -42,6 +42,8 @@ private:
         best_sum_ = sum_;
     }
 
+    /// Includes the next value, unless an equal one just before it is excluded: that would only
+    /// repeat sums that were tried.
     void include_or_skip() {
         const bool skipped_an_equal = next_ > 0 &&
                                       (included_.empty() || included_.back() != next_ - 1) &&

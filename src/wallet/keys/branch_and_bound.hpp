@@ -9,6 +9,8 @@
 
 namespace bezant::keys {
 
+// The subset-sum search by which coin selection finds coins that need no change.
+
 /// After this many steps the search returns the best choice so far. It is Bitcoin Core's
 /// TOTAL_TRIES.
 inline constexpr std::size_t search_steps_max = 100'000;

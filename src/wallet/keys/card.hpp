@@ -10,8 +10,9 @@
 
 namespace bezant::keys {
 
-// A card is a wallet on paper. Browsers keep and sync each link that they open, so a card's link
-// has its secret only under a PIN, which is printed beside it (docs/spec/formats.md, "Cards").
+// A card is a wallet on paper, with a link as a QR code. Browsers keep and sync each link that they
+// open, so the link has the secret only in encrypted form. The PIN that decrypts it is printed on
+// the card (docs/spec/formats.md, "Cards").
 
 /// The entropy of a card's twelve words. Whoever has it can spend the card's money.
 using CardSecret = FixedBytes<struct CardSecretTag, 16>;
@@ -34,8 +35,8 @@ using LockedCard = FixedBytes<struct LockedCardTag, CardId::size() + CardSecret:
 [[nodiscard]] Result<LockedCard> lock_card(const CardSecret& secret, const CardPin& pin);
 
 /// Returns the secret whose id the locked card has, and never another one: a wrong PIN or an
-/// altered card is refused. It ignores case, spaces and hyphens, and reads O as 0, and I and L
-/// as 1.
+/// altered card is refused. In the PIN it ignores case, spaces and hyphens, and reads O as 0, U as
+/// V, and I and L as 1.
 [[nodiscard]] Result<CardSecret> unlock_card(const LockedCard& locked, std::string_view typed_pin);
 
 }  // namespace bezant::keys

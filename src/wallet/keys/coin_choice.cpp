@@ -86,11 +86,13 @@ private:
     boost::unordered_flat_map<std::size_t, std::size_t> moved_;
 };
 
-/// Returns how many coins are worth their fee. They come before the others.
+/// Returns how many coins are worth more than the fee of spending them.
 std::size_t worthwhile_among(const CoinsByAmount& coins, const ChoiceOrder& order) {
     return coins.count_above(Amount{input_bytes * order.units_per_byte});
 }
 
+/// Has the three strategies of `choose_coins`. It relies on the order of `coins`, largest first:
+/// the first `worthwhile_` of them are worth more than the fee of spending them.
 class Chooser {
 public:
     Chooser(const CoinsByAmount& coins, const ChoiceOrder& order, Random& random)
@@ -137,6 +139,10 @@ Result<CoinChoice, ChoiceError> Chooser::choice_of(std::vector<SpentCoin> coins,
     return CoinChoice{.coins = std::move(coins), .paid = paid, .fee = *fee, .change = change};
 }
 
+/// Searches for coins that pay the order so nearly that change would cost more than their excess.
+/// Each coin counts with its amount less the fee of its input. These values must sum to at least
+/// `low`, the need of a payment without inputs, and to at most `high`. The coins before `first`
+/// exceed `high` on their own.
 std::optional<CoinChoice> Chooser::without_change() const {
     const std::uint64_t needed_each = prices_.needed_each();
     const std::uint64_t low = prices_.needed(0, 0).value;
@@ -159,6 +165,7 @@ std::optional<CoinChoice> Chooser::without_change() const {
     return choice ? std::optional{std::move(*choice)} : std::nullopt;
 }
 
+/// Draws random coins until they pay the order and leave change that is not dust.
 std::optional<CoinChoice> Chooser::at_random() {
     RandomPositions positions{worthwhile_, random_};
     std::vector<SpentCoin> drawn;
@@ -176,6 +183,7 @@ std::optional<CoinChoice> Chooser::at_random() {
     return std::nullopt;
 }
 
+/// Takes the required coins, and then the largest others until they are enough.
 Result<CoinChoice, ChoiceError> Chooser::largest() const {
     std::vector<SpentCoin> coins = order_.required;
     Amount sum;
@@ -198,11 +206,13 @@ bool is_in_range(const ChoiceOrder& order, std::size_t candidates) {
         return false;
     }
     const std::size_t bytes_max = encoded_size_of_transaction(candidates, order.output_count + 1);
+    // The two further inputs cover `high + needed_each` in `without_change`.
     const Amount room{(bytes_max + 2 * input_bytes) * order.units_per_byte};
     return checked_add(order.amount, room).has_value();
 }
 
-/// Converts an order with `all` into the same order with an amount.
+/// Converts an order with `all` into one that spends the sum of all worthwhile coins. Crumbs that
+/// do not fit are left out. Other coins are not, so that the order then fails as too large.
 ChoiceOrder order_of_all(const CoinsByAmount& candidates, ChoiceOrder order) {
     order.amount = {};
     const Prices prices{order};

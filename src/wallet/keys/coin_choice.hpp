@@ -13,10 +13,9 @@
 
 namespace bezant::keys {
 
-// Chooses which coins to spend for a payment at a given fee rate. Simulated participants choose in
-// another way (core/participant/wallet.hpp): they spend their largest coins at a given fee, which
-// is enough for a workload, and their runs must not change. This is for people's money, so fees
-// over time matter, and strangers should learn little from the change.
+// Coin selection: chooses which coins a payment spends at a given fee rate. It keeps fees low over
+// time, and reveals little about which output is change. Simulated participants do not use it
+// (core/participant/wallet.hpp), because their runs must not change.
 
 /// The highest fee rate that is accepted: 10 BZT a byte.
 inline constexpr std::uint64_t units_per_byte_max = 10 * units_per_bezant;
@@ -33,8 +32,8 @@ inline constexpr Amount crumb_limit{units_per_bezant / 1'000};
 enum class AmountMeaning : Byte {
     paid,   ///< the payees receive it, and the fee is added
     spent,  ///< the fee is taken from it, and the payees receive the rest
-    /// ignored: all coins that are worth their fee are spent, without change, except crumbs for
-    /// which the payment has no room
+    /// It is ignored. All coins that are worth their fee are spent, without change, except crumbs
+    /// for which the payment has no room.
     all,
 };
 

@@ -31,8 +31,8 @@ public:
 
     [[nodiscard]] bool contains(const OutPoint& coin) const;
     [[nodiscard]] std::size_t size() const { return coins_.size(); }
-    /// Returns the value of all coins, or the largest amount: rivals can create the same money
-    /// twice.
+    /// Returns the value of all coins, capped at the largest amount. The cap can be reached,
+    /// because conflicting unconfirmed payments can create the same money twice.
     [[nodiscard]] Amount sum() const { return at_most_largest(sum_); }
     [[nodiscard]] const SpentCoin& operator[](std::size_t position) const {
         return *coins_.get<ByAmount>().nth(position);
@@ -50,7 +50,7 @@ public:
 
 private:
     struct ByAmount {};
-    struct ByName {};
+    struct ByName {};  ///< a coin's name is its outpoint
     struct Order {
         bool operator()(const SpentCoin& left, const SpentCoin& right) const {
             if (left.output.amount != right.output.amount)

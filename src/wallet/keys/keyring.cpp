@@ -10,7 +10,7 @@ namespace bezant::keys {
 
 namespace {
 
-constexpr std::uint32_t purpose = 44;
+constexpr std::uint32_t purpose = 44;  // the first step of each path (BIP 44)
 
 SigningKey key_at(const ExtendedKey& branch, std::uint32_t index) {
     return SigningKey::from_seed(derive(branch, index).key);
@@ -136,7 +136,8 @@ void Keyring::derive_keys(std::size_t count) {
     for (const KeyBranch branch : key_branches) derive_ahead(branch, count);
 }
 
-/// An unlocked keyring derives the further keys itself, so it takes none that someone has inserted.
+// An unlocked keyring first derives as many keys as `other` has, so it never adopts a key that
+// someone has inserted there.
 bool Keyring::merge(const AccountKeys& other, std::uint32_t gap_limit) {
     gap_limit_ = std::max(gap_limit_, gap_limit);
     for (const KeyBranch branch : key_branches) {
@@ -172,6 +173,7 @@ Keyring::Secret Keyring::branch_secrets(const SecretBytes<64>& seed) const {
     return secret;
 }
 
+/// Checks the first key of each branch, which identifies the seed, and then those not checked yet.
 bool Keyring::derives_known_keys(const Secret& secret) const {
     for (const KeyBranch branch : key_branches) {
         const ExtendedKey& parent = secret[static_cast<Byte>(branch)];

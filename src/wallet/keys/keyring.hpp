@@ -17,16 +17,17 @@
 
 namespace bezant::keys {
 
-/// After this many unused addresses in a row, a restored wallet stops searching. So many requests
-/// can be open.
+/// The *gap limit*: after this many unused addresses in a row, a restored wallet stops searching.
+/// So at most this many requests can be unpaid in a row.
 inline constexpr std::uint32_t gap_limit_default = 400;
-/// The default of released programs, and that for change, which is paid at once.
+/// The default of earlier releases. It is still that of change keys, which are paid at once and so
+/// leave no long gaps.
 inline constexpr std::uint32_t gap_limit_of_bip44 = 20;
 inline constexpr std::uint32_t gap_limit_max = 10'000;
 
-/// At least this many keys are derived beyond the gap limit, so that a locked keyring can use as
-/// many before it must be unlocked. With the default limit, one payment may use a whole gap, so it
-/// has that many.
+/// So many keys are derived beyond the gap limit, so that a locked keyring can use as many before
+/// it must be unlocked. A branch with the default limit gets a whole second gap instead, because
+/// one payment may use up a whole gap.
 inline constexpr std::uint32_t reserve_keys = 100;
 
 /// The public part of a branch.
@@ -43,7 +44,7 @@ using AccountKeys = std::array<BranchKeys, key_branches.size()>;
 /// of keys.
 [[nodiscard]] bool is_valid(const AccountKeys& keys);
 
-/// An account has at most this many keys in a branch on request.
+/// A user can ask for at most this many keys in a branch, as for a watch-only copy.
 inline constexpr std::uint32_t requested_keys_max = 1'000'000;
 
 enum class KeyringError : Byte {
@@ -69,10 +70,10 @@ public:
     explicit Keyring(KeyAccount account, std::uint32_t gap_limit = gap_limit_default,
                      AccountKeys keys = {});
 
-    /// Derives the secret from the seed, and then missing keys: each branch gets gap_limit() +
-    /// reserve_keys keys beyond the last used one. Refuses a seed that does not lead to every known
-    /// key, which also detects keys that someone has inserted. Costs about 20 microseconds for each
-    /// key that it has not checked before.
+    /// Derives the secret from the seed, and then missing keys: each branch gets its gap limit and
+    /// a reserve (`reserve_keys`) beyond the last used key. Refuses a seed that does not lead to
+    /// every known key, which also detects keys that someone has inserted. Costs about 20
+    /// microseconds for each key that it has not checked before.
     [[nodiscard]] Result<void, KeyringError> unlock(const SecretBytes<64>& seed);
 
     /// Wipes the secret.
@@ -86,8 +87,9 @@ public:
                                                                               : gap_limit_;
     }
     [[nodiscard]] bool has_old_gap_limit() const { return gap_limit_ == gap_limit_of_bip44; }
-    /// Replaces the default of released programs by the present one, so that this device finds
-    /// what the same words hand out on another. The keyring must be unlocked.
+    /// Replaces the default of earlier releases by the present one, so that this device finds the
+    /// addresses that another one with the same seed phrase hands out. The keyring must be
+    /// unlocked.
     void upgrade_gap_limit();
     [[nodiscard]] const AccountKeys& keys() const { return keys_; }
     [[nodiscard]] std::size_t key_count() const { return paths_.size(); }
@@ -119,8 +121,7 @@ public:
     /// restored wallet would not search further.
     [[nodiscard]] Result<KeyPath, KeyringError> issue(KeyBranch branch);
 
-    /// Records that so many keys were issued elsewhere, as far as their keys are
-    /// known.
+    /// Records that a branch's first `count` keys were handed out, as far as they are known.
     void note_issued(std::uint32_t count, KeyBranch branch = KeyBranch::receiving);
 
     /// Derives keys until each branch has this many. The keyring must be unlocked.

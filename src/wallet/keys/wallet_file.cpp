@@ -9,8 +9,8 @@ namespace bezant::keys {
 
 namespace {
 
-/// Returns the part of the file before the encrypted secret, which authenticates it as if the file
-/// had version 1.
+/// Returns the part of the file before the encrypted secret; `lock` is null if there is no secret.
+/// The encryption authenticates these bytes, always with version 1, whatever version the file has.
 Bytes head_of(const BlockHash& genesis, const KeyAccount& account, const SealLock* lock,
               std::uint32_t version = 1) {
     Bytes bytes;

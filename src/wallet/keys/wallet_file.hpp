@@ -19,7 +19,7 @@ namespace bezant::keys {
 
 /// The first eight bytes of the file, built like those of a ledger file.
 inline constexpr std::array<Byte, 8> wallet_file_magic{0x89, 'B', 'Z', 'W', '\r', '\n', 0x1a, '\n'};
-/// Only a file with a currency has version 2.
+/// The newest version. A file without a currency is still written as version 1.
 inline constexpr std::uint32_t wallet_file_version = 2;
 
 /// The content of a wallet file. The secret stays encrypted, so a locked wallet can be written,
@@ -30,7 +30,7 @@ struct WalletFile {
     std::optional<SealedSecret> secret;  ///< nothing in the file of a watch-only wallet
     std::uint32_t gap_limit = gap_limit_default;
     AccountKeys keys;
-    std::optional<Currency> currency{};  ///< of the network, if that was known to its maker
+    std::optional<Currency> currency{};  ///< of the network, if the file's writer knew it
 
     /// Returns a locked keyring with the file's keys.
     [[nodiscard]] Keyring keyring() const { return Keyring{account, gap_limit, keys}; }

@@ -21,7 +21,8 @@ bool is_valid(const WalletSecret& secret) {
            is_mnemonic_passphrase(as_text(secret.passphrase));
 }
 
-// This does not use the ledger's encoder, which does not wipe its bytes.
+/// Appends a byte with the length, the value, and zeros up to `width`. It avoids the ledger's
+/// Encoder, which would leave the secret in memory that is not wiped.
 void append_padded(SecretBuffer& out, const SecretBuffer& value, std::size_t width) {
     out.push_back(static_cast<Byte>(value.size()));
     out.insert(out.end(), value.begin(), value.end());

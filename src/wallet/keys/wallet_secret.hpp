@@ -34,6 +34,7 @@ enum class SecretError : Byte {
 
 /// A secret encrypted with a password, as a wallet file contains it.
 struct SealedSecret {
+    /// The entropy and the passphrase each have a length byte, and are padded to their maximum.
     static constexpr std::size_t secret_bytes = 1 + 32 + 1 + passphrase_bytes_max;
     struct BoxTag;
     using Box = FixedBytes<BoxTag, secret_bytes + seal_overhead_bytes>;
