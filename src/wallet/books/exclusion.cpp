@@ -11,7 +11,8 @@ bool is_known_failure(const PaymentFacts* payment, const WalletBooks& books) {
     return payment != nullptr && has_failed(books.status_of(payment));
 }
 
-/// Returns the coins that a payment and its failed ancestors spend.
+/// Returns the coins that a payment and its failed ancestors spend, except those that these
+/// ancestors create. The coin of a failed coinbase is included.
 std::vector<OutPoint> coins_needed_by(const PaymentFacts& failed, const WalletBooks& books) {
     std::vector<OutPoint> coins;
     std::set listed{&failed};
@@ -42,9 +43,10 @@ std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
     return largest;
 }
 
-/// Counts from the block that spends the coin or, if its creator has left the chain, from when the
-/// payment was made. Signed blocks measure no time, so there the creator may always come back,
-/// unless it is a coinbase whose height is taken.
+/// Returns for how many blocks the chain has lacked a coin that a failed payment needs. It counts
+/// from the block that spends the coin or, if the coin's creator has left the chain, from when the
+/// payment was made. Signed blocks measure no time, so on a signed network the creator may always
+/// come back (result 0), unless it is a coinbase whose height another block has taken.
 std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
                              const WalletBooks& books) {
     Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
@@ -65,6 +67,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     for (const OutPoint& coin : coins)
         if (!books.exists(coin)) depth = std::max(depth, blocks_without(coin, failed, books));
     if (books.weighed(depth) >= final_confirmations) return {{}, depth};
+    // Search breadth first: the needed coins, the outputs of the rivals that spend them, and so on.
     std::set<const PaymentFacts*> followed;
     while (!coins.empty()) {
         std::vector<OutPoint> descendants;

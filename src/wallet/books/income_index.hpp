@@ -22,7 +22,8 @@ struct Income {
 /// at the chain's end.
 class IncomeIndex {
 public:
-    /// Adds an output of a payment in this block. It must not be in the index.
+    /// Adds one output of a payment in this block. Outputs of one payment to one address share an
+    /// Income. The caller must not add an output twice.
     void add(const PaymentFacts& payment, const Sighting& block, const Address& address,
              Amount amount);
 

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] virtual const Parameters& parameters() const = 0;
     [[nodiscard]] virtual BlockIndex tip() const = 0;
 
-    // A tip here is one that `tip` has returned, now or earlier.
+    // Each BlockIndex below is a value that `tip` has returned, now or earlier. It names a chain.
     [[nodiscard]] virtual Height height_of(BlockIndex tip) const = 0;
     /// Returns the height of the last block that two chains share.
     [[nodiscard]] virtual Height fork_height(BlockIndex one, BlockIndex other) const = 0;
@@ -29,9 +29,10 @@ public:
     /// Returns whether a coin, of any owner, is unspent at the tip.
     [[nodiscard]] virtual bool has_coin(const OutPoint& coin) const = 0;
 
-    /// Returns the work of so many blocks up to the tip, in hashes, or a lower bound of it.
+    /// Returns the work of the last `blocks` blocks of the chain, in hashes, or a lower bound of
+    /// it.
     [[nodiscard]] virtual double work_of_newest(std::uint32_t blocks) const = 0;
-    /// Returns the usual work of a block at the tip (wallet/books/usual_work.hpp).
+    /// Returns the slow average of a block's work at the tip (wallet/books/usual_work.hpp).
     [[nodiscard]] virtual double usual_work() const = 0;
 
     /// Returns whether the mempool holds a payment.
@@ -46,13 +47,13 @@ public:
         Amount fees;
     };
 
-    // The mempool must hold the payment.
+    // For the next three functions, the mempool must hold the payment.
     [[nodiscard]] virtual Ancestry ancestry_of(const TransactionId& payment) const = 0;
     /// Returns the payment and its descendants in the mempool.
     [[nodiscard]] virtual std::vector<TransactionId> descendants_of(
         const TransactionId& payment) const = 0;
-    /// Returns the coins that the payment creates: at least those of the wallet. A wallet that is
-    /// full of waiting payments has no facts of further ones, so it asks here.
+    /// Returns the coins that the payment creates: at least those of the wallet. A wallet stores
+    /// only a limited number of waiting payments, so its own graph may lack this one.
     [[nodiscard]] virtual std::vector<keys::SpentCoin> coins_of(
         const TransactionId& payment) const = 0;
 };

@@ -14,12 +14,13 @@ namespace bezant {
 /// (-mempoolexpiry).
 inline constexpr Duration pool_time_max = seconds(std::int64_t{14} * 24 * 3'600);
 
-/// The limit of a node's pool for a payment's ancestors, and for its descendants
-/// (docs/spec/rules.md).
+/// A node's pool allows a payment so many ancestors, and so many descendants, each counted with the
+/// payment itself (docs/spec/rules.md).
 inline constexpr std::size_t pool_chain_max = 25;
 
-/// A tip is old 15 block intervals after the future limit. With steady mining, less than one block
-/// in three million takes so long.
+/// Returns whether a tip is so old that newer blocks probably exist. The limit is 15 block
+/// intervals, plus the error that the rules allow in a block's time. With steady mining, less than
+/// one block in three million takes so long (e^-15).
 [[nodiscard]] inline bool is_old_tip(std::int64_t age_seconds, const Parameters& rules) {
     return age_seconds > rules.future_seconds_max + std::int64_t{15} * rules.block_interval_seconds;
 }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// On a network with a currency, the ledger confirms each id of a payer once.
+// The OnceRule of a network with a currency. Each output to a payee is followed by *references*:
+// outputs of amount 0 that carry an order id. The ledger confirms each id once for each payer, who
+// is the key of the first input. So that input is always of the wallet's first key, the *lasting*
+// one, which also gets the change.
 #include <algorithm>
 
 #include "core/base/hex.hpp"
@@ -11,7 +14,9 @@ namespace bezant {
 
 namespace {
 
-/// Returns whether a payment has exactly the payees of an order, in any order.
+/// Returns whether a payment has exactly the payees and amounts of an order, in any sequence. If
+/// the order names an id for each payee, the ids must match, too. An order for all money matches
+/// any amount.
 bool has_payees_of(const SendOrder& order, const Transaction& payment) {
     const bool has_row_ids = order.purpose_at(0).id.has_value();
     const auto row = [&](const Address& payee, Amount amount, const OrderId& id) {
@@ -28,13 +33,14 @@ bool has_payees_of(const SendOrder& order, const Transaction& payment) {
         if (!is_reference(payment, i) && !ids.empty())
             paid.insert(row(address_paid_by(payment, i), payment.outputs[i].amount, ids.front()));
     }
-    // A payment of all has no change, which would come last.
+    // A payment of all money has no change, so it must end with a reference.
     return paid == wanted && (order.meaning != keys::AmountMeaning::all ||
                               is_reference(payment, payment.outputs.size() - 1));
 }
 
-/// Visits the ids of an order, and says of each whether it is that of a request. An order without
-/// an idempotency key gets its other ids only when it is signed.
+/// Visits the ids of an order. The flag is true for the id of a request, and false for one that the
+/// order names or derives from its idempotency key. An order with neither gets a key only in
+/// `lay_out`, so it has no id of the second sort yet.
 void each_id(const SendOrder& order, const std::function<void(const OrderId&, bool)>& visit) {
     for (std::size_t i = 0; i < order.outputs.size(); ++i) {
         const std::vector<Reference> references = references_of(order, i);
@@ -74,7 +80,7 @@ public:
         return users;
     }
 
-    // Payments to a lasting address without a topic are for anything.
+    // An address without a topic is reused for any purpose.
     [[nodiscard]] bool serves_one_request(const Address& payee) const override {
         return payee.has_topic();
     }
@@ -83,7 +89,8 @@ public:
         return order.requested == Amount{} && (order.has_named_key() || order.purpose_at(0).id);
     }
 
-    // A failed payment cannot come back either if a confirmed one uses an id of it.
+    // An attempt shares an id with the order. Any other failed payment is excluded once a confirmed
+    // payment uses one of its ids.
     [[nodiscard]] bool is_excluded(const PaymentFacts& failed, bool is_attempt) const override {
         return is_attempt ||
                std::ranges::any_of(claims_of(failed.transaction), [&](const OutPoint& claim) {
@@ -109,8 +116,9 @@ public:
         });
     }
 
-    // Each payee's output has a reference, and the change has none. An order without an idempotency
-    // key gets one from its first coin and the time, which no known payment has.
+    // Puts a coin of the lasting key first, and the change last, without a reference. An order
+    // without an idempotency key gets one from its first coin and the time. The time is raised
+    // until no known payment has used that key.
     [[nodiscard]] Result<Decided<std::vector<Output>>, SendError> lay_out(
         keys::CoinChoice& choice, SendOrder order, Random /*random*/) const override {
         const PublicKeyHash lasting = first_owner();
@@ -163,8 +171,8 @@ private:
         return unexpected{SendError::request_is_paid};
     }
 
-    /// Returns the free coin into which a payment's change has gone, through any number of later
-    /// payments; nothing if one of them had no change.
+    /// Returns a payment's *heir*: the free coin into which its change has gone, through any number
+    /// of later payments. Returns nothing if one of them had no change.
     [[nodiscard]] std::optional<keys::SpentCoin> heir_of(const PaymentFacts* payment) const {
         while (true) {
             const std::size_t last = payment->transaction.outputs.size() - 1;
@@ -199,9 +207,9 @@ private:
         if (last != entries.end()) add_heir_of(*last, coins);
     }
 
-    /// A later instalment or refund has another id than the earlier ones, and its amount depends on
-    /// theirs. So it spends their change. After a forced handover it then cannot come back beside a
-    /// larger first part.
+    /// A later instalment or refund has another id than the earlier ones, but its amount depends on
+    /// theirs. So it spends their change. If a forced handover undoes them all, and the first part
+    /// is paid again with a larger amount, the later part can then never be confirmed.
     void add_change_of_earlier_parts(const PaymentTopic& topic,
                                      std::vector<keys::SpentCoin>& coins) const {
         for (const PaymentFacts* earlier : books_.own_payments()) {
@@ -213,8 +221,9 @@ private:
         std::ranges::sort(coins, {}, &keys::SpentCoin::coin);
     }
 
-    /// Adds old and large coins until a payment of them is due, so that no flood holds it. They are
-    /// at most 20, of the 100 largest.
+    /// During a flood of free payments, signers hold a payment back until its coins have enough
+    /// *worth*, which is value times age (core/rules/flood_price.hpp). This adds the coins of most
+    /// worth until they reach that price: at most 20, of the 100 largest.
     void add_aged_coins(std::size_t payees, std::vector<keys::SpentCoin>& coins) const {
         constexpr std::size_t searched_max = 100;
         constexpr std::size_t added_max = 20;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Without a currency, only the wallet's records say which order a payment was for.
+// The OnceRule of a network without a currency. Its ledger has no order ids, so only the wallet's
+// records of idempotency keys say which order a payment was for.
 #include <algorithm>
 
 #include "core/crypto/hash.hpp"
@@ -16,7 +17,7 @@ public:
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const override {
         const auto of_key = records_of(order);
-        // Released programs forgot abandoned payments.
+        // Earlier releases deleted an abandoned payment, but kept its record.
         const auto status_of = [&](const IdempotencyRecord* record) {
             const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
             return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
@@ -38,8 +39,9 @@ public:
         return std::nullopt;
     }
 
-    // A known key is no exception: another device may have repeated its failed payment. The owner
-    // acknowledges a payment by giving it a comment.
+    // Only the newest similar payment among `source.found` counts, and only while it has no record
+    // and no comment: the owner acknowledges it with a comment. The search also runs for a recorded
+    // key, because another device may have repeated that key's failed payment.
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const override {
         if (!order.has_named_key()) return nullptr;
         const PaymentFacts* newest = nullptr;
@@ -108,7 +110,9 @@ private:
             .finish();
     }
 
-    /// A key has several payments if earlier ones have failed, or if released stores were merged.
+    /// Returns the records of the order's idempotency key, under both of its hashes
+    /// (IdempotencyRecord::key). There are several if earlier payments have failed, or if the
+    /// stores of earlier releases were merged.
     [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const {
         std::vector<const IdempotencyRecord*> all;
         if (order.idempotency_key.empty()) return all;
@@ -119,8 +123,9 @@ private:
         return all;
     }
 
-    /// The key is new as long as a wallet from the words would find it; after that, keys are
-    /// reused.
+    /// Returns a change key that was never handed out, if a wallet restored from the seed phrase
+    /// would find it. Otherwise it reuses the first key after the paid ones. Returns nothing if the
+    /// change branch, `keys().back()`, lacks that key.
     [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const {
         constexpr auto branch = keys::KeyBranch::change;
         const std::uint32_t paid = restorable_keys(branch);

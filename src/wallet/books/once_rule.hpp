@@ -8,13 +8,14 @@
 
 namespace bezant {
 
-/// What a source of the chain says besides the books: a node, or the servers of a light wallet.
+/// What a wallet's source (a node, or the servers of a light wallet) tells it beyond the books.
 struct SourceFacts {
     WalletState state{};
     Time now;
     bool lacks_seen_blocks = false;  ///< the wallet has seen a chain with more work
     Amount dust_limit{};             ///< mempools refuse smaller amounts
-    /// Returns the wallet's own payments that were not made with these records.
+    /// Returns the wallet's own payments that it has only found in a block or a mempool. Another
+    /// device made them, or this one before it was restored, so their idempotency keys are unknown.
     std::function<std::vector<TransactionId>()> found;
     /// Returns whether a mempool holds a payment, and nothing is known to keep it from a block.
     std::function<bool(const PaymentFacts&)> is_on_its_way;
@@ -59,15 +60,17 @@ public:
         const SendOrder& order) const = 0;
     /// Whether all payments to this address are for one request.
     [[nodiscard]] virtual bool serves_one_request(const Address& payee) const = 0;
-    /// Whether the order says of itself that it repeats no payment with another key or id.
+    /// Whether the order's own key or id sets it apart, so that it does not count as the repeat of
+    /// a failed payment just because payee and amount are equal.
     [[nodiscard]] virtual bool is_distinct(const SendOrder& order) const = 0;
-    /// Whether the ledger itself refuses a failed payment beside the order's new one.
-    /// `is_attempt` says that it is among `attempts_at` the order.
+    /// Whether the ledger itself, by an order id, refuses to confirm both a failed payment and the
+    /// order's new one. `is_attempt` says that `attempts_at` has returned the failed payment.
     [[nodiscard]] virtual bool is_excluded(const PaymentFacts& failed, bool is_attempt) const = 0;
 
     /// Adds to the coins that an order's payment must spend.
     virtual void add_coins(const SendOrder& order, std::vector<keys::SpentCoin>& coins) const = 0;
-    /// Whether these coins must first be moved to the lasting key.
+    /// Whether a payment to the wallet's first key (`lasting_key_of`) must gather these coins
+    /// before they can pay an order.
     [[nodiscard]] virtual bool needs_sweep(const keys::CoinChoice& choice) const = 0;
     /// Returns the outputs of an order's payment, with its change, and sorts its coins.
     [[nodiscard]] virtual Result<Decided<std::vector<Output>>, SendError> lay_out(
@@ -76,8 +79,9 @@ public:
     virtual void record(const SendOrder& order, const Receipt& receipt,
                         WalletRecords& changes) const = 0;
 
-    /// Returns one past the last paid key of a branch that a wallet from the seed phrase finds.
-    /// While a node downloads blocks again, its chain is not the one that such a wallet would meet.
+    /// Returns one past the last paid key of a branch that a wallet restored from the seed phrase
+    /// would find. While a node downloads blocks again, its books lack payments, so the keyring's
+    /// count is used.
     [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const {
         return source.lacks_seen_blocks ? keyring_.keys().at(std::to_underlying(branch)).used
                                         : books_.restorable_keys(branch);

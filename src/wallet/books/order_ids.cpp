@@ -25,9 +25,10 @@ Short short_hash(std::string_view tag, ByteView bytes) {
     return Short::from(tagged_hash(tag, bytes).view().template first<Short::size_bytes>());
 }
 
-/// So many bytes at the start of an id may say what kind of order it is.
+/// The length of a *mark*: the start of an id, by which anybody can tell the kind of its order.
 constexpr std::size_t mark_bytes = 6;
 
+/// Returns the mark that follows from `tag`, and then `rest`, which must have the other 10 bytes.
 OrderId marked_id(std::string_view tag, ByteView rest) {
     auto id = short_hash<OrderId>(tag, {});
     std::ranges::copy(rest, id.bytes.begin() + mark_bytes);
@@ -158,6 +159,7 @@ std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sal
 }
 
 PaymentTopic new_topic(Time now, std::string_view random) {
+    // The time follows the kind's byte, big-endian, so that topics sort by it.
     constexpr std::size_t time_bytes = 7;
     PaymentTopic topic = topic_of(TopicKind::request, random);
     for (std::size_t i = 0; i < time_bytes; ++i)

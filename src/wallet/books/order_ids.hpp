@@ -15,14 +15,15 @@
 
 namespace bezant {
 
-// How a wallet chooses ids and topics on a network with a currency (docs/spec/formats.md, "Ids and
-// topics"). Chains store the results, and a restored wallet must compute them again. So none of
-// these functions may ever change.
+// On a network with a currency, a payment carries two values of 16 bytes for each payee. The
+// *topic* tells the payee what the money is for. The *id* names the order, and the ledger confirms
+// it once for each payer. This file derives both (docs/spec/formats.md, "Ids and topics"). Chains
+// store the results, and a restored wallet must compute them again, so no function here may change.
 //
 // An id depends on no amount. A corrected order therefore has the id of the first version, and the
 // ledger confirms at most one of the two.
 
-/// Returns the id of one payee of an order with an idempotency key.
+/// Returns the id for the payee at `position`, from 0, of an order with this idempotency key.
 [[nodiscard]] OrderId id_of_key(std::string_view key, std::uint32_t position);
 
 /// Returns the id that pays a request for one payment, or a later instalment of it.
@@ -34,15 +35,15 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 /// Returns the id that funds a member's voucher. Her first one has the number 0.
 [[nodiscard]] OrderId id_of_voucher(const MemberId& member, std::uint16_t number);
 
-/// Returns the member in such an id; nothing for another id.
+/// Returns the member in an id that `id_of_voucher` has made; nothing for another id.
 [[nodiscard]] std::optional<MemberId> member_in(const OrderId& id);
 
-/// Returns the id that 0.3.0 gave a voucher. Anybody can compute it from a name, so it is only
-/// looked up.
+/// Returns the id that release 0.3.0 gave a voucher. Anybody can compute it from a name, so it
+/// serves only to recognise old vouchers.
 [[nodiscard]] OrderId released_id_of_voucher(std::string_view member, std::uint32_t number);
 
-/// Returns the id of the top-up with an idempotency key. No payee's link can make a payment look
-/// like a top-up, because it cannot choose the id.
+/// Returns the id of a top-up (club money for cash) with this idempotency key. No payee's link can
+/// make a payment look like a top-up, because a link cannot choose the id.
 [[nodiscard]] OrderId id_of_top_up(std::string_view key);
 [[nodiscard]] bool is_top_up(const OrderId& id);
 [[nodiscard]] bool is_refund_of_top_up(const PaymentTopic& topic);
@@ -50,19 +51,22 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 /// Returns the *board* of a club: an owner without a key, whom the register's entries pay.
 [[nodiscard]] PublicKeyHash board_of(const BlockHash& genesis);
 
-/// Returns the first id of the register's entry that follows this one.
+/// Returns the first id of the register's next entry. `head` is the transaction id of the last
+/// entry, or the genesis hash if there is none.
 [[nodiscard]] OrderId id_of_entry_after(const Hash256& head);
 
-/// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The id of
-/// zeros stays free for the voucher's own coin.
+/// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The all-zero
+/// id stays free to redeem the voucher's own coin.
 [[nodiscard]] OrderId id_of_misdirected(const OutPoint& coin);
 
-/// Returns the ids of rows in a run. The rows of each payee get her lowest numbers whose ids are
-/// not `taken`, by rising amount, so the order of a table does not matter.
+/// Returns an id for each row of a table of payments that is paid under the name `run`. An id
+/// follows from the run, the payee and a number. Each payee's rows get the lowest numbers whose ids
+/// are not `taken`, by rising amount, so the order of the table does not matter.
 [[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
                                                const std::set<OrderId>& taken = {});
 
-/// Returns whether an id is that of a row in this run. Names of the same `likeness_of` are one.
+/// Returns whether an id is that of a row in this run. Names of runs are compared by `likeness_of`,
+/// which ignores spaces and case.
 [[nodiscard]] bool is_of_run(const OrderId& id, const std::string& run);
 
 /// The first byte of a topic.
@@ -109,10 +113,10 @@ using PaidUnder = std::function<std::optional<Amount>(const OrderId&)>;
     return topic;
 }
 
-/// Returns the next refund of an output with this first reference, whose payment's first input is
-/// of `payer`. A sale's refunds are numbered, and the ledger confirms each number once. Their ids
-/// depend on no transaction id, so a sale that was undone and repeated keeps its refunds. There is
-/// none for a refund, and none for a voucher's key, whose id is zeros.
+/// Returns the next refund of a sale. `sale` is the first reference after the sale's output, and
+/// `payer` owns its first input. A sale's refunds are numbered, and the ledger confirms each number
+/// once. Their ids depend on no transaction id, so a sale that was undone and repeated keeps its
+/// refunds. Returns nothing if the sale is itself a refund, or redeems a voucher (all-zero id).
 [[nodiscard]] std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale,
                                               const PaidUnder& paid_under);
 

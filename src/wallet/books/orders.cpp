@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Chooses the coins for an order. A lost or abandoned payment may still be confirmed, so its repeat
-// *excludes* it: it spends a coin that no chain lets both have, unless an order id does that.
-// `of_key` are the earlier payments with the order's idempotency key.
+// A *failed* (lost or abandoned) payment may still be confirmed. So its repeat *excludes* it: the
+// repeat spends a coin with which no chain can have both, unless a shared order id ensures that.
 #include "wallet/books/orders.hpp"
 
 #include <algorithm>
@@ -20,7 +19,8 @@ bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners
                                [&](const Output& paid) { return owners.contains(paid.owner); });
 }
 
-/// Returns whether a rival of a failed payment pays what the order pays, and has not failed.
+/// Returns whether a payment that has not failed spends a coin of `failed`, and `repeats` the
+/// order.
 bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const WalletBooks& books) {
     return std::ranges::any_of(failed.transaction.inputs, [&](const Input& input) {
         return std::ranges::any_of(
@@ -30,8 +30,10 @@ bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const Wal
     });
 }
 
-/// An order repeats each failed payment of its idempotency key, and each of the same amount to one
-/// of its payees. The ledger itself excludes those that have an id of the order.
+/// Returns the coins that exclude the failed payments which an order repeats: those in `of_key`,
+/// and those of the same amount to one of its payees. It fails if one of them has no such coin, and
+/// the chain has not excluded it for long enough. With `of_any_amount` it also adds coins, where
+/// there are any, against the other failed payments to these payees.
 Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     const SendOrder& order, const WalletBooks& books, const OnceRule& rule,
     const std::set<TransactionId>& of_key, bool of_any_amount) {
@@ -57,8 +59,9 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     return coins;
 }
 
-/// A proposer's fees vanish if a forced handover undoes their block, and so does each payment that
-/// has spent one. So a plan with fees is made again from the largest coins.
+/// On a signed network, a forced handover can undo a block. The fees in its coinbase then vanish,
+/// with each payment that has spent them. So a plan that spends such a coin is made again, from the
+/// largest other coins and waiting change. If that fails, the plan stays.
 keys::CoinChoice without_needless_fees(keys::CoinChoice plan, const SendOrder& order,
                                        WalletBooks& books, Random& random) {
     const auto is_fee = [&](const keys::SpentCoin& each) {
@@ -115,18 +118,20 @@ bool repeats(const SendOrder& order, const PaymentFacts& payment) {
     return false;
 }
 
-// Failed payments of another amount to the same payee are excluded, too, if that is possible.
 PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books, const OnceRule& rule,
                                 const std::set<TransactionId>& of_key, const Random& random) {
     for (const PaymentFacts* failed : books.failed()) {
-        // Rows of two runs are two orders, although they look alike.
+        // An order that names its ids skips these checks: equal rows of two runs are two orders.
         if (!of_key.contains(failed->id) || order.purpose_at(0).id) continue;
         if (has_rival_for(order, *failed, books)) return unexpected{SendError::paid_by_rival};
-        // A program repeats a key without looking, so without ids the owner must decide.
+        // A program retries a key blindly. So unless an id excludes the lost payment, the owner
+        // must abandon it first.
         if (!failed->is_abandoned && !rule.is_excluded(*failed, true))
             return unexpected{SendError::lost_key};
     }
     PaymentPlanner planner{books};
+    // The first pass also excludes failed payments of other amounts to these payees. If that gives
+    // no plan, the second pass excludes only those that the order repeats.
     for (bool of_any_amount = true;; of_any_amount = false) {
         const auto required = coins_to_exclude_repeats(order, books, rule, of_key, of_any_amount);
         if (!required) return unexpected{required.error()};

@@ -7,17 +7,18 @@
 
 namespace bezant {
 
-// From an order to the coins that pay it.
+// Chooses the coins that pay an order, with regard to the wallet's earlier attempts at it.
 
-/// Identifies what an order pays, and to whom. Its limits on the cost do not matter.
+/// Returns a hash of an order's payees, its amounts and their meaning. It ignores topics and fees.
 [[nodiscard]] Hash256 digest_of(const SendOrder& order);
 
-/// Returns whether a payment gives one of an order's payees what the order gives them. An amount
-/// may differ if a fee is taken from it, or if it is for a request.
+/// Returns whether a payment gives at least one of an order's payees the amount that the order has
+/// for her. Any amount matches if the order takes its fee from the amount, or pays a request.
 [[nodiscard]] bool repeats(const SendOrder& order, const PaymentFacts& payment);
 
-/// Chooses the coins for an order. If it repeats a lost or abandoned payment, no chain can have
-/// both. `of_key` are the order's earlier payments (OnceRule::attempts_at).
+/// Chooses the coins for an order. If the order repeats a lost or abandoned payment, the coins make
+/// sure that no chain can have both. `of_key` are the earlier payments with the order's idempotency
+/// key or ids (OnceRule::attempts_at).
 [[nodiscard]] PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
                                               const OnceRule& rule,
                                               const std::set<TransactionId>& of_key,

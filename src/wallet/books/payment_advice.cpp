@@ -11,17 +11,20 @@ namespace bezant {
 
 namespace {
 
-/// The wording of one refusal. Both texts are ids of phrases, whose values `value_named` supplies.
+/// The wording of one refusal. The user reads "WHAT; ADVICE", so the advice continues `what`,
+/// although a row lists it first. Both texts are templates, whose {names} `value_named` fills.
+/// `phrase_id` marks a text for translators, and returns it unchanged.
 struct Wording {
     SendError error;
-    std::optional<FrontEnd> front_end;  ///< without one, the row serves all
+    std::optional<FrontEnd> front_end;  ///< without one, the row serves all front ends
     std::string_view advice;
-    std::string_view what{};  ///< replaces to_text(error)
+    std::string_view what{};  ///< if it is empty, to_text(error) is shown
 };
 
 constexpr std::string_view payable_advice = "at most {amount} {unit} can be paid now";
 
-/// The first row that fits counts. An error without a row is shown as its text alone.
+/// The first row that matches error and front end counts. Without one, the user reads only
+/// to_text(error).
 constexpr auto wordings = std::to_array<Wording>({
     {SendError::scanning, FrontEnd::phone, phrase_id("try again when it is"),
      phrase_id("the wallet is not up to date")},
@@ -31,10 +34,11 @@ constexpr auto wordings = std::to_array<Wording>({
     {SendError::insufficient_funds, {}, payable_advice},
     {SendError::too_many_coins, FrontEnd::phone,
      phrase_id("it can pay at most {amount} {unit} now")},
+    // The error's own text ends with "first combine some of them by a payment to yourself".
     {SendError::too_many_coins, FrontEnd::terminal,
      "'bezant wallet merge' does that; at most {amount} {unit} can be paid now"},
     {SendError::too_many_coins, {}, payable_advice},
-    {SendError::chain_too_long, FrontEnd::phone, {}},
+    {SendError::chain_too_long, FrontEnd::phone, {}},  // keeps the next row's advice off phones
     {SendError::chain_too_long, {}, payable_advice},
     {SendError::change_not_held, FrontEnd::phone,
      phrase_id("wait until that is confirmed, or abandon it"),
@@ -71,17 +75,18 @@ struct RefusedOrder {
     FrontEnd front_end;
     std::string_view wallet_flag;
 
-    /// Returns the least amount that is no dust, or else the most that the wallet can pay.
+    /// Returns {amount}: for `dust` the least that a payee must get, and otherwise the most that
+    /// the wallet can pay.
     [[nodiscard]] std::optional<Phrase::Value> amount() const {
         if (why == SendError::dust) return wallet.dust_limit();
         if (order.outputs.empty()) return std::nullopt;
         const Amount most = wallet.planner().payable(order);
-        // Programs get the figure even if it is 0.
+        // A phone leaves out the advice "at most 0". The other front ends show it.
         if (most == Amount{} && front_end == FrontEnd::phone) return std::nullopt;
         return most;
     }
 
-    /// Returns nothing if the value makes no sense for this order.
+    /// Returns the value of a {name} in a template; nothing if it makes no sense for this order.
     [[nodiscard]] std::optional<Phrase::Value> value_named(std::string_view name) const {
         if (name == "amount") return amount();
         if (name == "unit") return unit_of(wallet.currency());
@@ -89,12 +94,13 @@ struct RefusedOrder {
         if (name == "rate") return order.fee.units_per_byte;
         if (name == "limit") return order.fee.fee_max;
         if (name == "wallet") return std::string{wallet_flag};
+        // The remaining name is "txid".
         const PaymentFacts* const earlier = wallet.may_have_paid(order);
         if (earlier == nullptr) return std::nullopt;
         return to_hex_reversed(earlier->id.view());
     }
 
-    /// Returns the phrase with the values that it names; an empty phrase if one is missing.
+    /// Fills a template. Returns an empty phrase, which is not shown, if a value is missing.
     [[nodiscard]] Phrase filled(std::string_view id) const {
         Phrase message{.id = std::string{id}};
         for (const std::string name :

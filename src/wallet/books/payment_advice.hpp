@@ -14,11 +14,11 @@ enum class FrontEnd : std::uint8_t {
     phone,     ///< the wallet's page; these errors can be translated
 };
 
-/// Explains why a wallet has refused an order, and what the user can do. The error is of the kind
-/// `environment` if the same order may succeed once the wallet is up to date, and else of the kind
-/// `input`. The wallet must be unchanged since the refusal. An order without outputs stands for a
-/// payment of the wallet to itself. `wallet_flag` names the wallet in a command that is advised,
-/// such as "--wallet mia.bzw".
+/// Explains why a wallet has refused an order, and what the user can do. The error's kind is
+/// `environment` if the same order may succeed once the wallet is up to date, and otherwise
+/// `input`. The wallet must be unchanged since the refusal. For a payment of the wallet to itself,
+/// pass an order without outputs. `wallet_flag`, such as "--wallet mia.bzw", goes into advised
+/// commands.
 [[nodiscard]] Error explain_refusal(SendError why, const SendOrder& order, const UserWallet& wallet,
                                     FrontEnd front_end, std::string_view wallet_flag = {});
 

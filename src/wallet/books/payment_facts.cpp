@@ -13,10 +13,10 @@ namespace {
 void merge_into(PaymentFacts& known, const PaymentFacts& more) {
     if (known.transaction != more.transaction &&
         full_transaction_id(more.transaction) < full_transaction_id(known.transaction))
-        known.transaction = more.transaction;  // it has other signatures
+        known.transaction = more.transaction;  // one id, other signatures: the lower full id wins
     for (std::size_t i = 0; i < known.spent.size(); ++i)
         known.spent[i].amount = std::max(known.spent[i].amount, more.spent[i].amount);
-    // With a transparent order, newer versions of Boost find the insertion of a range ambiguous.
+    // A loop, because newer versions of Boost find the insertion of a range ambiguous here.
     for (const Sighting& sighting : more.sightings) known.sightings.insert(sighting);
     known.seen_at = std::min(known.seen_at, more.seen_at);
     known.seen_height = std::min(known.seen_height, more.seen_height);
@@ -60,6 +60,7 @@ std::vector<OutPoint> claims_of(const Transaction& transaction) {
     if (transaction.is_coinbase()) return claims;
     claims.reserve(transaction.inputs.size());
     for (const Input& input : transaction.inputs) claims.push_back(input.previous);
+    // The coin of a reference does not depend on the transaction's id, so none is passed.
     for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i)
         if (is_reference(transaction, i)) claims.push_back(coin_created_by(transaction, {}, i));
     return claims;
@@ -117,6 +118,7 @@ bool PaymentGraph::add(std::span<const std::pair<TransactionId, Sighting>> sight
         seen_.push_back({sighting.height, sighting.position, *found});
     }
     if (sightings.empty()) return true;
+    // Sort the new positions, merge them into the known ones, and drop duplicates.
     const auto order = [](const Position& one, const Position& other) {
         return is_earlier(one, other);
     };

@@ -17,7 +17,8 @@
 
 namespace bezant {
 
-/// Blocks of honest clocks differ from a wallet's clock by less.
+/// A wallet tolerates this difference between a block's time and its own clock. A larger one means
+/// that one of the clocks is wrong.
 inline constexpr Duration sale_clock_error_max = seconds(300);
 
 /// A block in which a transaction was seen, whether that is on the chain now or not.
@@ -30,7 +31,7 @@ struct Sighting {
     friend auto operator<=>(const Sighting&, const Sighting&) = default;
 };
 
-/// Nearly all transactions are seen in one block.
+/// The set has room for one sighting without allocating, because nearly all transactions have one.
 using Sightings =
     boost::container::flat_set<Sighting, std::less<>, boost::container::small_vector<Sighting, 1>>;
 
@@ -44,10 +45,11 @@ struct PaymentFacts {
     Time seen_at;        ///< when it was first seen, or the time of its first block
     Height seen_height;  ///< of its first block, or of the next one when it was first seen
     bool is_abandoned = false;
-    Time offered_at;  ///< when its time in the pool began; the latest, if there were several
-    /// Empty, unless `transaction` is an excerpt: then the real index of each of its outputs,
-    /// rising. Only a light wallet has excerpts, of payments of others (wallet/light/excerpt.hpp).
-    /// An excerpt has another hash than `id`, so it must never be signed, sent or verified.
+    Time offered_at;  ///< when its latest stay in the pool began; it expires some time after that
+    /// A light wallet keeps only some outputs of a long payment of others: an *excerpt*
+    /// (wallet/light/excerpt.hpp). This then has the real index of each kept output, rising, and is
+    /// otherwise empty. An excerpt's hash is not `id`, so it must never be signed, sent or
+    /// verified.
     std::vector<std::uint32_t> output_indexes{};
 
     [[nodiscard]] bool is_excerpt() const { return !output_indexes.empty(); }
@@ -62,14 +64,17 @@ struct PaymentFacts {
 };
 
 /// Returns the facts of a transaction that is seen now. `spent` is empty if the coins are unknown.
+/// `height` becomes `seen_height`.
 [[nodiscard]] PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent,
                                     Height height, Time now);
 
 /// Returns what no two transactions of one chain can share: the coins that this one spends, and
-/// then those of the ids that it uses (core/ledger/reference.hpp). A coinbase claims nothing.
+/// then the pseudo-coins that stand for its order ids (`id_coin_of`). Two transactions with a
+/// common claim are *rivals*. A coinbase claims nothing.
 [[nodiscard]] std::vector<OutPoint> claims_of(const Transaction& transaction);
 
-/// Returns the ids of the references that belong to a paying output.
+/// Returns the order ids of a paying output. They are in the *references* that follow it: outputs
+/// of amount 0 (core/ledger/reference.hpp).
 [[nodiscard]] std::vector<OrderId> ids_after(const Transaction& transaction, std::size_t output);
 
 /// Copies the members that PaymentGraph::overrule replaces.
@@ -98,22 +103,24 @@ public:
 
     /// Adds facts. Returns all facts of their transaction, or null if none was new.
     const PaymentFacts* add(PaymentFacts facts);
-    /// Does the same, but replaces what the owner decides: whether the payment is abandoned, since
-    /// which height, and when it was last offered.
+    /// Adds facts as `add` does, but replaces what the owner decides: `is_abandoned`, `offered_at`
+    /// and, for an abandoned payment, `seen_height`. Never returns null.
     const PaymentFacts* overrule(const PaymentFacts& facts);
     /// Adds n sightings in O(n log n), plus a pass over the known ones that come after the first of
     /// them. Returns false if one is of an unknown transaction.
     [[nodiscard]] bool add(std::span<const std::pair<TransactionId, Sighting>> sightings);
-    /// Removes all transactions but the first `count` of `all()`. Books must forget them first.
+    /// Removes all transactions but the first `count` of `all()`. WalletBooks has pointers to them,
+    /// so call its `forget_unconfirmed` first.
     void truncate(std::size_t count);
 
     [[nodiscard]] const PaymentFacts* find(const TransactionId& id) const;
     [[nodiscard]] const auto& all() const { return payments_; }
-    /// The transactions that spend a coin, or use the id of one. Each is a rival of the others.
+    /// Returns the transactions that claim a coin (`claims_of`). Each is a rival of the others.
     [[nodiscard]] Payments spenders(const OutPoint& coin) const;
     /// Returns whether a known transaction spends a coin that this one creates.
     [[nodiscard]] bool has_child(const TransactionId& id) const;
-    /// Returns the positions from a height up to before a height and a position, in their order.
+    /// Returns the positions from the start of height `first` to just before `end_position` of
+    /// height `end`, in ascending order. They include sightings in stale blocks.
     [[nodiscard]] std::span<const Position> seen(Height first, Height end,
                                                  std::uint32_t end_position = 0) const;
 
@@ -133,7 +140,7 @@ private:
         payments_;
     boost::unordered_flat_set<PaymentFacts*, ById, ById> by_id_;
     std::map<OutPoint, std::vector<const PaymentFacts*>> spenders_;
-    std::vector<Position> seen_;  ///< sorted
+    std::vector<Position> seen_;  ///< of all sightings, sorted by height, position and id
 };
 
 }  // namespace bezant

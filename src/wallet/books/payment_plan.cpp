@@ -28,8 +28,8 @@ SendError error_of(keys::ChoiceError error) {
     CHECK(false, "every error of a choice is listed above");
 }
 
-/// Returns the sum of all outputs, or nothing if an amount is 0 or the sum overflows. An order to
-/// pay everything has no amount.
+/// Returns the sum of all outputs; 0 for an order to pay everything. Returns nothing if an amount
+/// is 0 or the sum overflows. An order that takes its fee from the amount must have one output.
 std::optional<Amount> whole_amount(const SendOrder& order) {
     if (order.meaning != keys::AmountMeaning::paid && order.outputs.size() != 1)
         return std::nullopt;
@@ -43,7 +43,8 @@ std::optional<Amount> whole_amount(const SendOrder& order) {
     return sum;
 }
 
-/// Adds change to the confirmed coins while this object exists: as much as one payment may spend.
+/// Lends unconfirmed change to the set of confirmed coins, so that coin selection sees both. The
+/// destructor takes it out again.
 class Offer {
 public:
     Offer(keys::CoinsByAmount& coins, const LedgerView& pool) : coins_(coins), pool_(pool) {}
@@ -53,8 +54,8 @@ public:
         for (const OutPoint& coin : offered_) coins_.erase(coin);
     }
 
-    /// Adds a coin of change. Returns false if a payment of all these coins would depend on too
-    /// many others.
+    /// Adds a coin of change, unless a payment of all the added coins would exceed the pool's
+    /// limits on chains of payments. Returns whether it did.
     bool add(const keys::SpentCoin& coin) {
         parents_.push_back(coin.coin.transaction);
         if (pool_.allows_child_of(parents_)) {
@@ -89,7 +90,7 @@ std::vector<keys::SpentCoin> by_ancestors(const keys::CoinsByAmount& change,
     return sorted;
 }
 
-/// Adds one coin after another until they are enough to pay.
+/// Adds one coin of `change` after another to the confirmed `coins`, until the order can be paid.
 template <class Coins>
 std::optional<keys::CoinChoice> choose_among(const Coins& change, keys::CoinsByAmount& coins,
                                              const LedgerView& pool, const keys::ChoiceOrder& order,
@@ -121,7 +122,7 @@ Amount payable_of(const Coins& change, keys::CoinsByAmount& coins, const LedgerV
     return keys::payable_max(coins, order);
 }
 
-/// Whether the rest after the fee is an output that a pool with this least fee rate accepts.
+/// Whether `sum` less `fee` leaves an output that is not dust at the order's fee rate.
 bool leaves_change(Amount sum, Amount fee, const FeeOrder& order) {
     return sum > fee && Amount{sum.value - fee.value} >= keys::dust_limit(order.units_per_byte);
 }
@@ -288,7 +289,8 @@ PaymentPlanner::Plan PaymentPlanner::choose(const SendOrder& order, Random& rand
 }
 
 /// Tries the most valuable change first, so that usually one coin is enough. If that fails, tries
-/// the change that depends on the fewest payments, of which most can be spent together.
+/// the change that depends on the fewest payments, of which most can be spent together. `without`
+/// is the error to return if the wallet has no unconfirmed change.
 PaymentPlanner::Plan PaymentPlanner::choose_with_change(const keys::ChoiceOrder& order,
                                                         SendError without, Random& random) {
     const keys::CoinsByAmount& change = books_.free_change();
@@ -303,6 +305,7 @@ PaymentPlanner::Plan PaymentPlanner::choose_with_change(const keys::ChoiceOrder&
             choice = choose_among(by_ancestors(change, pool_), coins, pool_, order, random);
     }
     if (choice) return std::move(*choice);
+    // The order is refused. To tell why, choose once more as if the pool allowed all change.
     Offer unchecked{coins, pool_};
     for (const keys::SpentCoin& coin : change) unchecked.add_unchecked(coin);
     const auto later = keys::choose_coins(coins, order, random);
@@ -328,7 +331,7 @@ Amount PaymentPlanner::payable(const SendOrder& order) {
                     payable_of(by_ancestors(change, pool_), books_.free_coins(), pool_, wanted));
 }
 
-/// Returns what a payment and its ancestors in the pool together pay less than this rate.
+/// Returns the fee that a payment and its ancestors in the pool together lack to reach this rate.
 std::uint64_t PaymentPlanner::missing_fee(const TransactionId& payment, std::uint64_t rate) const {
     const LedgerView::Ancestry all = pool_.ancestry_of(payment);
     return rate * all.bytes - std::min(rate * all.bytes, all.fees.value);
@@ -387,6 +390,7 @@ PaymentPlanner::Plan PaymentPlanner::merge(Amount amount_max, FeeOrder fee) {
     const keys::CoinsByAmount& coins = books_.free_coins();
     keys::CoinChoice choice;
     Amount sum;
+    // The largest coin comes first, so this walks back from the smallest that is worth its fee.
     for (std::size_t end = coins.count_above(Amount{fee.units_per_byte * input_bytes});
          end > coins.count_above(amount_max) && has_room_for_a_coin(choice); --end) {
         choice.coins.push_back(coins[end - 1]);

@@ -10,6 +10,8 @@
 
 namespace bezant {
 
+// An order to pay, the reasons to refuse it, and the planner that chooses its coins.
+
 /// Limits on the cost of a payment.
 struct FeeOrder {
     std::uint64_t units_per_byte = 0;
@@ -24,7 +26,7 @@ struct FeeOrder {
 /// Peers cannot raise a fee by more than this factor, unless the payer agrees.
 inline constexpr std::uint64_t peers_factor_max = 50;
 
-/// A payment of all money spends at most so many coins.
+/// Before callers pay all of a wallet's money, they merge its coins until at most so many are left.
 inline constexpr std::size_t coins_of_payment_max = 500;
 
 /// An idempotency key that begins so was drawn at random, so no older payment can have had it.
@@ -33,10 +35,11 @@ inline constexpr std::string_view random_key_prefix = "random-";
 /// What an order says of one payee. All but `voucher_name` need a network with a currency.
 struct Purpose {
     PaymentTopic topic{};
-    std::optional<OrderId> id{};     ///< that of a row in a run; it replaces the idempotency key
-    bool is_single_request = false;  ///< it is refused if its address has got anything
-    std::uint32_t instalment = 0;    ///< of the order's request; only UserWallet sets it
-    std::string voucher_name{};      ///< of the member whose voucher this output funds
+    std::optional<OrderId> id{};  ///< its order id, in place of one from the idempotency key
+    /// The payee asks for one payment, so the order is refused if this wallet has paid her address.
+    bool is_single_request = false;
+    std::uint32_t instalment = 0;  ///< numbers the payments to one request; set by UserWallet
+    std::string voucher_name{};    ///< of the member whose voucher this output funds
 };
 
 /// An order to pay.
@@ -49,7 +52,8 @@ struct SendOrder {
     std::string idempotency_key{};
     std::string label{};  ///< of the payment
     std::string payee{};  ///< a name for who is paid
-    /// What a request for one payment asks for; 0 without one. All payments to its address count.
+    /// The amount of the one-time request that this order pays; 0 if there is none. The wallet's
+    /// earlier payments to the request's address count towards it.
     Amount requested{};
     std::vector<std::string> notes{};  ///< none, or one for each output
     std::string run{};                 ///< the name under which a table is paid, such as "June"
@@ -75,8 +79,9 @@ struct SendOrder {
     }
 };
 
-/// Returns the references that follow one output on a network with a currency: the id of its row
-/// or of the idempotency key, and then that of a request for one payment.
+/// Returns the references (outputs of amount 0, with a topic and an id) that follow one payee's
+/// output on a network with a currency. The first has `Purpose::id`, or the id from the idempotency
+/// key. If the output pays a one-time request, a second has the id of that request.
 [[nodiscard]] std::vector<Reference> references_of(const SendOrder& order, std::size_t output);
 
 /// The result of an order to pay.
@@ -103,26 +108,26 @@ enum class SendError : std::uint8_t {
     not_held,          ///< the payment to speed up is not in the pool
     no_coin_to_bump,   ///< it has no coin that a child could spend
     fee_is_enough,     ///< it pays the fee rate already
-    nothing_to_merge,  ///< there are fewer than two such coins
+    nothing_to_merge,  ///< fewer than two coins qualify for PaymentPlanner::merge
     not_relayed,       ///< peers refuse the payment to speed up, whatever its child pays
-    cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two rivals
+    cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two conflict
     lost_key,          ///< the payment of its idempotency key is lost, and not abandoned
-    paid_by_rival,     ///< that payment has failed, and its rival pays the same
+    paid_by_rival,     ///< the key's payment has failed, but a conflicting one pays the same
     above_request,     ///< with earlier payments, it gives a request more than that asks for
-    may_be_paid,       ///< see UserWallet::may_have_paid
+    may_be_paid,       ///< a similar payment has an unknown key (UserWallet::may_have_paid)
     database_locked,
     dust,
-    voucher_address,  ///< see pays_voucher_address
-                      // Only on a network with a currency.
-    fractional_amount,
-    request_is_paid,  ///< with another amount, or as one of several payees
-    needs_sweep,      ///< a payment to sign elsewhere would have no coin of the lasting key
-    no_fees,          ///< so nothing can be sped up
+    voucher_address,  ///< it pays a voucher's key, which no wallet watches
+    // The rest occur only on a network with a currency.
+    fractional_amount,  ///< an amount has more than two decimals
+    request_is_paid,    ///< the wallet has paid this request by a different order
+    needs_sweep,        ///< a payment to sign elsewhere lacks a coin of the wallet's first key
+    no_fees,            ///< the network has no fees, so nothing can be sped up
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 
-/// Chooses the coins of payments. The cost does not depend on the number of coins that are not
-/// spent, unless an order is refused.
+/// Chooses the coins of payments. The running time hardly depends on how many other coins the
+/// wallet has, unless an order is refused.
 class PaymentPlanner {
 public:
     using Plan = Result<keys::CoinChoice, SendError>;

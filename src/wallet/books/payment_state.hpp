@@ -5,14 +5,14 @@
 
 namespace bezant {
 
-/// What a screen may say of a payment. Only a final one is called paid or refunded, counts in a
-/// total, or has a tick. All but a failed one may still become final, so nobody must pay cash in
-/// their place.
+/// The state of a payment as a screen shows it. Only a final payment is called paid or refunded,
+/// counts in a total, or gets a check mark. All but a failed one may still become final, so the
+/// user must not be led to pay cash in their place.
 enum class PaymentState : std::uint8_t {
     not_sent,    ///< no server says that it has it. One that does not answer may have it
     on_its_way,  ///< a mempool holds it, or its blocks took too little work to count
-    final,       ///< it has a weighed confirmation. With miners, that may still be undone
-    failed,      ///< it or an ancestor has a rival in the chain, or is a stale reward
+    final,       ///< its blocks count as a confirmation. With miners, it may still be undone
+    failed,      ///< it or an ancestor lost to a double spend, or is a stale block's coinbase
     abandoned,   ///< the wallet no longer offers it, but a server that has it can still confirm it
 };
 
@@ -25,7 +25,7 @@ enum class PaymentState : std::uint8_t {
                    : PaymentState::on_its_way;
     }
     if (has_failed(books.status_of(&payment))) {
-        // Without a rival, only the owner has given up this payment or one that it depends on.
+        // If no payment conflicts, the owner has merely abandoned this one or an ancestor.
         const auto item = books.item_of(&payment);
         const bool may_count = item && item->rivals.empty() && !payment.transaction.is_coinbase();
         return may_count ? PaymentState::abandoned : PaymentState::failed;

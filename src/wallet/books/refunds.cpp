@@ -35,7 +35,7 @@ std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output
                      [&](const OrderId& id) { return paid_under(books, id, only_final); });
 }
 
-// The topic lacks the first byte of the id, so all 256 are tried.
+// A refund's topic is the purchase's id with another first byte, so all 256 values are tried.
 const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment, std::size_t output,
                                          const WalletBooks& books) {
     const PaymentTopic topic = address_paid_by(payment.transaction, output).topic;

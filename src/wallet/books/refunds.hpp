@@ -8,14 +8,17 @@
 
 namespace bezant {
 
-/// Returns what the wallet has paid under an id; nothing if no payment that may count uses it, or,
-/// with `only_final`, no final one.
+// On a network with a currency, a seller can give a payment back. Each refund has an order id that
+// follows from the sale (`refund_of`), so the books alone tell which refunds were made.
+
+/// Returns what the wallet has paid under an id. Returns nothing if no payment uses the id, if that
+/// payment has failed or, with `only_final`, if it is not final.
 [[nodiscard]] std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id,
                                                bool only_final);
 
-/// Returns the next refund of an output that another wallet has paid; see `refund_of`. Refunds that
-/// are not final yet count as made, so that none is made twice. With `only_final` they do not: the
-/// result is then the first refund that is not final, and must not be paid.
+/// Returns the next refund of an output that another wallet has paid; nothing if that output cannot
+/// be refunded. Refunds that are not final yet count as made, so that none is made twice. With
+/// `only_final` they do not count: the result may then name a pending refund, and must not be paid.
 [[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                                const WalletBooks& books, bool only_final = false);
 

@@ -13,6 +13,7 @@ namespace bezant {
 
 namespace {
 
+/// Returns the user's comment on a payment. A coinbase without one says how it was earned.
 std::string comment_on(const PaymentFacts& payment, const WalletRecords& records) {
     std::string comment = records.label({LabelKind::payment, payment.id.bytes});
     if (!comment.empty() || !payment.transaction.is_coinbase()) return comment;
@@ -67,8 +68,9 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         return row;
     };
     const std::vector<Output>& outputs = payment.transaction.outputs;
-    std::map<PublicKeyHash, std::size_t> rows_of_crumbs;
+    std::map<PublicKeyHash, std::size_t> rows_of_crumbs;  // by owner; also an entry's shared row
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
+        // An outgoing payment lists the outputs to others, and an incoming one those to the wallet.
         if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
             continue;
         const Address address = address_paid_by(payment.transaction, i);
@@ -88,7 +90,8 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing) {
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
-            // A released wallet's own note may have become such a name.
+            // The migration of old records may have taken a user's note for a voucher's name. With
+            // a currency, the topic tells which outputs really fund vouchers.
             if (!books.ledger().parameters().currency || is_kind(address.topic, TopicKind::voucher))
                 row.voucher_name = records.voucher_name({payment.id, i});
         }

@@ -13,10 +13,10 @@
 
 namespace bezant {
 
-/// One movement of a wallet's money. A payment of the wallet has a row for each payee, and a
-/// payment of others a row for each output that the wallet gets. Its crumbs to one address
-/// (keys::is_crumb) share the row of the first, and so do the rows of a register's entry. Change
-/// has no row.
+/// One row of a wallet's *statement*, which lists each movement of its money as a bank's does. A
+/// payment of the wallet has a row for each payee, and a payment of others a row for each output
+/// that the wallet gets. Change has no row. One row sums a payment's tiny outputs (keys::is_crumb)
+/// to one key of the wallet, and one sums the outputs of an entry in a club's register.
 struct StatementRow {
     TransactionId payment;
     std::int64_t time = 0;  ///< in seconds since 1970
@@ -27,16 +27,17 @@ struct StatementRow {
     Amount amount{};
     std::optional<Amount> fee{};  ///< only in the first row of a counted payment of the wallet
     std::string note{};
-    std::string run{};  ///< see SendOrder::run
+    std::string run{};  ///< the name under which a table of payments was paid, such as "June"
     /// The index of the output. A row without one has what the wallet put into a payment that it
-    /// made together with others, or stands for a payment to itself. It has none of the rest.
+    /// made together with others, or stands for a payment to itself. The members below are then
+    /// empty.
     std::optional<std::uint32_t> output{};
     Address address{};                     ///< that the output pays
     std::string name{};                    ///< of the payee, or of the payer
     std::optional<PublicKeyHash> payer{};  ///< the owner of the first input, if others have paid
-    std::vector<OrderId> ids{};            ///< of its references
+    std::vector<OrderId> ids{};            ///< the order ids that follow the output
     std::optional<OutPoint> coin{};        ///< that the first input spends, if others have paid
-    std::string voucher_name{};            ///< see WalletRecords::voucher_name
+    std::string voucher_name{};            ///< the member whose voucher the output funds
 
     friend bool operator==(const StatementRow&, const StatementRow&) = default;
 };
@@ -70,7 +71,8 @@ using WalletStatement = std::vector<StatementRow>;
 /// Returns the status as the statement's formats name it: "stuck", or the text of a PaymentStatus.
 [[nodiscard]] std::string_view status_text(const StatementRow& row);
 
-/// Returns the error for an order that must not go on, because its earlier payment is stuck.
+/// Returns the error for an order that must not go on, because its earlier payment, in `row`, is
+/// stuck: neither confirmed nor in a mempool.
 [[nodiscard]] Error error_of_stuck(const StatementRow& row);
 
 // The formats (statement_formats.cpp) have the columns of docs/wallet-reference.md, all as texts.

@@ -13,6 +13,7 @@ namespace bezant {
 
 namespace {
 
+/// An amount that the balance does not include goes into the column "unpaid" in place of "amount".
 json::object statement_row_json(const StatementRow& row, std::string_view prefix) {
     json::object cells{{"time", statement_time(row.time)},
                        {"status", status_text(row)},
@@ -50,7 +51,7 @@ std::optional<std::uint32_t> number_from_text(std::string_view text) {
     return read.ec == std::errc{} ? std::optional{number} : std::nullopt;
 }
 
-/// Reads what `statement_time` returns.
+/// Reads "2026-12-31 18:30:00" by the offsets of its numbers, and prints it again to validate it.
 std::optional<std::int64_t> time_from_text(std::string_view text) {
     namespace chrono = std::chrono;
     if (text.size() != statement_time(0).size()) return std::nullopt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The books of what is on the chain.
+// The part of WalletBooks that follows the chain: confirmed payments, their coins and their sums.
 #include "wallet/books/wallet_books.hpp"
 
 #include <algorithm>
@@ -11,6 +11,8 @@ namespace bezant {
 
 namespace {
 
+/// A spendable coin, with a short sort key that approximates the order of CoinsByAmount: the
+/// largest amount first, and then by transaction id.
 struct FreeCoin {
     std::uint64_t inverted_amount = 0;
     std::uint32_t start_of_id = 0;
@@ -24,8 +26,8 @@ std::uint32_t start_of(const TransactionId& id) {
     return start;
 }
 
-/// Sorts the coins first, and fetches their facts ahead. That saves a fifth of the start of a node
-/// with 200,000 coins.
+/// Inserts the coins in sorted order, and prefetches their transactions. That saves a fifth of the
+/// start-up time of a node with 200,000 coins.
 void insert_all(std::vector<FreeCoin>& found, keys::CoinsByAmount& coins) {
     constexpr std::size_t ahead = 8;
     std::ranges::sort(found, {}, [](const FreeCoin& coin) {
@@ -51,7 +53,7 @@ WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring
       ledger_(ledger),
       tip_(ledger.tip()),
       next_height_(next(ledger.height_of(tip_))) {
-    (void)has_keys_of_known_owners();
+    (void)has_keys_of_known_owners();  // only to set key_counts_
     start_over();
 }
 
@@ -93,7 +95,8 @@ void WalletBooks::update(bool is_behind) {
     if (are_verdicts_stale_ || was_behind != is_behind || !are_revived_held) judge_all();
 }
 
-/// Keys are only added, so no coin has to go.
+/// Reads the whole graph again. The sets of coins are not cleared: keys are only added, so each
+/// coin stays the wallet's.
 void WalletBooks::start_over() {
     other_owners_.clear();
     other_pending_owners_.clear();
@@ -120,7 +123,8 @@ void WalletBooks::start_over() {
     are_verdicts_stale_ = true;
 }
 
-/// Returns whether keys were added since the last call that may occur in known transactions.
+/// Returns whether a key that was added since the last call may occur in a known transaction. The
+/// books have then taken its coins for other people's.
 bool WalletBooks::has_keys_of_known_owners() {
     bool has_one = false;
     for (std::size_t branch = 0; branch < key_counts_.size(); ++branch) {
@@ -135,6 +139,8 @@ bool WalletBooks::has_keys_of_known_owners() {
     return has_one;
 }
 
+/// Follows the chain to a new tip. It files the payments above the fork again, and the rewards
+/// (position 0) whose maturity has changed.
 void WalletBooks::move_to(BlockIndex tip) {
     const Height immature_before = first_immature();
     const Height end_before = next_height();
@@ -166,6 +172,8 @@ void WalletBooks::file(Payment payment) {
         if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin(payment->coin_at(i));
 }
 
+/// Remembers a payment's foreign owners. If it spends the wallet's coins, adds it to the sets of
+/// own payments.
 void WalletBooks::note_owners(Payment payment) {
     for (const auto* outputs : {&payment->spent, &payment->transaction.outputs}) {
         for (const Output& output : *outputs) {
@@ -251,8 +259,8 @@ void WalletBooks::update_coin(const OutPoint& outpoint) {
         free_.insert({outpoint, *output});
 }
 
-/// Enters an output of a payment in this block if it is an immature or reserved coin of the wallet.
-/// Returns whether it is a free one.
+/// Takes an output of a payment in this block. If it is an immature or reserved coin of the wallet,
+/// adds it to that set. Returns true if it is a free coin, which the caller must add to `free_`.
 bool WalletBooks::enter_coin(const OutPoint& coin, const Output& output, const Sighting& block) {
     if (!is_ours(output, keyring_) || confirmed_spender(coin) != nullptr) return false;
     if (is_mature(block) && !reserved_.contains(coin)) return true;
@@ -260,6 +268,7 @@ bool WalletBooks::enter_coin(const OutPoint& coin, const Output& output, const S
     return false;
 }
 
+/// Only a coinbase (position 0) must mature, and that of the genesis block need not.
 bool WalletBooks::is_mature(const Sighting& block) const {
     return block.position != 0 || block.height == Height{} || block.height < first_immature();
 }

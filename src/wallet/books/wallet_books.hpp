@@ -18,7 +18,8 @@
 
 namespace bezant {
 
-/// From so many weighed confirmations on, a wallet that is up to date relies on a block.
+/// From so many weighed confirmations on, a wallet that is up to date relies on a block. *Weighed*
+/// confirmations count a block with unusually little work as less than one (usual_work.hpp).
 inline constexpr std::uint32_t safe_confirmations = 6;
 
 /// The weighed confirmations of a signed block: more than anybody waits for.
@@ -57,10 +58,13 @@ struct UnspentCoin {
     friend bool operator==(const UnspentCoin&, const UnspentCoin&) = default;
 };
 
-/// What follows from a wallet's facts, its keys, a chain and a pool: the status
-/// of each payment, the coins, the balance and the history. All members are caches of that
-/// function, so nothing depends on the order in which things happened. The tests have its plain
-/// form (tests/unit/node/wallet/naive_wallet.hpp).
+/// Derives the status of each payment, the coins, the balance and the history from a wallet's
+/// transactions (the graph), its keys, a chain and a pool. All members only cache that result, so
+/// nothing depends on the order of events. The tests have a plain version without caches
+/// (tests/unit/node/wallet/naive_wallet.hpp).
+///
+/// A payment *waits* if it is not confirmed, lost or abandoned. *Rivals* spend the same coin or use
+/// the same order id. A *reward* is a coinbase, and is lost if its block leaves the chain.
 ///
 /// Call `update` after a change and before a question.
 class WalletBooks {
@@ -70,8 +74,8 @@ public:
     /// All three must outlive the books.
     WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring, const LedgerView& ledger);
 
-    /// Notes that the graph has new facts of this payment. O(log n) for each of its coins.
-    /// `is_new` says that they are its first.
+    /// Notes that the graph has new facts of this payment. O(log n) for each of its coins. `is_new`
+    /// says that the graph did not have the payment before.
     void note(Payment payment, bool is_new);
     /// Drops all unconfirmed payments, which are about to leave the graph. The next `update` frees
     /// their coins.
@@ -85,7 +89,7 @@ public:
     /// Returns the payments whose state may have changed since the last call.
     [[nodiscard]] std::set<Payment> take_changed() { return std::exchange(changed_, {}); }
 
-    // The cost of these does not depend on the length of the history.
+    // The next three functions take the same time however long the history is.
 
     [[nodiscard]] WalletBalance balance() const;
     /// Returns the value of the free, mature coins with at least so many confirmations. With 0,
@@ -103,12 +107,13 @@ public:
     /// of a network with a currency does not, because it goes to an address that others pay, too.
     [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
 
-    /// Returns the payment that uses an id with the wallet's lasting key, and has not failed; null
-    /// if there is none. Of rivals, a confirmed one comes first, and then one in a mempool.
+    /// Returns the wallet's payment that uses this order id and has not failed; null if there is
+    /// none. Of rivals, a confirmed one comes first, and then one in a mempool.
     [[nodiscard]] Payment payment_with(const OrderId& id) const;
 
-    /// Returns whether signers hold a payment of the wallet back as part of a flood, as far as a
-    /// wallet can tell: a mempool has had it for a while, and it is not due.
+    /// Returns whether signers seem to hold a payment of the wallet back during a flood of free
+    /// payments: a mempool has had it for a while, and its coins are too small or young to pass
+    /// (core/rules/flood_price.hpp).
     [[nodiscard]] bool has_held_payment(Time now) const;
 
     /// Returns value times age of a coin, by the time of its block; 0 if it is not confirmed.
@@ -120,14 +125,15 @@ public:
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
     /// Nobody else can add to them.
     [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
-    /// Returns those of them that may fund vouchers, by a topic or by the amount of a salt.
+    /// Returns the own payments that may fund vouchers: they have that topic, or
+    /// `voucher_salt_amount`.
     [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
 
-    /// Returns those that may be entries of a club's register.
+    /// Returns the own payments that may be entries of a club's register.
     [[nodiscard]] const std::set<Payment>& entry_payments() const { return entry_payments_; }
     /// Sorts payments as `visit_history` does.
     void sort_newest_first(std::vector<Payment>& payments) const;
-    /// Returns for how many confirmations so many of the newest blocks count, by their work.
+    /// Converts plain confirmations into weighed ones.
     [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
     /// Returns how many blocks satisfy a caller who asks for so many confirmations: a signed one is
     /// enough.
@@ -137,8 +143,8 @@ public:
     [[nodiscard]] bool are_blocks_final() const { return ledger_.parameters().is_signed(); }
     /// Returns the fewest confirmations that weigh so much; more than any payment has if none do.
     [[nodiscard]] std::uint32_t confirmations_to_weigh(std::uint32_t weight) const;
-    /// Returns whether a payment of others weighs less than its confirmations, and than
-    /// `safe_confirmations`.
+    /// Returns whether a payment of others has fewer weighed confirmations than plain ones, and
+    /// fewer than `safe_confirmations`.
     [[nodiscard]] bool has_cheap_confirmations() const;
     [[nodiscard]] PaymentStatus status_of(Payment payment) const;
     /// Returns the state of a payment, or nothing if it is null or does not concern the wallet.
@@ -163,10 +169,9 @@ public:
     }
     /// Returns whether a waiting payment spends this coin of the wallet.
     [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
-    /// Returns the payments that are news to a caller who knows the chain up to a height: those
-    /// confirmed above it, and the unconfirmed ones, unless a rival up to it made them lost. The
-    /// newest comes first.
-    /// Lost rewards above the tip are news only up to `ahead` blocks after that height.
+    /// Returns the payments that are news to a caller who knows the chain up to the height `known`,
+    /// newest first: those confirmed above it, and the unconfirmed ones that were not lost by then.
+    /// A lost reward whose block was above the present tip is news only up to `known + ahead`.
     [[nodiscard]] std::vector<Payment> since(Height known, std::uint32_t ahead = 1) const;
     /// Returns the lost and the abandoned payments that spend the wallet's coins, oldest first.
     [[nodiscard]] std::vector<Payment> failed() const;
@@ -177,8 +182,8 @@ public:
     /// Returns the waiting payments that concern the wallet, oldest first.
     [[nodiscard]] std::vector<Payment> waiting() const;
 
-    /// Returns one past the last paid key of a branch that a wallet from the words would find. A
-    /// keyring's count may be higher: it stays when a block leaves the chain.
+    /// Returns one past the last paid key of a branch that a wallet restored from the seed phrase
+    /// would find. A keyring's count may be higher: it stays when a block leaves the chain.
     [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
 
     /// Visits the confirmed, unspent coins, in no order.
@@ -262,24 +267,26 @@ private:
     std::set<Payment> changed_;
 
     std::array<std::size_t, keys::key_branches.size()> key_counts_{};
-    // The first bytes of owners that were not ours: in payments that a block has had, and in
-    // others.
+    // Short hashes of the foreign owners in payments that a block has had, and in the other
+    // payments. If a newly derived key matches one, the books start over.
     std::set<std::size_t> other_owners_;
     std::set<std::size_t> other_pending_owners_;
     std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments, by Address::key
-    /// It is made for the first question, so a miner with many rewards and no request has none.
+    /// The first call of `incomes_of` builds it, so a miner with many rewards need not pay for it.
     mutable std::optional<IncomeIndex> incomes_;
     std::set<Payment> own_payments_;
     std::set<Payment> voucher_payments_;
     std::set<Payment> entry_payments_;
-    std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
-    mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least
+    std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< with confirmed income
+    /// Lower bounds of `restorable_keys`, from which its search goes on.
+    mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};
     // Each coin that is unspent on the chain is in one of these.
     std::map<OutPoint, Output> immature_;
     std::map<OutPoint, Output> mature_and_reserved_;
     keys::CoinsByAmount free_;
 
-    /// Only the return of its block changes a lost reward, so it leaves `unconfirmed_`.
+    /// A lost reward changes only if its block returns. So it moves here from `unconfirmed_`, and
+    /// is not judged again after each block.
     std::map<Payment, Verdict> lost_rewards_;
     std::set<Payment> unconfirmed_;
     bool are_verdicts_stale_ = true;

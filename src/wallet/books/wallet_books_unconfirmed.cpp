@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The books of what is not on the chain: which payments wait, and which coins they reserve.
+// The part of WalletBooks for payments that are not on the chain. To *judge* one is to decide
+// whether it waits, is lost or is abandoned. A waiting one then reserves the coins that it spends.
 #include <algorithm>
 
 #include <tuple>
@@ -8,6 +9,7 @@
 
 namespace bezant {
 
+/// Judges all unconfirmed payments afresh, parents first, and frees the coins that none reserves.
 void WalletBooks::judge_all() {
     are_verdicts_stale_ = false;
     verdicts_.clear();
@@ -41,9 +43,9 @@ bool WalletBooks::judge_alone(Payment payment) {
     return true;
 }
 
-/// Its parents must have been judged.
+/// Returns the verdict, without what `reserve_coins` adds. The parents must have been judged.
 WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
-    // The node has yet to download its block.
+    // It was seen in a block that the node has yet to download, so it waits.
     if (is_behind_ && !payment->sightings.empty() &&
         payment->sightings.rbegin()->height >= next_height())
         return {};
@@ -69,8 +71,9 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
     return verdict;
 }
 
-/// A payment is lost with its parent. A coin that is merely missing proves nothing: the payment
-/// that made it may only be undone, as when a node is put back from a backup.
+/// Makes the verdict `lost` if the payment that creates this coin has failed. A coin that is merely
+/// missing proves nothing: its creator may only be undone, as when a node is restored from a
+/// backup.
 void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) const {
     const Payment parent = graph_.find(coin.transaction);
     const Verdict* const of_parent = verdict_of(parent);
@@ -87,8 +90,8 @@ void WalletBooks::apply_verdict(Payment payment) {
     if (concerns({}, payment->spent, keyring_)) failed_.push_back(payment);
 }
 
-/// Completes the verdict of a waiting payment, reserves its coins and notes its change. Its parents
-/// must have had their turn.
+/// Completes the verdict of a waiting payment, reserves its coins and notes its change. This must
+/// have been done for its waiting parents.
 void WalletBooks::reserve_coins(Payment payment) {
     Verdict& verdict = verdicts_.at(payment);
     if (payment->is_abandoned && is_held(payment)) revived_.push_back(payment);
@@ -182,12 +185,12 @@ std::vector<WalletBooks::Payment> WalletBooks::with_ancestors(std::vector<Paymen
     return parents_first(std::move(payments), [&](Payment parent) { return is_waiting(parent); });
 }
 
-/// Returns these payments and their included ancestors, each after its parents. The last of the
-/// payments is the first to have its turn.
+/// Returns these payments and their ancestors that `is_included` accepts, each after its parents.
+/// It is a depth-first search with `payments` as the stack, so it begins with the last of them.
 std::vector<WalletBooks::Payment> WalletBooks::parents_first(
     std::vector<Payment> payments, const std::function<bool(Payment)>& is_included) const {
     std::vector<Payment> order;
-    std::map<Payment, bool> is_listed;  // false while its parents have their turn
+    std::map<Payment, bool> is_listed;  // false until its parents are in `order`
     while (!payments.empty()) {
         const Payment payment = payments.back();
         const auto [entry, is_new] = is_listed.emplace(payment, false);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Balance, coins and history.
+// The part of WalletBooks that answers questions: balance, coins and history.
 #include <algorithm>
 
 #include <ranges>
@@ -32,6 +32,8 @@ Amount WalletBooks::spendable(std::uint32_t confirmations) const {
 
 Amount WalletBooks::received_by(const Address& address, std::uint32_t confirmations,
                                 bool with_immature) const {
+    // Start from all confirmed income, and subtract what is too young. For 0 confirmations, add the
+    // waiting payments.
     const auto found = received_.find(address.key());
     Wide sum = found == received_.end() ? 0 : found->second;
     const auto gives = [&](Payment payment, std::size_t at) {
@@ -87,7 +89,8 @@ bool WalletBooks::has_cheap_confirmations() const {
     });
 }
 
-/// Visits the outputs of the confirmed payments that have fewer confirmations than these.
+/// Visits the outputs of the confirmed payments with fewer than `confirmations`. The lowest such
+/// height is `next_height() + 1 - confirmations`.
 void WalletBooks::visit_recent(std::uint32_t confirmations,
                                const std::function<void(Payment, std::size_t)>& visit) const {
     const std::uint32_t end = next_height().value + 1;
@@ -123,7 +126,8 @@ void WalletBooks::each_coin(const std::function<void(const OutPoint&)>& visit) c
         for (const auto& [coin, output] : *coins) visit(coin);
 }
 
-// Sorting payments takes far less time than sorting coins if somebody has sent thousands at once.
+// The coins are grouped by payment, because sorting payments is far faster than sorting coins if
+// somebody has sent thousands at once.
 std::vector<UnspentCoin> WalletBooks::unspent() const {
     std::map<TransactionId, std::vector<std::uint32_t>> confirmed;
     each_coin([&](const OutPoint& coin) { confirmed[coin.transaction].push_back(coin.index); });
@@ -171,6 +175,7 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
     return item;
 }
 
+/// A waiting payment sorts after all blocks, and a failed one after the block of its `seen_height`.
 WalletBooks::Place WalletBooks::place_of(Payment payment) const {
     if (const Sighting* const block = on_chain(payment))
         return {block->height, block->position, {}, {}};
@@ -194,6 +199,7 @@ std::map<WalletBooks::Place, WalletBooks::Payment> WalletBooks::unconfirmed_hist
     return history;
 }
 
+// Merges two sequences from new to old: the payments on the chain, and those off it (`off`).
 void WalletBooks::visit_history(Payment after, const std::function<bool(Payment)>& visit) const {
     std::map<Place, Payment> unconfirmed = unconfirmed_history();
     for (const auto& [reward, verdict] : lost_rewards_)

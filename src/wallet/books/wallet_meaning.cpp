@@ -8,6 +8,7 @@ namespace bezant {
 
 namespace {
 
+/// Returns the coins of a payment's inputs. An unknown amount (0) is looked up in the parent.
 std::vector<Output> coins_spent_by(const PaymentFacts& facts, const PaymentGraph& graph) {
     std::vector<Output> spent = facts.spent;
     for (std::size_t i = 0; i < spent.size(); ++i) {

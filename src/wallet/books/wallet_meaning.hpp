@@ -11,9 +11,10 @@
 
 namespace bezant {
 
-// What a transaction means to the owner of some keys.
+// What a transaction means to the owner of some keys: who pays, how much, and with which status. A
+// *rival* is a transaction that spends the same coin, or uses the same order id.
 
-/// Maximum number of counterparts that are listed for a transaction.
+/// At most so many payees or payers are listed for a transaction.
 inline constexpr std::size_t counterparts_max = 16;
 
 enum class PaymentKind : std::uint8_t {
@@ -27,7 +28,7 @@ enum class PaymentKind : std::uint8_t {
 enum class PaymentStatus : std::uint8_t {
     confirmed,
     waiting,    ///< nothing shows that it cannot be confirmed
-    lost,       ///< it has a confirmed rival, is a stale reward, or has a failed parent
+    lost,       ///< it has a confirmed rival or a failed parent, or is a stale block's coinbase
     abandoned,  ///< the owner gave it up, and it is neither confirmed nor in the pool
 };
 [[nodiscard]] std::string_view to_text(PaymentStatus status);
@@ -67,7 +68,7 @@ struct HistoryItem {
     /// In seconds since 1970: the time of its block or, without one, when it was first seen.
     std::int64_t time = 0;
     std::uint32_t confirmations = 0;
-    std::uint32_t weighed_confirmations = 0;  ///< fewer if their blocks were cheap
+    std::uint32_t weighed_confirmations = 0;  ///< fewer if the blocks took unusually little work
     std::optional<Sighting> block{};
     /// Transactions that spend the coins of this payment or of a lost ancestor, and coinbases of
     /// stale blocks that it depends on.
@@ -76,11 +77,11 @@ struct HistoryItem {
     /// It waits, but no mempool holds it. A wallet cannot tell why: a parent that it never saw may
     /// have been spent twice, or a mempool may have evicted it. So it may still be confirmed.
     bool is_stuck = false;
-    bool is_undone = false;      ///< it is stuck, and a block had it
+    bool is_undone = false;      ///< it is stuck, and its block has left the chain
     bool is_impossible = false;  ///< it is lost, or would be if it were not abandoned
 };
 
-/// Returns whether an output pays these keys. A reference pays nobody, whatever its bytes are.
+/// Returns whether an output pays these keys. One of amount 0 carries only data, and pays nobody.
 [[nodiscard]] inline bool is_ours(const Output& output, const keys::Keyring& keyring) {
     return output.amount > Amount{} && keyring.path_of(output.owner).has_value();
 }
@@ -96,8 +97,8 @@ struct HistoryItem {
     return keyring.public_key({keys::KeyBranch::receiving, 0});
 }
 
-/// Returns the key of an address in a wallet's records. A payee's label belongs to her owner, and
-/// so to all her topics.
+/// Returns the 32 bytes under which a wallet's records keep an address. Each own address has its
+/// own records. Other people's addresses share those of their owner, whatever the topic.
 [[nodiscard]] inline PublicKeyHash record_key_of(const Address& address,
                                                  const keys::Keyring& keyring) {
     return keyring.path_of(address.owner) ? address.key() : address.owner;
@@ -110,14 +111,14 @@ struct HistoryItem {
 [[nodiscard]] bool concerns(const Transaction& transaction, std::span<const Output> spent,
                             const keys::Keyring& keyring);
 
-/// Whether it is a coinbase with one output. A signer earns such ones in any size, so their amount
-/// is no sign of abuse.
+/// Whether a transaction is a coinbase with one output. A signer earns such rewards in any size, so
+/// a tiny one is no sign of spam.
 [[nodiscard]] inline bool is_plain_reward(const Transaction& transaction) {
     return transaction.is_coinbase() && transaction.outputs.size() == 1;
 }
 
-/// Returns whether a payment spends no coin of these keys, gives them nothing but crumbs
-/// (keys::is_crumb), and is no plain reward.
+/// Returns whether a payment may be spam: it spends no coin of these keys, gives them nothing but
+/// tiny outputs (keys::is_crumb), and is no plain reward.
 [[nodiscard]] bool gives_only_crumbs(const PaymentFacts& payment, const keys::Keyring& keyring);
 
 /// Returns what a transaction means to the owner of these keys. Amounts that its facts lack are

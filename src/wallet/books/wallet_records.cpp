@@ -12,10 +12,11 @@ namespace {
 constexpr std::array<std::string_view, 5> mark_names{"none", "replaced", "used_voucher",
                                                      "two_vouchers", "redeems"};
 
-/// Released programs gave an address one of these labels in place of a mark.
+/// Releases up to 0.4.0 gave an address one of these labels in place of a mark. Both arrays are in
+/// the order of AddressMark.
 constexpr std::array<std::string_view, mark_names.size()> released_marks{
     "", "#replaced", "#used voucher", "#has used two vouchers", "Voucher"};
-/// They kept a voucher's name as the rest of a note that began so.
+/// Those releases kept a voucher's name in the output's note, after this prefix.
 constexpr std::string_view released_voucher_note = "voucher for ";
 
 std::optional<AddressMark> mark_in(std::span<const std::string_view> names, std::string_view text) {
@@ -28,13 +29,15 @@ AddressMark released_mark_in(std::string_view label) {
     return mark_in(released_marks, label).value_or(AddressMark::none);
 }
 
-/// No transaction has an output with such an index, so no note has this subject.
+/// A fact is stored as the note of an output whose index is near 2^32. No transaction has such an
+/// output, so no real note collides with it.
 LabelSubject subject_of_fact(FactKind kind, const std::array<Byte, 32>& subject) {
     return subject_of(
         {TransactionId{subject}, UINT32_MAX - std::uint32_t{std::to_underlying(kind)}});
 }
 
-/// The key of an address is not the id of a payment, so no comment has this subject.
+/// A mark is stored as the comment on a payment whose id is the address's key. No payment has that
+/// id, so no real comment collides with it.
 LabelSubject subject_of_mark(const PublicKeyHash& key) { return {LabelKind::payment, key.bytes}; }
 
 }  // namespace
@@ -74,7 +77,8 @@ std::string WalletRecords::voucher_name(const OutPoint& output) const {
     return fact(FactKind::voucher_name, subject_of(output).second);
 }
 
-// An empty fact keeps the migration from taking a user's note for a voucher's.
+// If a user's note looks like an old voucher's, an empty fact tells `migrate_released_labels` to
+// leave it alone.
 void WalletRecords::describe(const OutPoint& output, const std::string& note,
                              const std::string& voucher_name) {
     const LabelSubject subject = subject_of(output);
@@ -83,7 +87,8 @@ void WalletRecords::describe(const OutPoint& output, const std::string& note,
         set_fact(FactKind::voucher_name, subject.second, voucher_name);
 }
 
-// An old backup may have added a payee's mark to an address that has got a name since.
+// A name hides each mark but `redeems`: an old backup may have brought back a mark that the name
+// had replaced.
 AddressMark WalletRecords::mark_of(const PublicKeyHash& key) const {
     const AddressMark mark =
         address_mark_from_text(label(subject_of_mark(key))).value_or(AddressMark::none);
@@ -109,7 +114,7 @@ WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
     if (entry.mark == none) name = entry.name;
     if (entry.mark == redeems) name = label(address);
     const AddressMark mark = entry.mark == none && mark_of(key) == redeems ? redeems : entry.mark;
-    // A stored `none` keeps the migration from taking this name for a mark.
+    // If the name looks like an old mark, a stored `none` tells the migration to leave it alone.
     if (mark != none || released_mark_in(name) != none) {
         changes.labels[subject_of_mark(key)] = to_text(mark);
     } else if (labels.contains(subject_of_mark(key))) {
@@ -118,7 +123,8 @@ WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
     return changes;
 }
 
-// A marked payee keeps an empty label, or an old backup would bring her name back.
+// A label that becomes a payee's mark is emptied, not erased, or an old backup would bring her name
+// back.
 void WalletRecords::migrate_released_labels() {
     using enum AddressMark;
     WalletRecords changes;

@@ -10,9 +10,14 @@
 
 namespace bezant {
 
+// What a wallet stores beside keys and transactions: idempotency keys, requests and texts. All
+// texts are in one map. The user writes a *label* for an address, a *comment* for a payment, and a
+// *note* for one output. The wallet itself writes *facts* (FactKind) and *marks* (AddressMark).
+
 /// A payment that was made with an idempotency key.
 struct IdempotencyRecord {
-    /// The hash of the wallet's first owner and the key. Released light wallets left the owner out.
+    /// The hash of the wallet's first address and the idempotency key. The light wallets of earlier
+    /// releases hashed the idempotency key alone.
     Hash256 key;
     Hash256 order;  ///< digest_of the order
     Receipt receipt;
@@ -20,30 +25,33 @@ struct IdempotencyRecord {
     friend bool operator==(const IdempotencyRecord&, const IdempotencyRecord&) = default;
 };
 
-/// What a label describes. The numbers are those of the database.
+/// What a text describes. `payment` also serves notes, facts and marks, and `payee` is the name of
+/// whom a payment pays. The database stores the numbers.
 enum class LabelKind : std::uint8_t { address, payment, payee };
+/// The *subject* of a text is its key in the map: a kind, and an address, a payment's id or a hash.
 using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 
 /// Returns the subject of the note for one payee of a payment.
 [[nodiscard]] LabelSubject subject_of(const OutPoint& output);
 
-/// A text that the wallet records about a subject, and that no label, note or comment can change.
-/// The numbers are those of the files.
+/// The kinds of fact: texts that the wallet records, and that no label, note or comment can change.
+/// The numbers are hashed into stored subjects, so they must stay, also the 100 of earlier
+/// releases.
 enum class FactKind : std::uint8_t {
-    run_of_payment,      ///< by the payment's id; see SendOrder::run
+    run_of_payment,      ///< by the payment's id; the name of its run, such as "June"
     run_of_request,      ///< by the key of the request's address (Address::key)
-    debtor,              ///< likewise; the member who is to pay the request
-    withdrawn,           ///< likewise; it is not empty while the request is withdrawn
-    voucher_name,        ///< by the subject of an output's note; see Purpose::voucher_name
-    further_name = 100,  ///< by the payment's id; its payee's name, if her address has another
+    debtor,              ///< by the same key; the member who is to pay the request
+    withdrawn,           ///< by the same key; it is not empty while the request is withdrawn
+    voucher_name,        ///< by `subject_of` an output; the member whose voucher it funds
+    further_name = 100,  ///< by the payment's id; a payee's name that her address's label lacks
 };
 
 /// What the wallet has learnt about an address.
 enum class AddressMark : std::uint8_t {
     none,
-    replaced,      ///< a member has had it, and must not be paid there by name
-    used_voucher,  ///< it is a voucher's own, and the voucher has given its name once
-    two_vouchers,  ///< it has used the vouchers of two members, so it has neither name
+    replaced,      ///< it is a member's former address, so her name must not lead to it
+    used_voucher,  ///< it is a voucher's own; that voucher names its redeemer only once
+    two_vouchers,  ///< it has redeemed vouchers of two members, so it gets no name
     redeems,       ///< it is the wallet's own, and vouchers are redeemed to it
 };
 
@@ -66,26 +74,29 @@ struct PaymentRequest {
     std::uint32_t time = 0;  ///< when it was made, in seconds since 1970
     Height height;           ///< of the next block then
 
-    /// Neither is enough alone: clocks differ, and a chain can get shorter.
+    /// Whether the request was made after the payment, which then does not pay it. Height and time
+    /// must both say so, because clocks differ, and a chain can get shorter.
     [[nodiscard]] bool is_later_than(const PaymentFacts& payment) const {
         return payment.seen_height < height && unix_seconds(payment.seen_at) < time;
     }
     friend bool operator==(const PaymentRequest&, const PaymentRequest&) = default;
 };
 
-/// What the owner has said, and no chain can tell again.
+/// All that a wallet remembers and cannot recover from the chain.
 struct WalletRecords {
-    std::multimap<Hash256, IdempotencyRecord> orders{};  ///< by key
-    /// The user's texts. Facts and marks are stored here, too, under subjects that she cannot name.
+    /// By IdempotencyRecord::key. A key whose payment was repeated after a failure has several.
+    std::multimap<Hash256, IdempotencyRecord> orders{};
+    /// Labels, comments and notes. Facts and marks are here, too, under subjects that no address,
+    /// payment or output has, so that the user's texts cannot overwrite them.
     std::map<LabelSubject, std::string> labels{};
     std::map<PublicKeyHash, PaymentRequest> requests{};
 
     /// Adds new records. Their labels replace those of the same subjects.
     void add(const WalletRecords& more);
-    /// Returns a label; an empty one if there is none.
+    /// Returns the text of a subject; an empty one if there is none.
     [[nodiscard]] std::string label(const LabelSubject& subject) const;
-    /// Returns the label of an address, unless that is of a request which is later than the
-    /// payment.
+    /// Returns the label to show for an address in a payment. It is empty if the address belongs to
+    /// a request that was made after the payment.
     [[nodiscard]] std::string label_in(const PaymentFacts& payment,
                                        const PublicKeyHash& owner) const;
 
@@ -100,14 +111,14 @@ struct WalletRecords {
     /// Records the note and the voucher's name of a new output. Both may be empty.
     void describe(const OutPoint& output, const std::string& note, const std::string& voucher_name);
 
-    /// `key` is that of the address (`record_key_of`).
+    /// Returns the mark of the address with this `record_key_of`.
     [[nodiscard]] AddressMark mark_of(const PublicKeyHash& key) const;
     /// Returns the owners that have the mark `redeems`. The caller must check that they are the
     /// wallet's. It is linear in the labels.
     [[nodiscard]] std::vector<PublicKeyHash> redeeming_owners() const;
-    /// Returns the records to add so that an address has this entry. They must be stored at once.
-    /// A name, even an empty one, removes a payee's mark, and that mark removes her name. The mark
-    /// `redeems` and the label of its address leave each other as they are.
+    /// Returns the records to add so that an address has this entry. They must be stored together.
+    /// Setting a name, even an empty one, removes any mark but `redeems`, and setting such a mark
+    /// removes the name. Setting `redeems` keeps the name.
     [[nodiscard]] WalletRecords changes_for(const PublicKeyHash& key,
                                             const AddressEntry& entry) const;
 
@@ -122,7 +133,7 @@ struct WalletRecords {
 /// All that one decision changes. It must be stored as a whole before anything is sent or shown.
 struct ChangeSet {
     std::optional<PaymentFacts> made{};    ///< a payment that was signed or submitted here
-    std::vector<PaymentFacts> payments{};  ///< others, for PaymentGraph::overrule
+    std::vector<PaymentFacts> payments{};  ///< further payments, for PaymentGraph::overrule
     WalletRecords records{};
     std::optional<keys::KeyPath> issued{};  ///< a key that is handed out
 };

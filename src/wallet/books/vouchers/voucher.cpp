@@ -37,7 +37,7 @@ Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& 
     Transaction payment{.inputs = {{voucher.coin, key.public_key(), {}}},
                         .outputs = {{amount, payee.owner}},
                         .lock_height = {}};
-    if (payee.has_topic()) {
+    if (payee.has_topic()) {  // the network has a currency, so there is no fee and no reserve
         payment.outputs.push_back(output_of(Reference{payee.topic, id}));
     } else {
         add(spent.amount, voucher_reserve);

@@ -11,7 +11,8 @@
 
 namespace bezant {
 
-/// A coin and its key, as a link carries them (docs/spec/formats.md, "Links").
+/// A voucher is money in a link, for whoever redeems it first. The link names a coin, and has the
+/// secret from which the coin's key follows (docs/spec/formats.md, "Links").
 struct Voucher {
     using Secret = FixedBytes<struct VoucherSecretTag, 16>;
 
@@ -25,15 +26,16 @@ struct Voucher {
 /// with a currency has no fees, and no such reserve.
 inline constexpr Amount voucher_reserve{1'000};
 
-/// On a network without a currency, a payment for vouchers first pays so much to a random owner,
-/// the salt of their secrets.
+/// On a network without a currency, a payment that funds vouchers also pays this amount to a random
+/// owner. That owner's bytes are the salt of the vouchers' secrets.
 inline constexpr Amount voucher_salt_amount{10'000};
 
-/// The issuer's note of a voucher's output is this text and the member's name. It is only shown.
+/// The issuer's note of a voucher's output is this text and the member's name. It is for display;
+/// no decision depends on it.
 inline constexpr std::string_view voucher_note = "voucher for ";
 
-/// The member's label of her address for vouchers, on a network without a currency. It is only
-/// shown.
+/// On a network without a currency, the address to which a member redeems vouchers gets this label.
+/// It is for display, too.
 inline constexpr const char* voucher_label = "Voucher";
 
 /// Derives the secret of the voucher with this number among those of one payment. It follows from
@@ -45,7 +47,8 @@ inline constexpr const char* voucher_label = "Voucher";
 
 /// Signs a voucher's coin over to a payee. A fee above the reserve comes out of the amount, but
 /// takes at most a hundredth of it. On a network with a currency the payee must have a topic, and
-/// gets exactly the amount. The id is zeros for the voucher's own coin; see `id_of_misdirected`.
+/// gets exactly the amount. `id` is all zeros for the voucher's own coin, and `id_of_misdirected`
+/// for another coin that was sent to its key.
 [[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
                                         std::uint64_t fee_rate, const BlockHash& genesis,
                                         const OrderId& id = {});

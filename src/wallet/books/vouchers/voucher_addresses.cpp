@@ -11,9 +11,9 @@ namespace bezant {
 
 namespace {
 
-/// Adds the owners of the vouchers that the wallet has paid for. A restored wallet has no records.
-/// Without a currency it then knows a voucher by its amount: whole hundredths, and the
-/// `voucher_reserve` for the fee of redeeming it.
+/// Adds the owners of the vouchers that the wallet has funded. It knows them by their topic or by
+/// its records. A restored wallet without a currency has neither, so the amount counts, too: whole
+/// hundredths, plus the `voucher_reserve` for the fee of redeeming.
 void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
                 const WalletRecords& records) {
     for (const PaymentFacts* payment : books.voucher_payments()) {
@@ -40,7 +40,8 @@ std::vector<Address> redeeming_addresses(const WalletBooks& books, const keys::K
     return addresses;
 }
 
-/// A redemption spends one coin, and has one paying output and no id.
+/// Adds the owners of the vouchers that were redeemed to the address `own`. A redemption spends one
+/// coin. It has the all-zero id if there is a currency, and otherwise a single output.
 void add_redeemed(std::set<PublicKeyHash>& owners, const Address& own, const WalletBooks& books) {
     for (const Income& income : books.incomes_of(own)) {
         const Transaction& payment = income.payment->transaction;
