@@ -9,7 +9,10 @@
 
 namespace bezant::node {
 
-/// Reads the columns of the rows of a query in their order, and notes whether all were valid.
+/// Reads the result of a query on a wallet's database. `step` goes to the next row, and each other
+/// call takes that row's next column. So several calls may share braces, which C++ evaluates from
+/// left to right, but not the arguments of a function. A bad value clears `is_valid`, and ends the
+/// rows; the caller checks that once, at the end.
 class Rows {
 public:
     Rows(sqlite::Database& database, const std::string& query) : row_(database.prepare(query)) {}
@@ -20,13 +23,14 @@ public:
     }
     [[nodiscard]] std::int64_t integer() { return row_.integer(column_++); }
     [[nodiscard]] Amount amount() { return Amount{static_cast<std::uint64_t>(integer())}; }
+    /// Reads an integer. One below 0 or above `most` is invalid, and gives 0.
     [[nodiscard]] std::uint32_t number(std::uint32_t most = UINT32_MAX) {
         const std::int64_t value = integer();
         is_valid = is_valid && value >= 0 && value <= most;
         return is_valid ? static_cast<std::uint32_t>(value) : 0;
     }
     [[nodiscard]] std::string text() { return row_.text(column_++); }
-    /// Reads bytes that are a whole number of items.
+    /// Decodes items until the blob ends. A partial item is invalid.
     template <class Item>
     [[nodiscard]] std::vector<Item> list(Item (*decode)(Decoder&)) {
         Decoder in{row_.bytes(column_++)};  // NOLINT(misc-const-correctness): `decode` changes it
@@ -35,6 +39,7 @@ public:
         is_valid = is_valid && !in.failed();
         return items;
     }
+    /// Decodes one value, which must use up the blob.
     template <class Value>
     [[nodiscard]] Value one(Value (*decode)(Decoder&)) {
         auto value = whole(row_.bytes(column_++), decode);
@@ -57,6 +62,7 @@ private:
     int column_ = 0;
 };
 
+/// Returns the first column of a query's first row, or 0 if there is no row.
 [[nodiscard]] inline std::int64_t first_integer(sqlite::Database& database,
                                                 const std::string& query) {
     Rows rows{database, query};

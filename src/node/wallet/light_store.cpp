@@ -11,8 +11,12 @@ namespace bezant::node {
 
 namespace {
 
-/// Whether a block had this whole payment of others to the wallet. If that is undone, the other
-/// source cannot tell it again.
+// `concerns` asks here about one side of a payment: with `{}` as the transaction, whether it spends
+// the wallet's coins; with `{}` as the spent coins, whether it pays the wallet.
+
+/// Whether this is another person's payment to the wallet, was in a block, and is no excerpt. Light
+/// file and database copy such payments from each other, because neither a server nor a node's
+/// chain has them once their block is undone.
 bool was_received(const PaymentFacts& payment, const keys::Keyring& keyring) {
     return !payment.sightings.empty() && !payment.transaction.is_coinbase() &&
            !payment.is_excerpt() && !concerns({}, payment.spent, keyring) &&
@@ -32,7 +36,7 @@ bool has_light_file(const std::filesystem::path& wallet) {
 Result<light::StoredState> read_light_file(const std::string& wallet,
                                            const keys::WalletFile& keys) {
     const std::string path = light_file_of(wallet).string();
-    // Released programs kept whole whatever others sent, so their files can be of any size.
+    // Earlier releases stored payments of others uncut, so their files can be of any size.
     const auto bytes = system::read_file(path, std::size_t{16} << 30U);
     if (!bytes) return unexpected{bytes.error()};
     auto stored = light::stored_state_from_bytes(*bytes);
@@ -82,7 +86,7 @@ Result<std::unique_ptr<LightStore>> LightStore::open(const std::string& path, ke
     return store;
 }
 
-// The keys and the network tell whose database a new one is.
+// A new database gets the keys and the genesis hash at once, so that other wallets refuse it.
 Result<void> LightStore::open_database(keys::Keyring& keyring) {
     if (database_) return {};
     const bool is_new = !system::is_taken(database_path_);
@@ -97,6 +101,8 @@ Result<void> LightStore::open_database(keys::Keyring& keyring) {
     return database_->commit();
 }
 
+// Builds the wallet from the light file and the database, which a node may have changed. A light
+// file that is no cache still has its own records, and these move to the database first.
 Result<void> LightStore::load(light::StoredState stored) {
     keys::Keyring keyring = file_.keyring();
     Result<WalletContent> content;
@@ -110,6 +116,7 @@ Result<void> LightStore::load(light::StoredState stored) {
     }
     std::set<TransactionId> made;
     for (const PaymentFacts& payment : content->graph.all()) {
+        // Another person's payment that only the database has is copied if it is worth keeping.
         if (!concerns({}, payment.spent, keyring) && !stored.payments.contains(payment.id)) {
             if (!was_received(payment, keyring) ||
                 (stored.ignores_crumbs && gives_only_crumbs(payment, keyring)) ||
@@ -121,7 +128,7 @@ Result<void> LightStore::load(light::StoredState stored) {
             stored.payments.try_emplace(payment.id, without_blocks(payment)).first->second;
         copy_decision(payment, kept);
         if (concerns({}, payment.spent, keyring)) {
-            // It was cut before the key of an input was known.
+            // The light file has an excerpt if the payment was not known to be the wallet's own.
             if (!std::exchange(kept.output_indexes, {}).empty())
                 kept.transaction = payment.transaction;
             kept.spent = payment.spent;
@@ -137,6 +144,7 @@ Result<void> LightStore::load(light::StoredState stored) {
     return {};
 }
 
+// Writes one decision to the database, in one durable transaction.
 Result<void> LightStore::store(const ChangeSet& changes) {
     if (!changes.made && changes.payments.empty() && changes.records == WalletRecords{}) return {};
     keys::Keyring keyring = wallet_->keyring();
@@ -157,7 +165,8 @@ Result<void> LightStore::store(const ChangeSet& changes) {
     return database_->commit();
 }
 
-// The keys come first, because the light file counts how many of them a server was asked for.
+// Writes the wallet's file, the database and the light file, each only if it has changed. The keys
+// come first, because the light file counts how many of them a server was asked for.
 Result<void> LightStore::save() {
     keys::Keyring keyring = file_.keyring();
     if (!keyring.merge(wallet_->keyring().keys(), wallet_->keyring().gap_limit()) ||

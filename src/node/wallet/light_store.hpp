@@ -10,7 +10,8 @@
 
 namespace bezant::node {
 
-/// Returns the name of a wallet's light file: its own, with `.light` added.
+/// Returns the path of a wallet's light file, which has its servers and what they have proved. It
+/// is the wallet's path with `.light` added.
 [[nodiscard]] std::filesystem::path light_file_of(const std::filesystem::path& wallet);
 [[nodiscard]] bool has_light_file(const std::filesystem::path& wallet);
 /// Reads the light file, and checks that it is for the keys and the network of this wallet.
@@ -20,15 +21,17 @@ namespace bezant::node {
 [[nodiscard]] Result<void> write_light_file(const std::string& wallet,
                                             const light::StoredState& stored);
 
-/// Returns the payments of others that servers have proved, for a node to offer if they are undone.
+/// Returns other people's payments to the wallet that servers have proved. A node that opens the
+/// wallet keeps them, so that it can submit them again if their blocks leave the chain.
 [[nodiscard]] std::vector<PaymentFacts> received_payments(const light::StoredState& stored,
                                                           const keys::Keyring& keyring, Time now);
 
-/// A light wallet on a disk. Its records are in the database that a node would use; the light file
-/// has only servers, and what they have proved. The caller holds the locks.
+/// Loads and saves the light wallet of the command line, which has three files. The wallet's file
+/// has the keys, and the light file has what servers have proved. Labels, idempotency keys and own
+/// payments are in the database that a node would use. The caller holds the locks of the files.
 class LightStore {
 public:
-    /// `node_folder` is as for find_database.
+    /// `stored` is the light file's content. The database may be in `node_folder`, if given.
     [[nodiscard]] static Result<std::unique_ptr<LightStore>> open(
         const std::string& path, keys::WalletFile file, light::StoredState stored,
         const std::filesystem::path& node_folder = {});
@@ -46,8 +49,8 @@ private:
     std::string path_;
     keys::WalletFile file_;
     std::filesystem::path database_path_;
-    std::optional<WalletDatabase> database_;  ///< is created for the first record
-    PaymentGraph payments_;                   ///< of the database
+    std::optional<WalletDatabase> database_;  ///< is created when there is something to store
+    PaymentGraph payments_;                   ///< those that the database has
     std::optional<light::LightWallet> wallet_;
 };
 

@@ -9,10 +9,12 @@
 
 namespace bezant::node {
 
+// Wallets assume these limits for a chain of unconfirmed payments.
 static_assert(MempoolLimits{}.ancestors_max == pool_chain_max &&
               MempoolLimits{}.descendants_max == pool_chain_max);
 
-/// The stored chain and the mempool of a node.
+/// Answers a wallet's questions from a node's mempool and its stored chain, which ends at the last
+/// block whose coins are in the store. LedgerView describes each method.
 class NodeLedgerView final : public LedgerView {
 public:
     explicit NodeLedgerView(Driver& driver) : driver_(driver), blocks_(driver.archive().blocks()) {}
@@ -38,7 +40,8 @@ public:
         const BlockIndex before = blocks_.ancestor(tip(), Height{last.height.value - blocks});
         return (last.work - blocks_[before].work).to_double();
     }
-    // A parent has a lower index than its children.
+    // The usual work is a moving average of the blocks' work, so a block's value follows from its
+    // parent's. The cache is filled by index, and a parent has a lower index than its children.
     [[nodiscard]] double usual_work() const override {
         while (usual_work_.size() <= tip().value) {
             const BlockNode& block =

@@ -9,7 +9,8 @@
 
 namespace bezant::node {
 
-/// Returns the user's key for a payment or a request or, if that is empty, a random one.
+/// Returns the user's idempotency key for a payment or a request or, if that is empty, one of 128
+/// random bits. Its prefix tells the wallet that no earlier payment can have had it.
 [[nodiscard]] inline std::string key_or_random(const std::string& key) {
     if (!key.empty()) return key;
     return std::string{random_key_prefix} +

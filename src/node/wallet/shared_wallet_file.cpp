@@ -64,6 +64,7 @@ Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, Wallet
     file->keys = keyring.keys();
     file->gap_limit = keyring.gap_limit();
     if (done && change) done = change(*file);
+    // The durable transaction begins first, so a locked database leaves the file unchanged.
     if (done && database != nullptr) done = database->begin(true);
     if (!done) return unexpected{done.error()};
     if (*file != before) {
@@ -72,6 +73,7 @@ Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, Wallet
     }
     if (database != nullptr) {
         if (done) database->put(file->keys);
+        // The transaction must end even if the file was not written; it is empty then.
         if (auto committed = database->commit(); done) done = std::move(committed);
     }
     if (!done) return unexpected{done.error()};

@@ -12,38 +12,40 @@
 
 namespace bezant::node {
 
-// A wallet's file, which a running node and `bezant wallet` may change at the same time.
+// Reads and changes a wallet's file of keys, which a running node and `bezant wallet` may use at
+// the same time, and finds the wallet's database.
 
 [[nodiscard]] Result<keys::WalletFile> read_wallet_file(const std::filesystem::path& path);
 
 /// Returns the path of the database beside a wallet's file.
 [[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);
 
-/// Returns the path that the database has in a node's folder. The file must have a key.
+/// Returns the database's path in a node's folder, which is the spare place for a wallet whose own
+/// folder is not writable. The file must have a key.
 [[nodiscard]] std::filesystem::path spare_database(const keys::WalletFile& file,
                                                    const std::filesystem::path& spare_folder);
 
-/// Returns the path beside the file, or that in the spare folder if there is one and the wallet's
-/// is not writable.
+/// Returns the path of the database that exists; the one beside the file comes first. A new one
+/// goes beside the file, unless that folder is not writable and `spare_folder` is not empty.
 [[nodiscard]] std::filesystem::path find_database(const std::filesystem::path& path,
                                                   const keys::WalletFile& file,
                                                   const std::filesystem::path& spare_folder);
 
-/// Changes the counts or the secret of a file. The keyring follows only if the file is written.
+/// Changes the counts or the secret of a file. The keyring gets new counts only after the write.
 using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
 
-/// Adds to a keyring what the file and the database know now, makes a change, and writes the
-/// keyring to both. So an old copy of either cannot make the wallet issue an address again. No
-/// other process changes the file meanwhile. Returns the file, which is on the disk. The database
-/// may be null.
+/// Merges the keys and counts of the file and the database into `keyring`, applies `change`, and
+/// writes the result to both. So an old copy of either cannot make the wallet issue an address
+/// again. No other process changes the file meanwhile. Returns the file, which is on the disk. The
+/// database may be null.
 [[nodiscard]] Result<keys::WalletFile> change_wallet(const std::filesystem::path& path,
                                                      WalletDatabase* database,
                                                      keys::Keyring& keyring,
                                                      const WalletChange& change = {});
 
 using AddressChoice = std::function<Result<keys::KeyPath, keys::KeyringError>()>;
-/// Does that in order to hand out a new address, and returns its owner. Without a choice, as
-/// without a chain, it is the keyring's next one.
+/// Hands out a new receiving address through `change_wallet`, and returns its key hash. `choose`
+/// picks the key after the merge. Without it, as without a chain, the keyring's next key is used.
 [[nodiscard]] Result<PublicKeyHash> issue_address(const std::filesystem::path& path,
                                                   WalletDatabase* database, keys::Keyring& keyring,
                                                   const AddressChoice& choose = {});

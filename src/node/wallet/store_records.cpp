@@ -9,7 +9,7 @@ namespace {
 
 using store::Family;
 
-/// It does not begin with the wallet, so released programs skip it.
+/// Early releases read the keys that begin with `wallet`. This one does not, so they skip it.
 Bytes counts_key(const PublicKeyHash& wallet) {
     Bytes key;
     Encoder out{key};

@@ -9,13 +9,13 @@
 
 namespace bezant::node {
 
-// What a node's store knows of a wallet (docs/spec/formats.md, "Wallet records"). There a wallet is
-// named by the owner of its first address.
+// A node keeps two counts for each wallet in its own store, apart from the wallet's files
+// (docs/spec/formats.md, "Wallet records"). `wallet` is the key hash of the wallet's first address.
 
-/// By these numbers a wallet notices that its file or its database is an old copy.
+/// If a wallet's file or database has less than these counts, it is an old copy.
 struct WalletCounts {
-    std::uint32_t issued = 0;  ///< addresses
-    std::uint64_t texts = 0;   ///< idempotency keys and labels in its database
+    std::uint32_t issued = 0;  ///< receiving addresses that were handed out
+    std::uint64_t texts = 0;   ///< idempotency keys, labels and requests in its database
 
     friend bool operator==(const WalletCounts&, const WalletCounts&) = default;
 };
@@ -23,7 +23,7 @@ struct WalletCounts {
 /// Returns a wallet's counts, or nothing if it never used this store with a database.
 [[nodiscard]] std::optional<WalletCounts> counts_in_store(store::Database& store,
                                                           const PublicKeyHash& wallet);
-/// Stores them, unless the store has them. `issued` never falls.
+/// Stores the counts, but never lowers `issued`. Ends the program if the write fails.
 void store_counts(store::Database& store, const PublicKeyHash& wallet, WalletCounts counts);
 
 /// Decodes a record of the store, and ends the program if it is damaged.

@@ -38,7 +38,7 @@ Result<void> add_light_records(const Path& path, const keys::WalletFile& file,
     return import_light_records(*stored, database);
 }
 
-/// Fills an empty file.
+/// Builds the backup in the empty file `draft`, and reads it back as a check.
 Result<BackupSummary> draft_backup(const BackupPaths& paths, const Path& draft) {
     const auto file = read_wallet_file(paths.wallet);
     if (!file) return unexpected{file.error()};
@@ -65,8 +65,8 @@ Result<BackupSummary> draft_backup(const BackupPaths& paths, const Path& draft) 
     return summary;
 }
 
-/// Returns the wallet's file with the keys and counts of the backup. One that exists keeps its
-/// password.
+/// Returns the wallet's file with the backup's keys and counts merged in. A file that exists keeps
+/// its password; a missing one comes from the backup. `genesis` is that of the backup's database.
 Result<keys::WalletFile> file_to_recover(const BackupPaths& paths, WalletDatabase& backup,
                                          const BlockHash& genesis) {
     const auto saved = keys::wallet_file_from_bytes(backup.wallet_file());
@@ -90,8 +90,8 @@ Result<keys::WalletFile> file_to_recover(const BackupPaths& paths, WalletDatabas
     return file;
 }
 
-/// Returns the new name of the database if it is damaged. Its log goes first, so that it never
-/// meets another database.
+/// Renames a damaged database, and returns its new name. SQLite's side files are renamed first, so
+/// that an interruption cannot leave an old log beside a new database.
 Result<std::optional<Path>> move_away_if_damaged(const Path& path) {
     if (!system::is_taken(path)) return std::nullopt;
     const auto is_damaged = WalletDatabase::is_damaged(path);
@@ -109,7 +109,8 @@ Result<std::optional<Path>> move_away_if_damaged(const Path& path) {
     return away;
 }
 
-/// Where both have a label, that of the database stays.
+/// Adds `saved`, the content of `backup`, to `database`. Where both have a label, that of
+/// `database` stays.
 Result<void> add_content(WalletDatabase& database, WalletDatabase& backup,
                          const WalletContent& saved) {
     auto content = database.read();
@@ -128,7 +129,7 @@ Result<void> add_content(WalletDatabase& database, WalletDatabase& backup,
     for (const Hash256& hash : saved.imports) database.put_import(hash);
     WalletProgress progress =
         saved.progress.work > content->progress.work ? saved.progress : content->progress;
-    progress.tip = {};
+    progress.tip = {};  // so that the wallet reads the chain again
     database.put(progress);
     return database.commit();
 }
@@ -143,7 +144,7 @@ Result<void> merge_database(const Path& other, WalletDatabase& database, keys::K
         if (auto merged = source->merge_keys_into(keyring); !merged) return merged;
         if (auto added = add_content(database, *source, *content); !added) return added;
     }
-    std::error_code ignored;  // then it is merged again
+    std::error_code ignored;  // a file that keeps its name is only merged again
     std::filesystem::rename(other, unused_name(other, "merged"), ignored);
     return {};
 }
@@ -193,8 +194,8 @@ Result<BackupSummary> recover_from_backup(const BackupPaths& paths) {
         path, path == database_beside(paths.wallet) ? paths.wallet : paths.node_folder);
     if (!database) return unexpected{database.error()};
     keys::Keyring keyring = file->keyring();
-    // The records know nothing of this address, so the next request skips those made since the
-    // backup.
+    // The lost database may have had later requests. So one more address counts as issued: it has
+    // no record, and that makes the next request skip ahead (UserWallet::next_index).
     if (!had_database)
         keyring.note_issued(std::max(file->keys.front().used, file->keys.front().issued) + 1);
     if (const auto changed = change_wallet(paths.wallet, &*database, keyring); !changed)

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// Reads and writes the rows of a wallet's database. wallet_database_file.cpp has the schema, whose
+// order of columns each INSERT follows. The schema has names of its own: `invoices` are
+// WalletRecords::orders, `given_up` is `is_abandoned`, and `marks` continues `progress`.
 #include "node/wallet/wallet_database.hpp"
 
 #include <fmt/format.h>
@@ -51,6 +54,7 @@ bool WalletDatabase::read_payments(PaymentGraph& graph) {
                            .seen_height = Height{rows.number()},
                            .is_abandoned = rows.number(1) == 1,
                            .offered_at = Time{rows.integer()}};
+        // A row is damaged unless its id is its transaction's hash, and `spent` fits the inputs.
         const Transaction& transaction = facts.transaction;
         if (facts.id != transaction_id(transaction) ||
             facts.spent.size() != (transaction.is_coinbase() ? 0 : transaction.inputs.size()))
@@ -67,7 +71,8 @@ bool WalletDatabase::read_payments(PaymentGraph& graph) {
     return seen.is_valid && rows.is_valid && graph.add(sightings);
 }
 
-/// A row that cannot be right counts as none, so the owner is told again.
+/// The statuses 0 to 3 are all values of PaymentStatus. A row with another counts as missing, so
+/// the owner is told again.
 std::optional<Reported> WalletDatabase::reported(const TransactionId& payment) {
     sqlite::Statement& row =
         statement("SELECT status, block FROM reported WHERE id = ? AND status IN (0, 1, 2, 3)");
@@ -89,6 +94,7 @@ bool WalletDatabase::read_records(WalletContent& content) {
             {invoices.fixed<TransactionId>(), invoices.amount(), invoices.amount()}};
         content.records.orders.emplace(invoice.key, invoice);
     }
+    // Labels are only appended, so a subject's last one wins. `payee` is the highest valid kind.
     Rows labels{database_, "SELECT kind, subject, label FROM labels ORDER BY number"};
     while (labels.step()) {
         const auto kind =
@@ -161,7 +167,7 @@ Result<void> WalletDatabase::begin(bool is_durable) {
         "PRAGMA synchronous = {}; PRAGMA busy_timeout = {}; BEGIN IMMEDIATE",
         is_durable || !has_log_ ? "FULL" : "NORMAL", is_durable && !has_waited_ ? 2'000 : 0));
     has_waited_ = is_locked_ && (has_waited_ || is_durable);
-    database_.run("PRAGMA busy_timeout = 10000");
+    database_.run("PRAGMA busy_timeout = 10000");  // back to the value that `at` has set
     if (is_locked_) return failure();
     return {};
 }
@@ -170,12 +176,12 @@ Result<void> WalletDatabase::commit() {
     constexpr int log_pages_max = 1'000;  // as for SQLite's automatic checkpoints
     database_.run("COMMIT");
     if (database_.failed()) return failure();
-    // The commit stands even if this fails; the next use of the database then says so.
+    // The commit stands even if the checkpoint fails; the next use of the database reports that.
     if (database_.log_pages() >= log_pages_max) checkpoint();
     return {};
 }
 
-/// Another process may have stored more, so nothing becomes less.
+/// Another process may have stored more keys or higher counts, so this never lowers either.
 void WalletDatabase::put(const keys::AccountKeys& keys) {
     for (std::size_t i = 0; i < keys.size(); ++i) {
         const keys::BranchKeys& branch = keys[i];

@@ -22,12 +22,12 @@ inline constexpr std::int64_t wallet_database_version = 1;
 /// How far a wallet has read the chain.
 struct WalletProgress {
     BlockHash tip;  ///< the last block that was read; zero if none was
-    Height reach;   ///< of the block with `work`; released programs need it
+    Height reach;   ///< the height of the block with `work`; early releases know only this
     /// The number of keys of each branch whose coins up to `tip` are all known.
     std::array<std::size_t, keys::key_branches.size()> watched{};
-    std::uint32_t gap_limit = 0;  ///< with which the blocks were read
+    std::uint32_t gap_limit = 0;  ///< the one with which the blocks were read
     BlockHash genesis{};          ///< of the network; zero if no block was read
-    Uint256 work{};  ///< the most of any chain that was read; zero if a released program read it
+    Uint256 work{};  ///< the most of any chain that was read; zero if an early release read it
     BlockHash reported_tip{};  ///< the owner was told of all payments that are confirmed up to here
 
     friend bool operator==(const WalletProgress&, const WalletProgress&) = default;
@@ -38,21 +38,21 @@ using Reported = std::pair<PaymentStatus, BlockHash>;
 
 /// All that a wallet's database holds besides the keys.
 struct WalletContent {
-    PaymentGraph graph;
-    WalletRecords records;
-    std::set<Hash256> imports;  ///< hashes of released records that it has
-    /// The wallet's own payments that it did not make or submit with this database. They may have
-    /// had an idempotency key.
+    PaymentGraph graph;         ///< the transactions, and the blocks in which they were seen
+    WalletRecords records;      ///< labels, requests and idempotency keys
+    std::set<Hash256> imports;  ///< hashes of the items that were imported from early releases
+    /// Payments that spend the wallet's coins, but were not made or submitted with this database.
+    /// Such a payment may have had an idempotency key that `records` lacks.
     std::set<TransactionId> found;
     WalletProgress progress;
 };
 
-/// A wallet's database (docs/spec/formats.md, "Wallet database"). Changes are gathered in a
-/// transaction until `commit`. Beside the process that uses the wallet, others read, and change
-/// only the keys.
+/// The SQLite file with a wallet's payments, records and public keys (docs/spec/formats.md, "Wallet
+/// database"). To change it, call `begin`, any `put`, and `commit`, which reports their errors.
+/// While one process uses the wallet, others may read the database, and change only its keys.
 class WalletDatabase {
 public:
-    /// Opens the database, or creates it for the owner of the wallet's file.
+    /// Opens or creates the database. If root creates it, it gets the owner of `wallet_file`.
     [[nodiscard]] static Result<WalletDatabase> open(const std::filesystem::path& path,
                                                      const std::filesystem::path& wallet_file);
 
@@ -62,27 +62,28 @@ public:
     [[nodiscard]] static Result<bool> is_damaged(const std::filesystem::path& path);
     /// Fills an empty file with a copy of the database as it is at one moment.
     [[nodiscard]] Result<void> copy_to(const std::filesystem::path& path);
-    /// A backup holds the wallet's file, too. The result is empty if this is a plain copy.
+    /// Turns a copy into a backup: stores the wallet's file in it, and ends its log.
     [[nodiscard]] Result<void> put_wallet_file(ByteView file);
+    /// Returns the wallet's file of a backup; it is empty for any other database.
     [[nodiscard]] Bytes wallet_file();
 
-    /// Puts all that can be read on the disk. A process that ended between its write and its sync
-    /// leaves a payment that a loss of power would still take away.
+    /// Syncs all that can be read. A process that ended between its write and its sync may have
+    /// left a payment that is readable, but that a loss of power would still take away.
     [[nodiscard]] Result<void> make_durable();
     /// Moves what it can from SQLite's log into the database's own file, without waiting. Does
     /// nothing while another program writes.
     void checkpoint();
     [[nodiscard]] Result<WalletContent> read();
-    /// Does that, and refuses the database of another network.
+    /// Reads as `read` does, and refuses the database of another network.
     [[nodiscard]] Result<WalletContent> read_for(const BlockHash& genesis);
     [[nodiscard]] std::optional<Reported> reported(const TransactionId& payment);
-    /// Adds the keys, the counts and the gap limit of the database to a keyring. Fails if it is
-    /// another wallet's.
+    /// Adds the database's keys, counts of used and issued keys, and gap limit to a keyring. Fails
+    /// if the database is another wallet's.
     [[nodiscard]] Result<void> merge_keys_into(keys::Keyring& keyring);
 
     /// Begins a transaction. A durable one survives a loss of power; any survives a kill.
-    /// Fails if another program has a lock. Only a durable one waits for that, at most two seconds,
-    /// and not again before one has succeeded.
+    /// Fails if another program has a lock. Only a durable one waits for the lock, at most two
+    /// seconds. After a wait in vain, no call waits until one has succeeded.
     [[nodiscard]] Result<void> begin(bool is_durable);
     /// Returns whether the last `begin` has failed.
     [[nodiscard]] bool is_locked() const { return is_locked_; }
@@ -114,14 +115,14 @@ private:
     sqlite::Database database_;
     std::optional<sqlite::Database> guard_;  ///< holds the write lock during a checkpoint
     std::filesystem::path path_;
-    bool has_log_ = false;  ///< otherwise SQLite uses a rollback journal
+    bool has_log_ = false;  ///< a write-ahead log; otherwise SQLite uses a rollback journal
     bool is_locked_ = false;
-    bool has_waited_ = false;
-    std::map<const char*, sqlite::Statement> statements_;  ///< by their text, which is a literal
+    bool has_waited_ = false;  ///< for a lock, in vain, since the last `begin` that succeeded
+    std::map<const char*, sqlite::Statement> statements_;  ///< by the address of the SQL literal
 };
 
-/// Returns a light wallet's payment as the database keeps it. A node reads blocks itself, because a
-/// light wallet's may be a liar's.
+/// Returns a light wallet's payment as the database keeps it: without the blocks in which it was
+/// seen. Those may come from a lying server, so a node must find them itself.
 [[nodiscard]] inline PaymentFacts without_blocks(PaymentFacts facts) {
     facts.sightings.clear();
     return facts;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The file of a wallet's database: its tables, its log, and copies of it.
+// Opens, checks and copies the SQLite file of a wallet's database. It has the schema, and handles
+// the write-ahead log ("the log"). wallet_database.cpp reads and writes the rows.
 #include <fmt/format.h>
 
 #include "node/wallet/database_rows.hpp"
@@ -12,6 +13,8 @@ namespace {
 
 constexpr std::int64_t application_id = 0x425a5744;  // "BZWD"
 
+/// The tables of version 1. `id` is a transaction's, `branch` is 0 for receiving and 1 for change,
+/// and a table with the column `one` has a single row.
 constexpr std::string_view tables = R"(
 CREATE TABLE public_keys (branch INTEGER PRIMARY KEY, keys BLOB NOT NULL);
 CREATE TABLE key_counts (branch INTEGER PRIMARY KEY, used INTEGER NOT NULL, issued INTEGER NOT NULL);
@@ -32,7 +35,8 @@ CREATE TABLE progress (one INTEGER PRIMARY KEY, tip BLOB NOT NULL, reach INTEGER
     gap_limit INTEGER NOT NULL, genesis BLOB NOT NULL);
 )";
 
-/// Released programs do not know these tables, and do not mind them.
+/// Any database that lacks these tables gets them. Early releases ignore them, so they need no new
+/// version. `marks` has the members of WalletProgress that `progress` lacks.
 constexpr std::string_view later_tables = R"(
 CREATE TABLE IF NOT EXISTS marks (one INTEGER PRIMARY KEY, work BLOB NOT NULL,
     reported_tip BLOB NOT NULL);
@@ -41,7 +45,7 @@ CREATE TABLE IF NOT EXISTS requests (owner BLOB PRIMARY KEY, amount INTEGER NOT 
     standing INTEGER NOT NULL, time INTEGER NOT NULL, height INTEGER NOT NULL) WITHOUT ROWID;
 )";
 
-/// A relative name could be taken for a URI.
+/// Returns the absolute path, because SQLite could take a relative one for a URI.
 std::string name_for_sqlite(const std::filesystem::path& path) {
     std::error_code ignored;
     return std::filesystem::absolute(path, ignored).string();
@@ -74,13 +78,15 @@ Result<WalletDatabase> WalletDatabase::open_backup(const std::filesystem::path& 
     return database;
 }
 
+/// `name` is a pattern for LIKE, so "%" asks whether there is any table.
 bool WalletDatabase::has_table(std::string_view name) {
     return first_integer(
                database_,
                fmt::format("SELECT count(*) FROM sqlite_master WHERE name LIKE '{}'", name)) != 0;
 }
 
-/// A copy by SQLite's command .dump lacks the id and the version.
+/// Refuses a file that is no wallet database, or of a later version. A copy by SQLite's command
+/// .dump has lost its id and version, so one of its tables identifies it.
 Result<void> WalletDatabase::check_kind() {
     const std::int64_t id = first_integer(database_, "PRAGMA application_id");
     const std::int64_t version = first_integer(database_, "PRAGMA user_version");
@@ -95,6 +101,7 @@ Result<void> WalletDatabase::check_kind() {
                     "use a later release of Bezant")};
 }
 
+/// Chooses the journal mode, and adds the tables and the id that the file lacks.
 Result<void> WalletDatabase::prepare_tables() {
     const bool is_new = !has_table("%");
     if (auto known = is_new ? Result<void>{} : check_kind(); !known) return known;
@@ -111,7 +118,7 @@ Result<void> WalletDatabase::prepare_tables() {
     return commit();
 }
 
-/// Without a failure of SQLite, the content is what is wrong.
+/// Explains the last failure. If there is no lock and SQLite has no error, a row was invalid.
 unexpected<Error> WalletDatabase::failure() const {
     const std::string name = "the wallet's database " + path_.string();
     if (database_.failed() ? database_.is_locked() : is_locked_)

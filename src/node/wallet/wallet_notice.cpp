@@ -15,6 +15,7 @@ namespace bezant::node {
 
 namespace {
 
+/// Returns "ID, which pays you AMOUNT from ADDRESS", or "ID, which spends AMOUNT to ADDRESS".
 std::string described(const WalletPayment& payment, const Parameters& network) {
     const bool we_pay = payment.sent > Amount{};
     const Amount cost{payment.sent.value - std::min(payment.sent, payment.received).value};
@@ -37,6 +38,7 @@ std::string why_lost(const HistoryItem& item, const Parameters& network) {
 }  // namespace
 
 std::string_view to_text(Obstacle::Kind kind) {
+    // The names are in the order of the enumerators.
     constexpr std::array names{"expired", "fee_too_low", "dust", "missing_coin"};
     return names.at(static_cast<std::size_t>(kind));
 }
@@ -79,7 +81,7 @@ std::optional<std::string> warning_of(const WalletNotice& notice, const Paramete
             notice.obstacle.kind == Obstacle::Kind::expired ? "PAYMENT EXPIRED" : "PAYMENT STUCK",
             advice_on(item.payment.id, notice.obstacle));
     }
-    if (notice.lost_rewards == 0) return std::nullopt;
+    if (notice.lost_rewards == 0) return std::nullopt;  // the first lost reward warns for all
     if (notice.lost_rewards > 1)
         return warning("PAYMENT LOST",
                        fmt::format("it is one of {} rewards whose blocks have left the chain",

@@ -41,10 +41,12 @@ WalletScanner::WalletScanner(WalletContent content, WalletDatabase& database,
       saved_progress_(content_.progress) {
     const BlockTree& blocks = driver_.archive().blocks();
     WalletProgress& progress = content_.progress;
+    // Payments that are confirmed above the last reported block may still be news to the owner.
     const auto told = blocks.find(progress.reported_tip);
     books_.mark_changed(told ? next(blocks.height_of(blocks.fork_point(*told, ledger_.tip())))
                              : Height{});
-    // Released programs stored only a height. No block has less work than the easiest target asks.
+    // Early releases stored only the height `reach`, and no work. It gives a lower bound, because
+    // no block has less work than the easiest target asks.
     const Uint256 least =
         work_of_target(target_from_compact(driver.archive().parameters().target_limit).value());
     progress.work = std::max(
@@ -68,7 +70,8 @@ void WalletScanner::rescan() {
     audit_ = Audit::due;
 }
 
-/// Coins are named by hashes, so the sums of two different sets agree only by a chance of 2^-64.
+/// Adds a hash of each coin in the books, and subtracts one of each of the wallet's coins in the
+/// ledger. Two different sets give 0 only by a chance of 2^-64.
 void WalletScanner::compare_with_ledger() {
     std::size_t difference = 0;
     const auto mark_of = [](const OutPoint& coin) {
@@ -86,7 +89,7 @@ void WalletScanner::compare_with_ledger() {
     } else {
         audit_ = difference == 0 ? Audit::passed : Audit::mending;
     }
-    if (audit_ == Audit::mending) content_.progress.tip = {};
+    if (audit_ == Audit::mending) content_.progress.tip = {};  // to read the chain again
 }
 
 Height WalletScanner::scanned_height() const {
@@ -118,6 +121,7 @@ void WalletScanner::read_blocks(Time now) {
     std::size_t transactions = 0;
     for (std::size_t count = 0; count < limits_.portion_blocks && state() == WalletState::scanning;
          ++count) {
+        // Leave a stale branch, or read the next block, or start again at the genesis block.
         const auto last = blocks.find(content_.progress.tip);
         if (last && !blocks.is_ancestor(*last, driver_.archive().stored_tip())) {
             step_back(*last, now);
@@ -136,8 +140,9 @@ void WalletScanner::read_blocks(Time now) {
     save();
 }
 
-/// Reads a block that has left the chain, for the ancestors of the wallet's payments: they wait
-/// again, or are lost. The wallet's own are known, unless released records were imported.
+/// Steps from a block that has left the chain to its parent. It keeps those of its transactions on
+/// which known payments depend, as they now wait again or are lost. Going backwards finds children
+/// first. The wallet's own are new only after an import from an early release.
 void WalletScanner::step_back(BlockIndex block, Time now) {
     const BlockNode& stale = driver_.archive().blocks()[block];
     const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
@@ -148,8 +153,8 @@ void WalletScanner::step_back(BlockIndex block, Time now) {
                            now);
     }
     content_.progress.tip = stale.header.previous;
-    // The wallet does not wait for blocks that the operator has set aside. Signed ones leave in no
-    // other way.
+    // The work of a block that the operator has set aside no longer counts, or the wallet would
+    // stay unsure. A signed block leaves the chain only by such a decision.
     if (driver_.participant().chain().is_set_aside(block) || books_.are_blocks_final()) {
         content_.progress.reach = Height{stale.height.value - 1};
         content_.progress.work = driver_.archive().blocks()[stale.parent].work;
@@ -159,7 +164,7 @@ void WalletScanner::step_back(BlockIndex block, Time now) {
 /// Reads a block of the stored chain, and returns the number of its transactions.
 std::size_t WalletScanner::step_forward(Height height, Time now) {
     const auto stored = store::read_stored_block(driver_.ledger(), driver_.archive(), height);
-    auto coin = stored.spent.begin();
+    auto coin = stored.spent.begin();  // the coins of all inputs of the block, in their order
     std::vector<Output> spent;
     for (std::uint32_t i = 0; i < stored.block.transactions.size(); ++i) {
         const Transaction& transaction = stored.block.transactions[i];
@@ -173,7 +178,8 @@ std::size_t WalletScanner::step_forward(Height height, Time now) {
     content_.progress.tip = stored.hash;
     const BlockNode& block =
         driver_.archive().blocks()[driver_.archive().blocks().ancestor(ledger_.tip(), height)];
-    // A forced handover gives up the blocks that were lost with a store.
+    // Remember the most work. The block of the last forced handover may lower it, because that
+    // handover gives up the blocks that were lost with a store.
     const SignedChain* const signing = driver_.participant().signed_chain();
     if (block.work >= content_.progress.work ||
         (signing != nullptr && signing->epochs().is_forced_from(height) &&
@@ -193,6 +199,7 @@ void WalletScanner::take_confirmed(const Transaction& transaction, std::vector<O
     take(std::move(facts), now);
 }
 
+/// Returns whether the wallet has this transaction, or one with the same coin or order id.
 bool WalletScanner::is_known_or_rival(const Transaction& transaction) const {
     // Two blocks of one height can have the same coinbase.
     if (transaction.is_coinbase()) return graph().find(transaction_id(transaction)) != nullptr;
@@ -201,7 +208,8 @@ bool WalletScanner::is_known_or_rival(const Transaction& transaction) const {
     });
 }
 
-/// A payment that is seen again gets a new time in the pool only if its last one is over.
+/// Adds a payment from a block or the pool. One that is seen again keeps its `offered_at` unless it
+/// has expired. A new one that spends the wallet's coins is `found`, unless it was submitted here.
 void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
@@ -214,7 +222,7 @@ void WalletScanner::learn(PaymentFacts facts) {
     const PaymentFacts* const known = graph().find(facts.id);
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
     if (changed != nullptr) unsaved_.insert(changed);
-    // One that was given up depends on whether the pool has it.
+    // An abandoned payment is judged again without new facts: it waits if the pool has it.
     if (changed != nullptr || known->is_abandoned)
         books_.note(changed != nullptr ? changed : known, known == nullptr);
 }
@@ -222,7 +230,8 @@ void WalletScanner::learn(PaymentFacts facts) {
 // The pool.
 
 bool WalletScanner::noticed(const Notice& notice, Time now) {
-    // Before the first update, a local payment is one of the saved pool.
+    // A payment from no peer was submitted here. But until the audit has run, it counts as one that
+    // the node has loaded from its saved pool.
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
         return take_waiting(accepted->payment, now, !accepted->from && audit_ != Audit::due);
     if (const auto* moved = std::get_if<TipMoved>(&notice))
@@ -239,7 +248,9 @@ PaymentFacts WalletScanner::facts_in_archive(TransactionIndex payment, Time now)
                     next(archive.blocks().height_of(archive.stored_tip())), now);
 }
 
-/// Takes a payment that the pool has accepted, with its ancestors there, if it matters.
+/// Takes a payment of the pool with its ancestors there, parents first, and returns true. It skips
+/// one that neither concerns the wallet nor is a known payment, or the rival or parent of one. It
+/// also skips another person's new payment beyond WalletLimits::waiting_bytes.
 bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_submitted) {
     const Archive& archive = driver_.archive();
     const TransactionFact& fact = archive.transactions()[payment];
@@ -252,7 +263,7 @@ bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_sub
         if (const auto path = keyring_.path_of(output.owner);
             path && path->branch == keys::KeyBranch::receiving && output.amount > Amount{})
             keyring_.note_issued(path->index + 1);
-    const bool is_own = concerns({}, spent, keyring_);
+    const bool is_own = concerns({}, spent, keyring_);  // it spends the wallet's coins
     const Mempool& pool = driver_.participant().mempool();
     std::vector<TransactionIndex> family =
         pool.contains(payment) ? pool.ancestors(payment) : std::vector<TransactionIndex>{};
@@ -269,7 +280,8 @@ bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_sub
         waiting_bytes_ = bytes;
     }
     for (const TransactionIndex each : family) take(facts_in_archive(each, now), now, is_submitted);
-    if (is_own && !unsaved_.empty()) std::ignore = add({});  // it was signed elsewhere
+    // An own payment that is not stored yet was signed elsewhere. `add` puts it on the disk now.
+    if (is_own && !unsaved_.empty()) std::ignore = add({});
     return true;
 }
 

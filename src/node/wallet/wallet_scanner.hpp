@@ -24,9 +24,10 @@ struct WalletLimits {
     std::size_t waiting_bytes = 10'000'000;
 };
 
-/// Gathers a wallet's facts from the node's stored chain and its pool, and keeps them in the
-/// wallet's database. Reports how the state of payments differs from what it reported last. It
-/// lives on the participant's thread, and ends the program if the disk refuses a write.
+/// Finds a wallet's transactions in the node's stored chain and mempool ("the pool"), and keeps
+/// their PaymentFacts in the wallet's database. It calls `on_notice` when a payment's status or
+/// block differs from what it reported last. It lives on the participant's thread, and ends the
+/// program if the disk refuses a write. Reporting and writing are in wallet_scanner_output.cpp.
 class WalletScanner {
 public:
     using OnNotice = std::function<void(const WalletNotice&)>;
@@ -35,21 +36,23 @@ public:
     WalletScanner(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
                   Driver& driver, const WalletLimits& limits, OnNotice on_notice);
 
-    /// Takes the facts from a notice of the participant. Returns whether there were new ones.
+    /// Handles a notice of the participant. Returns true if the pool has accepted a payment that
+    /// the wallet keeps.
     bool noticed(const Notice& notice, Time now);
     /// Reads a portion of the blocks that the wallet lacks, and stores what it has learned.
     void read_blocks(Time now);
-    /// Does the same, brings the books up to date, and reports changes.
+    /// Calls `read_blocks`, updates the books, and reports changes if the wallet is up to date.
     void update(Time now);
 
-    /// Reads the chain again from its beginning, and forgets that it has seen a better one.
+    /// Starts again at the genesis block, and forgets that it has seen a chain with more work.
     void rescan();
 
-    /// Returns the state if the node's stored chain is the network's: it is unsure if it has
-    /// seen one with more work.
+    /// Compares the wallet with the node's stored chain only: `scanning` while blocks are unread,
+    /// and `unsure` if the wallet once read a chain with more work.
     [[nodiscard]] WalletState state() const;
-    /// The result of comparing its coins with the ledger's, which it does once it has read all
-    /// blocks. After a difference it reads them again.
+    /// Once all blocks are read, an audit compares the wallet's coins with the ledger's. If they
+    /// differ, the scanner reads the chain again (`mending`), and a second comparison gives
+    /// `mended` or `failed`.
     enum class Audit : std::uint8_t { due, passed, mending, mended, failed };
     [[nodiscard]] Audit audit() const { return audit_; }
     /// The height of the last block that was read.
@@ -66,7 +69,8 @@ public:
     /// Adds facts that are stored with the next write.
     void learn(PaymentFacts facts);
 
-    /// Returns the payments_to_offer, and counts the room for other people's payments anew.
+    /// Returns the waiting payments that the pool should have, parents first. Their size becomes
+    /// the count that WalletLimits::waiting_bytes bounds.
     [[nodiscard]] std::vector<WalletBooks::Payment> offered(Time now);
 
 private:
@@ -97,7 +101,7 @@ private:
     WalletBooks books_;
     Audit audit_ = Audit::due;
     std::size_t waiting_bytes_ = 0;
-    std::map<WalletBooks::Payment, Reported> reported_;  ///< of unconfirmed payments, as a cache
+    std::map<WalletBooks::Payment, Reported> reported_;  ///< a cache for unconfirmed payments
 
     // What the database lacks.
     std::set<WalletBooks::Payment> unsaved_;

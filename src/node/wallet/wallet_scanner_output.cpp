@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a live wallet tells its owner, and writes to its database.
+// The part of WalletScanner that reports changed payments to the owner, and writes the database.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -10,6 +10,7 @@ namespace bezant::node {
 
 namespace {
 
+/// Gives the first lost mining reward the number of all, and the others 0, so that only one warns.
 void count_lost_rewards(std::vector<WalletNotice>& notices) {
     WalletNotice* first = nullptr;
     for (WalletNotice& notice : notices) {
@@ -22,7 +23,7 @@ void count_lost_rewards(std::vector<WalletNotice>& notices) {
     }
 }
 
-/// Ends the program as a store does that cannot be written (docs/output.md, "Exit codes").
+/// Exits with code 4 for the environment, or 3 for bad data (docs/output.md, "Exit codes").
 [[noreturn]] void exit_with(const Error& error) {
     std::fprintf(stderr, "bezant: error: %s\n", to_text(error).c_str());
     std::_Exit(error.kind == ErrorKind::environment ? 4 : 3);
@@ -30,12 +31,14 @@ void count_lost_rewards(std::vector<WalletNotice>& notices) {
 
 }  // namespace
 
+/// Returns what the owner was last told of a payment, and removes that from the cache.
 std::optional<Reported> WalletScanner::last_report(const PaymentFacts* payment) {
     if (const auto cached = reported_.extract(payment)) return cached.mapped();
     const auto unsaved = unsaved_reports_.find(payment->id);
     return unsaved == unsaved_reports_.end() ? database_.reported(payment->id) : unsaved->second;
 }
 
+/// Sends a notice for each payment whose status or block differs from its last report.
 void WalletScanner::report_changes() {
     std::vector<WalletNotice> notices;
     const std::set<WalletBooks::Payment> changed = books_.take_changed();
@@ -57,7 +60,7 @@ void WalletScanner::report_changes() {
         return std::tie(notice.item.block, notice.item.time, notice.item.payment.id);
     });
     count_lost_rewards(notices);
-    // After a kill between the two, the owner is told again.
+    // Notices go out before they are saved, so a kill repeats one rather than loses it.
     for (const WalletNotice& notice : notices) on_notice_(notice);
     save();
 }
@@ -87,8 +90,9 @@ Result<void> WalletScanner::add(const ChangeSet& changes) {
     return {};
 }
 
-/// Waits for the disk unless all that is new comes again by itself: the progress, and payments of
-/// the pool. While another program has locked the database, all stays for the next call.
+/// Writes what is unsaved. It syncs only for a payment that was seen in a block: progress, reports
+/// and payments of the pool come again after a loss of power. While another program has locked the
+/// database, all stays for the next call.
 void WalletScanner::save() {
     if (saved_progress_ == content_.progress && unsaved_.empty() && unsaved_reports_.empty())
         return;
@@ -97,6 +101,7 @@ void WalletScanner::save() {
     if (database_.begin(was_seen)) write(nullptr);
 }
 
+/// Fills and commits the transaction that the caller has begun. `changes` may be null.
 void WalletScanner::write(const ChangeSet* changes) {
     const bool has_moved = saved_progress_ != content_.progress;
     if (changes != nullptr || has_moved) database_.put(keyring_.keys());

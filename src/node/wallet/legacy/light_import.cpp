@@ -7,8 +7,8 @@ namespace bezant::node {
 
 namespace {
 
-/// Returns whether a released item is new to the database, which then remembers it. So the owner
-/// can change it later, while its file stays.
+/// Records a label or payment of the old file as imported, and returns whether it was new. So the
+/// old file, if it is read again, cannot undo what the owner has changed since.
 bool is_new_import(ByteView subject, std::string_view text, const WalletContent& content,
                    WalletDatabase& database) {
     const Hash256 hash =
@@ -27,6 +27,7 @@ Result<void> import_light_records(const light::StoredState& stored, WalletDataba
     WalletRecords records{.orders = stored.records.orders, .requests = stored.records.requests};
     for (const auto& [subject, note] : stored.records.labels) {
         const std::string label = content->records.label(subject);
+        // An address with an AddressMark in place of a label must not get its old label back.
         const bool is_marked =
             label.empty() && content->records.mark_of({subject.second}) != AddressMark::none;
         if (note.empty() || is_marked || !is_new_import(subject.second, note, *content, database) ||
@@ -39,6 +40,7 @@ Result<void> import_light_records(const light::StoredState& stored, WalletDataba
     for (const auto& [key, record] : records.orders) with_key.insert(record.receipt.payment);
     for (const auto& [id, payment] : stored.payments) {
         if (payment.is_excerpt()) continue;
+        // The chain gives a confirmed payment again, so it is copied only for a key or a decision.
         if (!payment.sightings.empty() && !payment.is_abandoned && !with_key.contains(id)) continue;
         if (!is_new_import(id.view(), payment.is_abandoned ? "\nabandoned" : "", *content,
                            database))

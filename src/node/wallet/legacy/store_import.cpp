@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// docs/spec/formats.md, "Wallet records", has the fields that these decoders read or skip.
 #include "node/wallet/legacy/store_import.hpp"
 
 #include <algorithm>
@@ -12,7 +13,7 @@ namespace {
 
 using store::Family;
 
-/// The byte after the wallet in the key of a record.
+/// The byte after the wallet in a record's key: the scan's progress, or an unconfirmed payment.
 enum class WalletRecord : std::uint8_t { position = 0, pending = 3 };
 
 Bytes record_key(const PublicKeyHash& wallet, WalletRecord record) {
@@ -34,8 +35,8 @@ ReleasedPosition decode_released_position(Decoder& in) {
     return position;
 }
 
-/// Such a record lacks the coins that the payment spends. But they are its counterparts if the
-/// wallet pays nothing, and otherwise the wallet has their transactions.
+/// The record has no field for the spent coins. If the wallet pays nothing, its "counterparts" are
+/// those coins. Otherwise the wallet has the transactions that created them.
 PaymentFacts decode_released_payment(Decoder& in) {
     (void)in.fixed<TransactionId>("transaction id");
     const Time seen_at = from_unix_seconds(in.u32("time"));
@@ -74,7 +75,8 @@ Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet
         store_counts(store, wallet, {.issued = position.issued});
         return false;
     }
-    // If an earlier database had these payments, the owner may have given them up since.
+    // If an earlier database had these payments, the owner may have abandoned them since. They then
+    // get the time 0, so that they have expired and are not submitted again.
     const Time offered_at = counts_in_store(store, wallet) ? Time{} : now;
     const BlockTree& blocks = driver.archive().blocks();
     const Height height = blocks.height_of(blocks.find(position.tip).value_or(genesis_index));
