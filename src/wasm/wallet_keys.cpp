@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the wallet on a phone is made, restored, stored and unlocked.
+// The requests by which the page creates, restores, stores and unlocks the wallet in a browser.
+// wasm/wallet.hpp describes them, and page/src/wallet/protocol.ts their JSON. The page does all
+// I/O, so a request brings its own random bytes and the server's reply. A card is a printed wallet:
+// its secret is the entropy of a seed phrase. The desk is the wallet of a club's treasurer.
 #include "core/base/text_encoding.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/ledger/currency.hpp"
@@ -10,8 +13,8 @@ namespace bezant::web::wallet {
 
 namespace {
 
-/// Three passes over 64 MiB, as in the second choice of RFC 9106, section 4, but with one lane.
-/// A browser on a phone may refuse the 256 MiB of seal_cost_default.
+/// Argon2id makes three passes over 64 MiB, as in the second choice of RFC 9106, section 4, but
+/// with one lane. A browser on a phone may refuse the 256 MiB of seal_cost_default.
 constexpr SealCost phone_seal_cost{3, 65'536};
 
 /// The desk's password guards all the club's money against whoever copies the browser's files.
@@ -25,6 +28,7 @@ Fixed drawn(const Call& call, std::string_view name) {
     return *bytes;
 }
 
+/// Returns the network in the server's `reply`, checked against the request's `link`.
 Result<light::Network> network_of(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
@@ -75,6 +79,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
     const auto network = network_of(call);
     if (!network) return unexpected{network.error()};
     if (is_card && !network->parameters.currency) return unexpected{lacks_cards()};
+    // A gap limit that is missing, or at most the old default of 20, becomes the present default.
     const auto gap_limit = number_in(call.request, "gapLimit", keys::gap_limit_max).value_or(0);
     keys::Keyring keyring{account_on(network->parameters),
                           gap_limit > keys::gap_limit_of_bip44
@@ -91,6 +96,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
     stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
+    // A stand-in is a further server of the link, which has answered because the first one is off.
     if (const std::string stand_in = call.text("standIn"); light::is_server_url(stand_in))
         stored.servers.push_back({.url = stand_in});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
@@ -99,7 +105,8 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
     return {};
 }
 
-/// Keeps the notes and the idempotency keys, which the words alone do not restore.
+/// Gives the open wallet a new password, if `secret` is its own. Unlike restoring it anew, this
+/// keeps the notes and the idempotency keys.
 Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
     if (!call.light().unlock(secret.seed())) {
         return unexpected{input_error(phrase("this is the seed phrase of another wallet"),
@@ -116,6 +123,7 @@ Error damaged_record() {
                        phrase("remove it, and restore it from its seed phrase"));
 }
 
+/// Returns the secret of the request's `card`, or else decrypts the wallet's with its `password`.
 Result<keys::WalletSecret> opened_secret(const Call& call) {
     if (const auto card = fixed_from_hex<keys::CardSecret>(call.text("card")))
         return secret_of(*card);
@@ -134,6 +142,7 @@ json::value words_of(const keys::WalletSecret& secret) {
 
 }  // namespace
 
+// Returns the parts of a link, and the `url` and `body` with which the page asks for its network.
 Answer read_link(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
@@ -164,8 +173,9 @@ Answer read_network(const Call& call) {
                        {"network", light::fingerprint_of(network->parameters.genesis_hash)}};
 }
 
-// It returns the next question for the server, given its last reply, or else the answer. Nothing
-// verifies that, so the page only warns, and a wallet still tries the voucher.
+// Finds out whether the link's voucher is spent: first in the server's mempool, then on its chain.
+// The page posts each `body`, and calls again with the reply as `last`, until `body` is empty.
+// Nothing verifies the replies, so `isUsed` only warns, and a wallet still tries the voucher.
 Answer ask_after_voucher(const Call& call) {
     const auto network = network_of(call);
     if (!network) return unexpected{network.error()};
@@ -232,6 +242,8 @@ PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) 
     return public_key_hash(SigningKey::from_seed(key).public_key());
 }
 
+// A new card has two links: the secret one holds its secret, locked by the PIN, and the public one
+// only its address. Both are based on the club's invitation.
 Answer blank_card(const Call& call) {
     const auto network = network_of(call);
     auto secret = network ? printed_invitation(call) : unexpected{network.error()};
@@ -271,8 +283,8 @@ Answer load(const Call& call, ByteView parts) {
     return {};
 }
 
-// The page stores the result, so the next turn need not store the same before it sends a payment.
-// If storing an action fails, the page loads its old record; news can be learnt again.
+// The page stores the result, so this clears the wallet's flag of unsaved changes. If storing a
+// user's action fails, the page loads its old record; what servers have told can be fetched again.
 Bytes save(const Call& call) {
     (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;

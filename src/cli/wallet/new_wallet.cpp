@@ -51,7 +51,7 @@ Result<void> NewWallet::write_and_show_seed_phrase(const std::string& path,
         system::standard_output,
         "Write this seed phrase on paper, and show it to nobody. It is not shown again,\n"
         "and anybody who has it can spend the money.");
-    // All goes out in one write, so that a reader of the first line alone causes no failure.
+    // One write prints all, so a pipe whose reader stops after the first line causes no failure.
     SecretBuffer text = secret_copy(as_bytes(said + '\n'));
     std::ranges::copy(seed_phrase_lines(secret_.entropy), std::back_inserter(text));
     text.push_back('\n');
@@ -89,7 +89,7 @@ Result<void> print_or_remove(ByteView text, std::span<const std::string> paths) 
 }
 
 SecretBuffer fresh_entropy(std::size_t words) {
-    SecretBuffer entropy(words * 4 / 3);
+    SecretBuffer entropy(words * 4 / 3);  // in BIP 39, three words hold four bytes
     system::fill_with_entropy(entropy);
     return entropy;
 }

@@ -24,20 +24,20 @@ public:
     [[nodiscard]] Result<void> write(const std::string& path, const WalletNetwork& network,
                                      const std::string& password_file) const;
 
-    /// Does the same, and prints `summary`, `remark` unless it is empty, and the seed phrase, as
-    /// `print_or_remove` does.
+    /// Calls `write`, and prints the summary, `remark` unless it is empty, and the seed phrase. If
+    /// printing fails, it removes the file.
     [[nodiscard]] Result<void> write_and_show_seed_phrase(const std::string& path,
                                                           const WalletNetwork& network,
                                                           const std::string& password_file,
                                                           const std::string& remark = {}) const;
 
-    /// Returns the line that says which wallet a file has.
+    /// Returns one line for the user, with the file's path, network and account.
     [[nodiscard]] std::string summary(const std::string& path, const WalletNetwork& network) const;
 
-    /// Returns the same for a program.
+    /// Returns the summary and the gap limit for --json.
     [[nodiscard]] json::object in_json(const std::string& path, const WalletNetwork& network) const;
 
-    /// Adds the seed phrase to that. Print the result only with `print_or_remove`.
+    /// Returns `in_json` with the seed phrase added. Print it only with `print_or_remove`.
     [[nodiscard]] json::object with_seed_phrase(const std::string& path,
                                                 const WalletNetwork& network) const;
 

@@ -10,6 +10,8 @@
 namespace bezant::cli {
 
 std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
+    // `whole` completes a text that ends after the day (10 letters) or the minute (16). It also
+    // shows where the digits must stand.
     const std::string whole = is_end ? "0000-00-00 23:59:59" : "0000-00-00 00:00:00";
     if (text.ends_with('Z')) text.pop_back();
     if (text.size() != 10 && text.size() != 16 && text.size() != 19) return std::nullopt;

@@ -39,17 +39,19 @@ SecretBuffer grid_of(const std::vector<std::string_view>& words, std::size_t wid
     return grid;
 }
 
-/// Whether these lines, each with its end, are all that the user means to enter. An early end would
-/// pass the rest of a pasted phrase to the shell, and so to its history.
+/// Whether these lines, each with its newline, are all that the user means to enter. She may paste
+/// the whole output of `bezant wallet create`: some sentences, an empty line, and the grid.
+/// Stopping early would pass the rest of the phrase to the shell, and so to its history.
 bool is_whole_entry(std::string_view lines) {
     const std::vector<std::string_view> words = mnemonic_words_in(lines);
     const auto listed = static_cast<std::size_t>(std::ranges::count_if(
         words, [](std::string_view word) { return mnemonic_word_index(word).has_value(); }));
-    // Neither a row of the grid nor a line of the sentences above it has so many words of the list.
+    // One line is the phrase if it has eight words of BIP 39. No line of that output has so many.
     if (std::ranges::count(lines, '\n') == 1) return listed >= 2 * grid_columns_max;
     const auto line_ends =
         std::ranges::count(lines.substr(lines.find_last_not_of(" \t\r\n") + 1), '\n');
-    // One empty line may also stand between those sentences and the grid.
+    // An empty line (two newlines) ends a phrase. If under two thirds of the words are in the list
+    // of BIP 39, only the sentences have come so far, and it takes two empty lines.
     return line_ends >= (listed * 3 >= words.size() * 2 ? 2 : 3);
 }
 

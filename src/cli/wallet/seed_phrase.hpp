@@ -15,7 +15,8 @@ namespace bezant::cli {
 /// Reads the text of a seed phrase from standard input, to its end. On a terminal it asks for it,
 /// and takes either one line of at least eight words, or the grid and an empty line after it. It
 /// does not stop in a grid at a valid checksum: one in 16 phrases of 24 words begins with the
-/// phrase of another wallet. A user can still end her line there, so tell her the number of words.
+/// phrase of another wallet. A user can still stop after 12 words, so the caller must tell her how
+/// many were read.
 [[nodiscard]] Result<SecretBuffer> read_seed_phrase();
 
 }  // namespace bezant::cli

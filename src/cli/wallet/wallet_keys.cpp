@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The commands that show or change the file of a wallet.
+// `bezant wallet show`, `export`, `gap-limit` and `password`. They work on a wallet's file of keys,
+// and need no node or server.
 #include <fmt/format.h>
 
 #include <memory>
@@ -50,7 +51,8 @@ struct ExportFlags {
     bool is_json = false;
 };
 
-/// New keys go into the wallet's own file, too, so that it can sign for them.
+/// Writes a copy without the secret. Keys that --keys derives go into the original file, too, so
+/// that it can sign for them.
 Result<void> export_watch_only(const std::string& path, const ExportFlags& flags) {
     const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
@@ -67,12 +69,14 @@ Result<void> export_watch_only(const std::string& path, const ExportFlags& flags
     return written;
 }
 
-/// Deriving keys needs the password; a watch-only wallet keeps those that it has.
+/// The gap limit is the number of unpaid addresses in a row after which a restored wallet stops
+/// searching. Raising it derives keys, which needs the password; a watch-only wallet gets none.
 Result<void> raise_gap_limit(const std::string& path, std::uint32_t limit,
                              const std::string& password_file, bool is_json) {
     const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
-    // Scripts for the earlier default may raise it to less than the present one.
+    // An old script may "raise" the limit from the earlier default, 20, to less than the present
+    // default. That succeeds, and the limit stays.
     if (limit < file->gap_limit &&
         (file->gap_limit != keys::gap_limit_default || limit < keys::gap_limit_of_bip44)) {
         return unexpected{usage_error(
@@ -82,7 +86,7 @@ Result<void> raise_gap_limit(const std::string& path, std::uint32_t limit,
     }
     auto keyring = file->secret ? unlock_keyring(*file, password_file) : file->keyring();
     if (!keyring) return unexpected{keyring.error()};
-    CHECK(keyring->merge({}, limit), "no keys differ from any");
+    CHECK(keyring->merge({}, limit), "no keys differ from any");  // it only raises the limit
     const auto changed = change_wallet(path, *keyring);
     if (!changed) return unexpected{changed.error()};
     print_result(is_json, json::object{{"gap_limit", changed->gap_limit}},
@@ -102,6 +106,7 @@ Result<void> change_password(const std::string& path, const std::string& old_fil
     keys::Keyring keyring = file->keyring();
     const auto sealed = sealed_wallet(file->genesis, keyring, *secret, *password);
     if (!sealed) return unexpected{sealed.error()};
+    // Only the secret is replaced, because a node may have changed the file's keys meanwhile.
     const auto changed = node::change_wallet(path, nullptr, keyring, [&](keys::WalletFile& now) {
         now.secret = sealed->secret;
         return Result<void>{};

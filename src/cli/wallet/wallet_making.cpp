@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet create` and `restore`.
+// `bezant wallet create` and `restore`. Both write a new wallet file, from a fresh seed phrase or
+// from the user's. With --server, they also make it a light wallet of that server's network.
 #include <fmt/format.h>
 
 #include <cstdio>
@@ -36,7 +37,7 @@ struct MakingFlags {
     std::string password_file;
     std::string passphrase_file;
     bool is_json = false;
-    const CLI::App* app = nullptr;
+    const CLI::App* app = nullptr;  ///< tells which flags the user has given
 };
 
 constexpr std::size_t few_words = 12;
@@ -71,8 +72,8 @@ struct Home {
 
 Result<Home> home_of(const MakingFlags& flags) {
     if (flags.servers.empty()) {
-        // Released programs rely on this default, and on another network a seed phrase has other
-        // keys.
+        // The default must stay `main`, so this only warns: existing scripts rely on it, and a seed
+        // phrase has other keys on another network.
         if (flags.app->count("--network") + flags.app->count("--genesis") == 0)
             print_warning(
                 "no network is named, so this wallet is for main. To try Bezant, add "
@@ -89,7 +90,8 @@ Result<Home> home_of(const MakingFlags& flags) {
     return Home{network_of(served->parameters), *served, *links};
 }
 
-/// Starts the light file of a wallet, unless one is left from the same words, and reads the chain.
+/// Creates the wallet's light file, unless one is left from the same seed phrase, and reads the
+/// chain. `age` is `used` for a restored wallet, which must search the whole chain.
 Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewWallet& made,
                           light::KeyAge age) {
     LightFlags light_flags{.wallet = flags.path};
@@ -120,6 +122,7 @@ Result<void> create(const MakingFlags& flags) {
     const NewWallet wallet =
         wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, home->network);
     std::string remark;
+    // Restoring with the default is sure to find all coins only for that limit, or one up to 20.
     if (flags.gap_limit > keys::gap_limit_of_bip44 && flags.gap_limit != keys::gap_limit_default)
         remark =
             fmt::format("Write down the gap limit, {}, with the seed phrase: restoring needs it.",

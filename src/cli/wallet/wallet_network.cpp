@@ -29,6 +29,7 @@ bool is_genesis(const std::string& text) {
 }  // namespace
 
 void add_network_flags(CLI::App& app, NetworkFlags& flags) {
+    // `verify-message` has no default name: it tries each network with the address's prefix.
     const std::string preset = flags.name.empty() ? "all that fit the address" : flags.name;
     app.add_option(
            "--network", flags.name,

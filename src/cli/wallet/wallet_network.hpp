@@ -12,7 +12,8 @@
 
 namespace bezant::cli {
 
-/// What keys and signatures depend on in a network.
+/// The little that a wallet's file needs of a network. Keys depend on the address prefix, and
+/// signatures on the genesis hash.
 struct WalletNetwork {
     std::string name;
     BlockHash genesis;
@@ -31,11 +32,13 @@ void add_network_flags(CLI::App& app, NetworkFlags& flags);
 /// The network that the flags name, perhaps with another genesis block.
 [[nodiscard]] Result<WalletNetwork> network_of(const NetworkFlags& flags);
 
-/// The network of these rules. A stranger's may have taken the name of a built-in one.
+/// The network of these rules. If they have the name of a built-in network but another genesis
+/// block, as a stranger's may, the name says so.
 [[nodiscard]] WalletNetwork network_of(const Parameters& rules);
 
-/// The network of a wallet file. One that is not built in comes from the wallet's light file;
-/// without that, the address prefix follows from the coin type.
+/// The network of a wallet file, which names it only by genesis hash. One that is not built in is
+/// read from the wallet's light file. Without that, it gets the address prefix of a built-in
+/// network with the same coin type (BIP 44).
 [[nodiscard]] WalletNetwork network_of(const std::string& path, const keys::WalletFile& file);
 
 /// The built-in networks whose addresses have this prefix.

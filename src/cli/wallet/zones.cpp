@@ -16,8 +16,8 @@ namespace {
 
 constexpr std::size_t zone_name_bytes_max = 64;
 
-/// Whether a name has the form of IANA's. Each part of those begins with a capital, unlike the
-/// other files of a zoneinfo folder, such as localtime. cctz would open any path.
+/// Whether a name has the form of an IANA zone: each part between slashes begins with a capital.
+/// This keeps cctz from opening any other path, or another file of its folder, such as localtime.
 bool is_zone_name(std::string_view name) {
     char previous = '/';
     for (const char letter : name) {
@@ -38,6 +38,7 @@ Error unknown_zone(const std::string& name) {
                        "the packages tzdata and tzdata-legacy, or on Windows update Bezant");
 }
 
+/// Returns the offset from UTC in 1970, and each later change of it whose time fits into 32 bits.
 std::vector<TimeZone::Change> changes_of_zone(const cctz::time_zone& zone) {
     cctz::time_point<cctz::seconds> moment{};
     std::vector<TimeZone::Change> changes{{0, zone.lookup(moment).offset}};
@@ -63,6 +64,7 @@ Result<TimeZone> zone_named(const std::string& name) {
 }
 
 std::string local_zone_name() {
+    // TZ may be a name or a path, with or without a colon before it.
     const char* const variable = std::getenv("TZ");
     std::string name = variable != nullptr ? variable : "/etc/localtime";
     if (name.starts_with(':')) name.erase(0, 1);

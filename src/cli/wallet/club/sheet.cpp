@@ -54,6 +54,7 @@ Result<void> try_folder_of_sheet(const std::string& path) {
     return outcome;
 }
 
+/// Returns the HTML of one card: the club, the address's picture, name, amount, note and QR code.
 std::string card_of(const light::Link& link, const std::optional<Currency>& currency) {
     using report::escaped;
     const std::string text = escaped(to_text(link));

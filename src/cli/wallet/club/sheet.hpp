@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// A sheet is an HTML page to print and cut, with a QR code for each voucher or request for money.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -8,10 +9,10 @@ namespace bezant::cli {
 
 CLI::Option* add_sheet_flag(CLI::App& app, std::string& path);
 
-// Call both checks before paying for a sheet, or making its requests.
+// Call both checks before paying for a sheet's vouchers, or making its requests.
 
-/// Refuses a sheet that could not be written. It changes no file, and warns if the cards will have
-/// no QR codes. After a success, only a change on the disk can make `write_sheet` fail.
+/// Refuses a sheet that could not be written. It changes no file. After a success, only a change on
+/// the disk can make `write_sheet` fail.
 [[nodiscard]] Result<void> check_sheet(const std::string& path);
 /// Refuses a sheet whose links would name no server, because `server` is empty.
 [[nodiscard]] Result<void> check_server_of_sheet(std::string_view server);

@@ -27,9 +27,11 @@ std::string in_lower_case(std::string text) {
     return text;
 }
 
+/// A row's cells are in the order of the columns that were asked for: [0] address or name, [1]
+/// amount, and for payees [2] note and, in a club, [3] name.
 using Cells = std::vector<std::string>;
 
-/// Whether the last row names no address, and has the sum of two or more others.
+/// Whether the last row has a name, and as its amount the sum of the two or more rows above it.
 bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
     if (rows.size() < 3 || rows.back().cells[0].empty() || !looks_like_name(rows.back().cells[0]))
         return false;
@@ -44,8 +46,10 @@ bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
     return false;
 }
 
-/// Asks whether a last row with the sum of the others is a member, and removes it if not. Returns
-/// whether a person has called it a member; otherwise a label such as "Total" still refuses it.
+/// Handles a last row that may be a total. At a terminal it asks whether that is a member, and
+/// removes the row if not. With --despite the row stays; without either, the table is refused.
+/// Returns true only if a person has answered yes: otherwise the caller still refuses a label such
+/// as "Total".
 Result<bool> settle_sum_row(std::vector<TableRow>& rows, const std::string& path,
                             std::string_view unit, const Doubts& doubts) {
     if (!ends_with_sum(rows, unit)) return false;
@@ -65,7 +69,7 @@ Result<bool> settle_sum_row(std::vector<TableRow>& rows, const std::string& path
     return false;
 }
 
-/// A club's money often stands for euros, and a spreadsheet then writes their sign.
+/// Removes a sign such as € from the amounts: a club's money often stands for an ordinary currency.
 void drop_money_signs(Table& table, std::string_view unit) {
     constexpr std::array<std::string_view, 4> signs{"€", "$", "£", "¥"};
     std::set<std::string_view> dropped;
@@ -83,7 +87,9 @@ void drop_money_signs(Table& table, std::string_view unit) {
     }
 }
 
-/// Members may stand in a column of names. An error there counts only if the table has that column.
+/// Parses the table, and leaves each row's payee in its first cell. A club's table may have a
+/// column of names and none of addresses. If both attempts fail, the error in the later line is
+/// returned, because a missing column is reported for line 1.
 Result<Table> table_in(const std::string& text, const std::string& encoding, const Cells& columns,
                        const std::optional<Currency>& currency) {
     auto table = read_table(text, columns, unit_of(currency), &encoding);
@@ -95,6 +101,7 @@ Result<Table> table_in(const std::string& text, const std::string& encoding, con
     if (currency) drop_money_signs(*table, currency->unit);
     bool has_streets = false;
     for (TableRow& row : table->rows) {
+        // The name replaces an address that is empty, or is a postal one such as "12 High Street".
         if (row.cells.size() <= 3 || row.cells[3].empty()) continue;
         const bool is_street = row.cells[0].contains(' ') &&
                                row.cells[0].find_first_of("0123456789") != std::string::npos &&
@@ -106,6 +113,7 @@ Result<Table> table_in(const std::string& text, const std::string& encoding, con
     return table;
 }
 
+/// Reads the file, and turns each row into a link with `read`, which must set its amount.
 Result<std::vector<ListedRow>> read_rows(
     const std::string& path, const Cells& columns, const std::optional<Currency>& currency,
     const WalletLocation& flags, const std::function<Result<light::Link>(const Cells&)>& read) {
@@ -143,6 +151,8 @@ Result<Amount> amount_in_cell(const std::string& cell, const std::optional<Curre
     return unexpected{input_error("this row has no amount", "write it in a column named amount")};
 }
 
+/// The first cell has an address, a payment link or, in a club, a member's name. A link's amount
+/// must agree with the row's, and the row's note replaces the link's.
 Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Currency>& currency) {
     const bool is_link = looks_like_link(cells[0]);
     auto link =

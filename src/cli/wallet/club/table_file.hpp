@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Reads a treasurer's CSV file of payees or members. Both readers print warnings, and may ask at a
+// terminal whether the last row is a total. An error in a row names the file and the line.
 #pragma once
 
 #include "cli/wallet/backend/wallet_location.hpp"
@@ -6,11 +8,12 @@
 
 namespace bezant::cli {
 
-/// A row of a table, as the link that would ask for it. It has an amount.
+/// A row of a table. Its address or name, amount and note are kept as a payment link, whose amount
+/// is always set.
 struct ListedRow {
     std::string where;  ///< file and line
     light::Link link;
-    std::string member{};  ///< if the row has her name in place of an address
+    std::string member{};  ///< the member's name, if the row has no address
 
     [[nodiscard]] unexpected<Error> refusal(std::string what, std::string advice) const {
         return unexpected{
@@ -29,8 +32,8 @@ void add_encoding_flag(CLI::App& app, WalletLocation& flags);
 [[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path,
                                                          const std::optional<Currency>& currency,
                                                          const WalletLocation& flags);
-/// Reads the columns name and amount, for at most `payees_max` different names. `amount` replaces
-/// that column.
+/// Reads the columns name and amount. It refuses a repeated name, and more than `payees_max` names.
+/// If `amount` is given, each row gets it, whatever its cell says.
 [[nodiscard]] Result<std::vector<ListedRow>> read_members(const std::string& path,
                                                           std::optional<Amount> amount,
                                                           const std::optional<Currency>& currency,
