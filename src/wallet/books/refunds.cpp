@@ -25,6 +25,7 @@ std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id, bo
     return Amount{};
 }
 
+// A reference is an output that carries a topic or an order id. A sale's follows its own output.
 std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                  const WalletBooks& books, bool only_final) {
     const Transaction& sale = payment.transaction;

@@ -8,21 +8,23 @@
 
 namespace bezant {
 
-// On a network with a currency, a seller can give a payment back. Each refund has an order id that
-// follows from the sale (`refund_of`), so the books alone tell which refunds were made.
+// On a network with a currency, a seller can give a payment back, also in parts. That payment is
+// the seller's sale, and the buyer's purchase. Each refund has an order id that follows from the
+// sale and the refund's number (`refund_of`), so the books alone tell which refunds were made.
 
 /// Returns what the wallet has paid under an id. Returns nothing if no payment uses the id, if that
 /// payment has failed or, with `only_final`, if it is not final.
 [[nodiscard]] std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id,
                                                bool only_final);
 
-/// Returns the next refund of an output that another wallet has paid; nothing if that output cannot
-/// be refunded. Refunds that are not final yet count as made, so that none is made twice. With
-/// `only_final` they do not count: the result may then name a pending refund, and must not be paid.
+/// For the seller: returns the next refund of an output that a buyer has paid; nothing if that
+/// output cannot be refunded. Refunds that are not final yet count as made, so that none is made
+/// twice. With `only_final` they do not count: the result may then name a pending refund, and must
+/// not be paid.
 [[nodiscard]] std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                                const WalletBooks& books, bool only_final = false);
 
-/// Returns the wallet's own payment that an output refunds; null if it is no refund, or does not
+/// For the buyer: returns the purchase that an output refunds; null if it is no refund, or does not
 /// come from the payee of that purchase.
 [[nodiscard]] const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment,
                                                        std::size_t output,

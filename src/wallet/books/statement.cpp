@@ -71,6 +71,7 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
     std::map<PublicKeyHash, std::size_t> rows_of_crumbs;  // by owner; also an entry's shared row
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
         // An outgoing payment lists the outputs to others, and an incoming one those to the wallet.
+        // A reference only carries the topic or order id of an earlier output.
         if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
             continue;
         const Address address = address_paid_by(payment.transaction, i);
@@ -84,14 +85,13 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
             }
         }
         StatementRow& row = add_row(outputs[i].amount, is_outgoing);
-        row.output = payment.coin_at(i).index;
+        row.output = payment.coin_at(i).index;  // not `i` if the wallet keeps only some outputs
         row.address = is_entry ? Address{address.owner} : address;
         row.ids = ids_after(payment.transaction, i);
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing) {
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
-            // The migration of old records may have taken a user's note for a voucher's name. With
-            // a currency, the topic tells which outputs really fund vouchers.
+            // A name from a file of 0.4.0 may really be a note, so a topic must confirm it.
             if (!books.ledger().parameters().currency || is_kind(address.topic, TopicKind::voucher))
                 row.voucher_name = records.voucher_name({payment.id, i});
         }

@@ -27,6 +27,7 @@ std::string_view to_text(PaymentStatus status) {
     return names.at(static_cast<std::size_t>(status));
 }
 
+// This undoes Address::key, which replaces the second half of the owner's hash by the topic.
 Address address_of_record(const PublicKeyHash& key, const keys::Keyring& keyring) {
     const Address with_topic{public_key_hash(lasting_key_of(keyring)),
                              PaymentTopic::from(key.view().last<PaymentTopic::size_bytes>())};
