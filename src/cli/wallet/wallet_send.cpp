@@ -75,7 +75,7 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 /// user may think that it has failed.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
     constexpr std::size_t newest = 25;
-    if (payee.requested > Amount{} || !wallet.is_signed()) return {};
+    if (payee.requested > Amount{} || !wallet.chain().value_or(ChainFacts{}).is_signed) return {};
     for (const ListedPayment& each :
          wallet.history({.count = newest}).value_or(std::vector<ListedPayment>{})) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;

@@ -52,13 +52,23 @@ public:
     NodeBackend(rpc::HttpClient node, WalletLocation location)
         : node_(std::move(node)), location_(std::move(location)) {}
 
-    Result<BlockHash> genesis() override { return hash_at(Height{0}); }
+    Result<BlockHash> genesis() override {
+        const auto answer = ask<std::string>("getblockhash", {{"height", 0}});
+        if (!answer) return unexpected{answer.error()};
+        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
+        return not_understood("getblockhash");
+    }
 
     std::optional<Currency> currency() override { return currency_in(wallet_info()); }
 
-    bool is_signed() override {
-        return !member_of(ask_json("getblockchaininfo").value_or(json::value()), "signers")
-                    .is_null();
+    Result<ChainFacts> chain() override {
+        const auto info = ask_json("getblockchaininfo");
+        if (!info) return unexpected{info.error()};
+        const auto hash = fixed_from_hex_reversed<BlockHash>(text_in(*info, "bestblockhash"));
+        Height height{};
+        if (!hash || !rpc::read_message(member_of(*info, "blocks"), height.value))
+            return not_understood("getblockchaininfo");
+        return ChainFacts{{height, *hash}, !member_of(*info, "signers").is_null()};
     }
 
     std::optional<rpc::PaymentProgress> payment(const TransactionId& id) override {
@@ -96,11 +106,11 @@ public:
 
     Result<RunFacts> run_facts() override {
         const auto info = ask<rpc::WalletInfo>("getwalletinfo");
-        const auto chain = info ? ask_json("getblockchaininfo") : unexpected{info.error()};
-        if (!chain) return unexpected{chain.error()};
+        const auto blocks = info ? chain() : unexpected{info.error()};
+        if (!blocks) return unexpected{blocks.error()};
         return RunFacts{.now = from_unix_seconds(info->time),
                         .has_undone_blocks = info->undone_blocks,
-                        .has_signed_blocks = !member_of(*chain, "signers").is_null(),
+                        .has_signed_blocks = blocks->is_signed,
                         .requests_left = info->requests_left,
                         .gap_limit = info->gap_limit,
                         .currency = currency_in(*info)};
@@ -155,15 +165,6 @@ public:
         if (entry.mark != AddressMark::none)
             return ask<void>("markaddress", {{"address", address}, {"mark", to_text(entry.mark)}});
         return ask<void>("setlabel", {{"address", address}, {"label", entry.name}});
-    }
-
-    Result<light::BlockName> known_block_from(Height height) override {
-        const auto tip = ask_member<std::uint32_t>("blocks", "getblockchaininfo");
-        if (!tip) return unexpected{tip.error()};
-        height = std::min(height, Height{*tip});
-        const auto hash = hash_at(height);
-        if (!hash) return unexpected{hash.error()};
-        return light::BlockName{height, *hash};
     }
 
     Result<ClubIdentity> identity() override {
@@ -346,13 +347,6 @@ private:
         if (!wallet_info_)
             wallet_info_ = ask<rpc::WalletInfo>("getwalletinfo").value_or(rpc::WalletInfo{});
         return *wallet_info_;
-    }
-
-    Result<BlockHash> hash_at(Height height) {
-        const auto answer = ask<std::string>("getblockhash", {{"height", height.value}});
-        if (!answer) return unexpected{answer.error()};
-        if (const auto hash = fixed_from_hex_reversed<BlockHash>(*answer)) return *hash;
-        return not_understood("getblockhash");
     }
 
     Result<Block> block(const BlockHash& hash) {

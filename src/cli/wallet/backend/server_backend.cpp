@@ -62,7 +62,10 @@ public:
 
     std::optional<Currency> currency() override { return rules().currency; }
 
-    bool is_signed() override { return rules().is_signed(); }
+    Result<ChainFacts> chain() override {
+        const light::Checkpoint& tip = wallet_.stored().chain.tip();
+        return ChainFacts{{tip.height(), tip.hash}, rules().is_signed()};
+    }
 
     std::optional<rpc::PaymentProgress> payment(const TransactionId& id) override {
         return wallet_.books()
@@ -201,12 +204,6 @@ public:
         if (auto plain = light::check_note(entry.name); !plain) return plain;
         wallet_.apply({.records = wallet_.stored().records.changes_for(read->owner, entry)});
         return driver_->save();
-    }
-
-    Result<light::BlockName> known_block_from(Height height) override {
-        const light::HeaderChain& chain = wallet_.stored().chain;
-        height = chain.next_known(std::min(height, chain.tip().height()));
-        return light::BlockName{height, chain.hash_at(height).value()};
     }
 
     Result<ClubIdentity> identity() override {

@@ -37,6 +37,12 @@ struct OwnPayment {
     FeeFlags fee{};
 };
 
+/// The wallet's chain, as it was at one call.
+struct ChainFacts {
+    BlockName tip{};
+    bool is_signed = false;  ///< signers make its blocks
+};
+
 /// The wallet of one command: that of a running node, or a light wallet with its servers. A method
 /// that signs asks for the password if it needs one.
 ///
@@ -59,9 +65,7 @@ public:
     /// Returns the currency of the wallet's network. It is empty for BZT, and if a node does not
     /// answer; so it serves only to word what people read.
     [[nodiscard]] virtual std::optional<Currency> currency() = 0;
-
-    /// Whether signers make the network's blocks; false if a node does not answer.
-    [[nodiscard]] virtual bool is_signed() = 0;
+    [[nodiscard]] virtual Result<ChainFacts> chain() = 0;
 
     /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
     [[nodiscard]] virtual std::optional<rpc::PaymentProgress> payment(const TransactionId& id) = 0;
@@ -107,10 +111,6 @@ public:
     /// Gives an address without a topic a name or a mark; see WalletRecords::changes_for.
     [[nodiscard]] virtual Result<void> set_entry(const std::string& address,
                                                  const AddressEntry& entry) = 0;
-
-    /// Returns the first block of the wallet's chain from this height on whose hash it knows, or
-    /// else its tip.
-    [[nodiscard]] virtual Result<light::BlockName> known_block_from(Height height) = 0;
 
     /// Returns the first owner of the network, and the wallet's lasting one. The network must have
     /// a currency.

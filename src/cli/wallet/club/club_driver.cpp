@@ -119,12 +119,12 @@ void ClubDriver::forget_chain() {
 }
 
 Result<void> ClubDriver::follow(const DeviceRecords& device) {
-    const auto last = wallet_.known_block_from(Height{UINT32_MAX});
-    if (!last) return unexpected{last.error()};
+    const auto now = wallet_.chain();
+    if (!now) return unexpected{now.error()};
     ClubChain& chain = cache_.chain;
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
-    auto undone = chain.follow(club_, source, *last,
+    auto undone = chain.follow(club_, source, now->tip,
                                use_ == Use::board ? BooksScope::board : BooksScope::office);
     if (undone.value_or(0) > 0) {
         print_warning(
@@ -136,7 +136,7 @@ Result<void> ClubDriver::follow(const DeviceRecords& device) {
                    Register::of(club_, chain.payments).treasurer() == club_.own)) {
         std::set<PublicKeyHash> labelled;
         for (const auto& [owner, entry] : device.payees) labelled.insert(owner);
-        undone = chain.follow(club_, source, *last, BooksScope::everybody, labelled);
+        undone = chain.follow(club_, source, now->tip, BooksScope::everybody, labelled);
     }
     if (before != std::pair{chain.tip, chain.owners.size()}) save();
     if (!undone) return unexpected{undone.error()};

@@ -226,9 +226,9 @@ Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
     for (const IssuedVoucher& each : book.all())
         if (each.has_secret())
             by_owner[owners.emplace_back(voucher_owner(each.voucher.secret))] = each.voucher;
-    const auto tip = issuer.wallet->known_block_from(Height{UINT32_MAX});
-    const auto fetched =
-        tip ? server.payments_of(owners, {Height{0}, genesis}, *tip) : unexpected{tip.error()};
+    const auto chain = issuer.wallet->chain();
+    if (!chain) return unexpected{chain.error()};
+    const auto fetched = server.payments_of(owners, {Height{0}, genesis}, chain->tip);
     if (!fetched) return unexpected{fetched.error()};
     std::map<OutPoint, Output> coins;
     for (const ChainPayment& each : fetched->payments) {
