@@ -9,14 +9,17 @@ namespace bezant::rpc {
 
 namespace {
 
-using PayingItself = node::NodeWallet::Paid (*)(const Arguments&, node::NodeWallet&,
-                                                const FeeOrder&);
-
-boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
+/// Answers bumppayment, which has a `txid`, and mergecoins, which has none.
+boost::asio::awaitable<Answer> pay_itself(const Call& call) {
+    const Arguments& arguments = call.arguments;
     const Paying paying = [&](node::NodeWallet& wallet) -> Answer {
         const auto fee = fee_order_of(call);
         if (!fee) return unexpected{fee.error()};
-        const auto receipt = make(call.arguments, wallet, *fee);
+        const auto largest = arguments.find("max_amount");
+        const auto receipt =
+            arguments.find("txid")
+                ? wallet.bump(arguments.hash<TransactionId>(0), *fee)
+                : wallet.merge(largest ? arguments.amount(*largest) : Amount{UINT64_MAX}, *fee);
         if (!receipt)
             return unexpected{payment_error(call, receipt.error(), {.outputs = {}, .fee = *fee})};
         for (const std::string& warning : wallet.warnings()) call.afterwards.warn(warning);
@@ -24,20 +27,6 @@ boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
         return message_json(payment_to_itself(*receipt, *fee, made));
     };
     co_return co_await with_passphrase(call, paying);
-}
-
-boost::asio::awaitable<Answer> bump_payment(const Call& call) {
-    return pay_itself(
-        call, [](const Arguments& arguments, node::NodeWallet& wallet, const FeeOrder& fee) {
-            return wallet.bump(arguments.hash<TransactionId>(0), fee);
-        });
-}
-
-boost::asio::awaitable<Answer> merge_coins(const Call& call) {
-    return pay_itself(
-        call, [](const Arguments& arguments, node::NodeWallet& wallet, const FeeOrder& fee) {
-            return wallet.merge(arguments.has(0) ? arguments.amount(0) : Amount{UINT64_MAX}, fee);
-        });
 }
 
 }  // namespace
@@ -65,7 +54,7 @@ std::vector<Method> wallet_tidying_methods() {
            "the payment has no output of the wallet, it pays this rate already, or the fee is "
            "above `max_fee`"}},
          "00000000000000000000000000000000000000000000000000000000000000ff 20",
-         bump_payment},
+         pay_itself},
         {"mergecoins",
          "Wallet",
          "Turns the wallet's smallest confirmed coins into one, as many as fit into a payment; "
@@ -81,7 +70,7 @@ std::vector<Method> wallet_tidying_methods() {
           {ErrorCode::wallet_error,
            "fewer than two such coins are worth their fee, or the fee is above `max_fee`"}},
          "0.01",
-         merge_coins},
+         pay_itself},
     };
 }
 
