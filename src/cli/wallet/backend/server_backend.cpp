@@ -158,10 +158,24 @@ public:
         return wallet_.source().progress().scanned.value;
     }
 
+    // It hands out an address even if no server has said whether that is still unused.
     Result<std::string> new_address(const std::string& label) override {
-        const auto address = issue(UserWallet::AddressUse::any, label);
-        if (!address) return unexpected{address.error()};
-        return address_of(*address, rules().address_prefix);
+        ChangeSet changes;
+        Address address = decider().address_for(new_topic(time_of_day(), node::key_or_random({})));
+        if (!rules().currency) {
+            const auto path = decider().next_address(UserWallet::AddressUse::any);
+            if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+            address = {public_key_hash(wallet_.keyring().public_key(*path))};
+            changes.issued = *path;
+        }
+        if (!label.empty())
+            changes.records = wallet_.stored().records.changes_for(address.key(), {label});
+        wallet_.apply(std::move(changes));
+        if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
+        if (const auto synced = driver_->check_synced("so this address may have been used");
+            !synced)
+            print_warning(synced.error().what);
+        return address_of(address, rules().address_prefix);
     }
 
     Result<ListedRequest> request(const RequestTerms& terms) override {
@@ -343,26 +357,6 @@ private:
         const auto address = address_on(rules(), text);
         if (address) return *address;
         return unexpected{input_error(address.error().text, "copy the whole address")};
-    }
-
-    /// Hands out an address, even if no server has said whether it is still unused.
-    Result<Address> issue(UserWallet::AddressUse use, const std::string& label) {
-        ChangeSet changes;
-        Address address = decider().address_for(new_topic(time_of_day(), node::key_or_random({})));
-        if (!rules().currency) {
-            const auto path = decider().next_address(use);
-            if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
-            address = {public_key_hash(wallet_.keyring().public_key(*path))};
-            changes.issued = *path;
-        }
-        if (!label.empty())
-            changes.records = wallet_.stored().records.changes_for(address.key(), {label});
-        wallet_.apply(std::move(changes));
-        if (auto saved = driver_->save(); !saved) return unexpected{saved.error()};
-        if (const auto synced = driver_->check_synced("so this address may have been used");
-            !synced)
-            print_warning(synced.error().what);
-        return address;
     }
 
     /// Returns the limits of the flags, or else the fee rate that the servers advise.
