@@ -60,23 +60,24 @@ class WalletBackend {
 public:
     virtual ~WalletBackend() = default;
 
+    // The network.
+
     /// Returns the hash of the genesis block, which identifies the wallet's network.
     [[nodiscard]] virtual Result<BlockHash> genesis() = 0;
     /// Returns the currency of the wallet's network. It is empty for BZT, and if a node does not
-    /// answer; so it serves only to word what people read.
+    /// answer; `run_facts` tells these two cases apart.
     [[nodiscard]] virtual std::optional<Currency> currency() = 0;
+    /// Returns the tip that the wallet knows now. A light wallet asks no server for it.
     [[nodiscard]] virtual Result<ChainFacts> chain() = 0;
+    /// Returns an invitation to the wallet's network. It fails for a node that serves no wallets.
+    [[nodiscard]] virtual Result<light::Link> invitation() = 0;
+    /// Returns a warning if a link's epoch is unknown to the wallet, and otherwise an empty text.
+    [[nodiscard]] virtual std::string epoch_warning(const light::Fingerprint& epoch) = 0;
 
-    /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
-    [[nodiscard]] virtual std::optional<rpc::PaymentProgress> payment(const TransactionId& id) = 0;
-    /// Asks a light wallet's servers once more, but waits for no answer beyond `end`. After a
-    /// failure the wallet knows what it knew before.
-    virtual void fetch_news(std::chrono::steady_clock::time_point end) = 0;
+    // What the wallet knows.
 
     [[nodiscard]] virtual Result<rpc::Balances> balances() = 0;
     [[nodiscard]] virtual Result<std::vector<ListedPayment>> history(const HistoryQuery& query) = 0;
-    /// Returns how many confirmed coins are free; 0 if a node does not answer.
-    [[nodiscard]] virtual std::size_t coin_count() = 0;
     /// Returns all requests, newest first.
     [[nodiscard]] virtual Result<std::vector<ListedRequest>> requests() = 0;
     /// Call it after printing one of those three. It prints the warnings that are left, and fails
@@ -88,14 +89,19 @@ public:
     [[nodiscard]] virtual Result<json::value> printed_statement() = 0;
     /// Returns what a table or a list of dues depends on.
     [[nodiscard]] virtual Result<RunFacts> run_facts() = 0;
+    /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
+    [[nodiscard]] virtual std::optional<rpc::PaymentProgress> payment(const TransactionId& id) = 0;
+    /// Returns how many confirmed coins are free; 0 if a node does not answer.
+    [[nodiscard]] virtual std::size_t coin_count() = 0;
     /// Whether the wallet has the key of an address. It fails for an invalid address.
     [[nodiscard]] virtual Result<bool> owns(const std::string& address) = 0;
-    /// Returns an invitation to the wallet's network. It fails for a node that serves no wallets.
-    [[nodiscard]] virtual Result<light::Link> invitation() = 0;
-    /// Returns a warning if a link's epoch is unknown to the wallet, and otherwise an empty text.
-    [[nodiscard]] virtual std::string epoch_warning(const light::Fingerprint& epoch) = 0;
+    /// Asks a light wallet's servers once more, but waits for no answer beyond `end`. After a
+    /// failure the wallet knows what it knew before.
+    virtual void fetch_news(std::chrono::steady_clock::time_point end) = 0;
     /// Reads the whole chain again, and returns its height.
     [[nodiscard]] virtual Result<std::int64_t> rescan() = 0;
+
+    // Its records.
 
     /// Hands out an address, and gives it the label unless that is empty.
     [[nodiscard]] virtual Result<std::string> new_address(const std::string& label) = 0;
@@ -103,42 +109,44 @@ public:
     [[nodiscard]] virtual Result<ListedRequest> request(const RequestTerms& terms) = 0;
     /// Withdraws the request with this address (UserWallet::withdraw).
     [[nodiscard]] virtual Result<void> withdraw(const std::string& address) = 0;
-
-    /// Returns the addresses of others that have a name or a mark. It fails with a node of 0.4.0,
-    /// which tells no marks.
-    [[nodiscard]] virtual Result<std::vector<rpc::ListedPayee>> payees() = 0;
-
     /// Gives an address without a topic a name or a mark; see WalletRecords::changes_for.
     [[nodiscard]] virtual Result<void> set_entry(const std::string& address,
                                                  const AddressEntry& entry) = 0;
-
-    /// Returns the first owner of the network, and the wallet's lasting one. The network must have
-    /// a currency.
-    [[nodiscard]] virtual Result<ClubIdentity> identity() = 0;
-    /// Returns the confirmed payments of other owners, as ChainSource specifies.
-    [[nodiscard]] virtual Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
-                                                              const BlockName& after,
-                                                              const BlockName& last) = 0;
-    /// Returns the path of the wallet's file; an empty one if it is not on this machine.
-    [[nodiscard]] virtual std::string file() = 0;
-    /// Whether a payment needs no password.
-    [[nodiscard]] virtual bool is_unlocked() = 0;
     /// Replaces the comment of a payment that the wallet knows.
     [[nodiscard]] virtual Result<void> comment(const TransactionId& id,
                                                const std::string& text) = 0;
     /// Gives up a payment that is stuck (UserWallet::abandon).
     [[nodiscard]] virtual Result<void> abandon(const TransactionId& id) = 0;
+
+    // What only a ClubDriver asks.
+
+    /// Returns the first owner of the network, and the wallet's lasting one. The network must have
+    /// a currency.
+    [[nodiscard]] virtual Result<ClubIdentity> identity() = 0;
+    /// Returns the path of the wallet's file; an empty one if it is not on this machine.
+    [[nodiscard]] virtual std::string file() = 0;
+    /// Returns the addresses of others that have a name or a mark. It fails with a node of 0.4.0,
+    /// which tells no marks.
+    [[nodiscard]] virtual Result<std::vector<rpc::ListedPayee>> payees() = 0;
+    /// Returns the confirmed payments of other owners, as ChainSource specifies.
+    [[nodiscard]] virtual Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
+                                                              const BlockName& after,
+                                                              const BlockName& last) = 0;
+    /// Whether a payment needs no password.
+    [[nodiscard]] virtual bool is_unlocked() = 0;
+
+    // Paying.
+
+    /// Gets the password now, unless it is known or needless, so that no later method asks.
+    [[nodiscard]] virtual Result<void> unlock() = 0;
+    /// Decrypts and returns the seed in the wallet's `file`, and unlocks with the same password.
+    [[nodiscard]] virtual Result<SecretBytes<64>> seed() = 0;
     /// Makes a payment for another machine to sign. Its coins are not reserved.
     [[nodiscard]] virtual Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags,
                                                              const Payee& payee) = 0;
     /// Sends a payment that was signed elsewhere. `report` is called once the wallet has it.
     [[nodiscard]] virtual Result<void> submit(const Transaction& payment,
                                               const std::function<void()>& report) = 0;
-
-    /// Gets the password now, unless it is known or needless, so that no later method asks.
-    [[nodiscard]] virtual Result<void> unlock() = 0;
-    /// Decrypts and returns the seed in the wallet's `file`, and unlocks with the same password.
-    [[nodiscard]] virtual Result<SecretBytes<64>> seed() = 0;
     /// Prints the cost and pays, unless the idempotency key or the payee's request was paid before.
     /// An error after which the payment may have been made says how to repeat it safely.
     [[nodiscard]] virtual Result<void> send(const PaymentFlags& flags, const Payee& payee,
