@@ -75,9 +75,13 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 /// user may think that it has failed.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
     constexpr std::size_t newest = 25;
-    if (payee.requested > Amount{} || !wallet.chain().value_or(ChainFacts{}).is_signed) return {};
-    for (const ListedPayment& each :
-         wallet.history({.count = newest}).value_or(std::vector<ListedPayment>{})) {
+    if (payee.requested > Amount{}) return {};
+    const auto chain = wallet.chain();
+    if (!chain) return unexpected{chain.error()};
+    if (!chain->is_signed) return {};
+    const auto history = wallet.history({.count = newest});
+    if (!history) return unexpected{history.error()};
+    for (const ListedPayment& each : *history) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
         for (const rpc::Party& paid : each.counterparts) {
             if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount)) {

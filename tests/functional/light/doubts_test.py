@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """A doubt is a No, and no public order follows the members' names (docs/wallet-reference.md)."""
+import itertools
 import os
 import random
 import shlex
@@ -12,7 +13,8 @@ from unittest import mock
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.ledger_reader import Reader, tagged_hash  # noqa: E402
-from support.light_wallets import url_of  # noqa: E402
+from support.light_wallets import PASSWORD, url_of  # noqa: E402
+from support.middleman import Middleman  # noqa: E402
 from support.own_money import ADA, MembersTest  # noqa: E402
 from support.program import CHECK_FAILED, INPUT, USAGE, bezant  # noqa: E402
 from support.wallet_proxy import BUSY, PAYMENTS, WalletProxy  # noqa: E402
@@ -131,6 +133,37 @@ class Doubts(MembersTest):
         self.start(signs=False)
         self.ada("send", mia, 3, "--json")
         self.assert_doubt("repeat", "send", mia, 3, "--json")
+
+    def assert_no_lost_answer_pays(self, *words):
+        """Loses the node's answer to each question of a doubtful payment in turn, also if the client asks again."""
+        before, questions = self.ledger(), []
+
+        def note(method):
+            if questions[-1:] != [method]:
+                questions.append(method)
+            way.lost = questions[lost:] if len(questions) == lost + 1 else ()
+
+        way = Middleman(self.node, before=note)
+        self.addCleanup(way.close)
+        for lost in itertools.count():
+            questions.clear()
+            done = bezant("wallet", *words, "--data", "ada/data", "--host", "127.0.0.1", "--rpc-port", way.port, *PASSWORD,
+                          folder=self.folder)
+            self.assertEqual(self.ledger(), before, questions[:lost + 1])
+            if len(questions) <= lost:
+                return self.assertIn("--despite", done.stderr)
+
+    def test_a_lost_answer_skipped_a_doubt(self):
+        self.admit("Mia")
+        self.ada("register", "--yes")
+        self.ada("name", "Mia", "--lost")
+        cy = self.join("cy")
+        self.settle()
+        self.assert_no_lost_answer_pays("send", self.addresses["Mia"], 1)
+        self.node.stop()
+        self.start(signs=False)
+        self.ada("send", cy, 3, "--json")
+        self.assert_no_lost_answer_pays("send", cy, 3, "--json")
 
     def test_status_reports_an_empty_reserve(self):
         self.ada("send", self.join("mia"), "99999.99")

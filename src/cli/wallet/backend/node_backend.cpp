@@ -222,6 +222,7 @@ public:
     }
 
     Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags, const Payee& payee) override {
+        if (lost_info_) return unexpected{*lost_info_};
         return ask<rpc::QuotedPayment>("preparepayment", arguments_of(flags, payee));
     }
 
@@ -231,7 +232,9 @@ public:
         return sent;
     }
 
+    // Each payment comes here first.
     Result<void> unlock() override {
+        if (lost_info_) return unexpected{*lost_info_};
         if (!passwords_.empty()) return {};
         const auto info = ask<rpc::WalletInfo>("getwalletinfo");
         if (!info) return unexpected{info.error()};
@@ -344,8 +347,11 @@ private:
     }
 
     const rpc::WalletInfo& wallet_info() {
-        if (!wallet_info_)
-            wallet_info_ = ask<rpc::WalletInfo>("getwalletinfo").value_or(rpc::WalletInfo{});
+        if (!wallet_info_) {
+            const auto info = ask<rpc::WalletInfo>("getwalletinfo");
+            if (!info) lost_info_ = info.error();
+            wallet_info_ = info.value_or(rpc::WalletInfo{});
+        }
         return *wallet_info_;
     }
 
@@ -376,6 +382,8 @@ private:
     rpc::HttpClient node_;
     WalletLocation location_;
     std::optional<rpc::WalletInfo> wallet_info_;  ///< as it was at the first question
+    /// Why that question failed. The command has then skipped a club's doubts, and must not pay.
+    std::optional<Error> lost_info_;
     std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
 };
 
