@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads a treasurer's CSV file of payees or members. Both readers print warnings, and may ask at a
-// terminal whether the last row is a total. An error in a row names the file and the line.
 #pragma once
 
 #include "cli/wallet/backend/wallet_location.hpp"
 #include "wallet/light/link.hpp"
 
 namespace bezant::cli {
+
+// Reads a treasurer's CSV file of payees or members. Both readers print warnings, and may ask at a
+// terminal whether the last row is a total. An error in a row names the file and the line.
 
 /// A row of a table. Its address or name, amount and note are kept as a payment link, whose amount
 /// is always set.
