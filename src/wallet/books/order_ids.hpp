@@ -65,8 +65,7 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 [[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
                                                const std::set<OrderId>& taken = {});
 
-/// Returns whether an id is that of a row in this run. Names of runs are compared by `likeness_of`,
-/// which ignores spaces and case.
+/// Returns whether an id is that of a row in this run. Names of runs are compared by `likeness_of`.
 [[nodiscard]] bool is_of_run(const OrderId& id, const std::string& run);
 
 /// The first byte of a topic.

@@ -16,9 +16,9 @@ namespace bezant {
 /// for her. Any amount matches if the order takes its fee from the amount, or pays a request.
 [[nodiscard]] bool repeats(const SendOrder& order, const PaymentFacts& payment);
 
-/// Chooses the coins for an order. If the order repeats a lost or abandoned payment, the coins make
-/// sure that no chain can have both. `of_key` are the earlier payments with the order's idempotency
-/// key or ids (OnceRule::attempts_at).
+/// Chooses the coins for an order. If the order repeats a lost or abandoned payment, no chain can
+/// have both. `of_key` are the earlier payments with the order's idempotency key or ids
+/// (OnceRule::attempts_at).
 [[nodiscard]] PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
                                               const OnceRule& rule,
                                               const std::set<TransactionId>& of_key,

@@ -26,7 +26,7 @@ struct FeeOrder {
 /// Peers cannot raise a fee by more than this factor, unless the payer agrees.
 inline constexpr std::uint64_t peers_factor_max = 50;
 
-/// Before callers pay all of a wallet's money, they merge its coins until at most so many are left.
+/// A club's `send all` and `hand-over` first merge coins until at most so many are left.
 inline constexpr std::size_t coins_of_payment_max = 500;
 
 /// An idempotency key that begins so was drawn at random, so no older payment can have had it.

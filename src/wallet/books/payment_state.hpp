@@ -12,7 +12,7 @@ enum class PaymentState : std::uint8_t {
     not_sent,    ///< no server says that it has it. One that does not answer may have it
     on_its_way,  ///< a mempool holds it, or its blocks took too little work to count
     final,       ///< its blocks count as a confirmation. With miners, it may still be undone
-    failed,      ///< it or an ancestor lost to a double spend, or is a stale block's coinbase
+    failed,      ///< it or an ancestor lost its coin or order id to a rival, or is a stale reward
     abandoned,   ///< the wallet no longer offers it, but a server that has it can still confirm it
 };
 

@@ -107,8 +107,8 @@ public:
     /// of a network with a currency does not, because it goes to an address that others pay, too.
     [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
 
-    /// Returns the wallet's payment that uses this order id and has not failed; null if there is
-    /// none. Of rivals, a confirmed one comes first, and then one in a mempool.
+    /// Returns the payment of the lasting key that uses this order id and has not failed; null if
+    /// there is none. Of rivals, a confirmed one comes first, and then one in a mempool.
     [[nodiscard]] Payment payment_with(const OrderId& id) const;
 
     /// Returns whether signers seem to hold a payment of the wallet back during a flood of free

@@ -82,7 +82,7 @@ struct PaymentRequest {
     friend bool operator==(const PaymentRequest&, const PaymentRequest&) = default;
 };
 
-/// All that a wallet remembers and cannot recover from the chain.
+/// What the owner has said, which the wallet cannot recover from the chain.
 struct WalletRecords {
     /// By IdempotencyRecord::key. A key whose payment was repeated after a failure has several.
     std::multimap<Hash256, IdempotencyRecord> orders{};

@@ -36,7 +36,7 @@ struct KnownServer {
     Height height{};
     std::set<TransactionId> told{};  ///< the payments that it has proved
     Source source{};
-    /// When a request to it last timed out, on a signed network. Its next answer resets this.
+    /// When its present silence began, on a signed network. Its next answer resets this.
     Time silent_at{};
 };
 
