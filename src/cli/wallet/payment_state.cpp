@@ -73,7 +73,9 @@ Result<void> gather_coins(WalletBackend& wallet) {
 void say_finality(WalletBackend& wallet, std::span<const TransactionId> ids) {
     if (ids.empty()) return;
     std::fflush(stdout);
-    const bool is_signed = wallet.chain().value_or(ChainFacts{}).is_signed;
+    const auto chain = wallet.chain();
+    if (!chain) return say_aside(progress_text(std::nullopt, false));
+    const bool is_signed = chain->is_signed;
     const auto end =
         std::chrono::steady_clock::now() + (is_signed ? finality_wait_max : std::chrono::seconds{});
     for (const TransactionId& id : ids)

@@ -135,22 +135,22 @@ class Doubts(MembersTest):
         self.assert_doubt("repeat", "send", mia, 3, "--json")
 
     def assert_no_lost_answer_pays(self, *words):
-        """Loses the node's answer to each question of a doubtful payment in turn, also if the client asks again."""
+        """Loses the answers to each question of a doubtful payment, and to each two in a row, also if the client asks again."""
         before, questions = self.ledger(), []
 
         def note(method):
             if questions[-1:] != [method]:
                 questions.append(method)
-            way.lost = questions[lost:] if len(questions) == lost + 1 else ()
+            way.lost = (method,) if first < len(questions) <= first + count else ()
 
         way = Middleman(self.node, before=note)
         self.addCleanup(way.close)
-        for lost in itertools.count():
+        for first, count in ((first, count) for first in itertools.count() for count in (1, 2)):
             questions.clear()
             done = bezant("wallet", *words, "--data", "ada/data", "--host", "127.0.0.1", "--rpc-port", way.port, *PASSWORD,
                           folder=self.folder)
-            self.assertEqual(self.ledger(), before, questions[:lost + 1])
-            if len(questions) <= lost:
+            self.assertEqual(self.ledger(), before, questions[first:first + count])
+            if len(questions) <= first:
                 return self.assertIn("--despite", done.stderr)
 
     def test_a_lost_answer_skipped_a_doubt(self):

@@ -222,7 +222,6 @@ public:
     }
 
     Result<rpc::QuotedPayment> prepare(const PaymentFlags& flags, const Payee& payee) override {
-        if (lost_info_) return unexpected{*lost_info_};
         return ask<rpc::QuotedPayment>("preparepayment", arguments_of(flags, payee));
     }
 
@@ -232,9 +231,7 @@ public:
         return sent;
     }
 
-    // Each payment comes here first.
     Result<void> unlock() override {
-        if (lost_info_) return unexpected{*lost_info_};
         if (!passwords_.empty()) return {};
         const auto info = ask<rpc::WalletInfo>("getwalletinfo");
         if (!info) return unexpected{info.error()};
@@ -329,6 +326,7 @@ public:
 
 private:
     Result<json::value> ask_json(std::string_view method, json::object arguments = {}) {
+        if (lost_info_) return unexpected{*lost_info_};
         return call_json(node_, method, std::move(arguments));
     }
 
@@ -349,7 +347,7 @@ private:
     const rpc::WalletInfo& wallet_info() {
         if (!wallet_info_) {
             const auto info = ask<rpc::WalletInfo>("getwalletinfo");
-            if (!info) lost_info_ = info.error();
+            if (!info && info.error().kind == ErrorKind::environment) lost_info_ = info.error();
             wallet_info_ = info.value_or(rpc::WalletInfo{});
         }
         return *wallet_info_;
@@ -382,7 +380,7 @@ private:
     rpc::HttpClient node_;
     WalletLocation location_;
     std::optional<rpc::WalletInfo> wallet_info_;  ///< as it was at the first question
-    /// Why that question failed. The command has then skipped a club's doubts, and must not pay.
+    /// Why that got no answer. The command may then have taken a club for BZT, and must not go on.
     std::optional<Error> lost_info_;
     std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
 };

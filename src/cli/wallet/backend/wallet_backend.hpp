@@ -65,7 +65,7 @@ public:
     /// Returns the hash of the genesis block, which identifies the wallet's network.
     [[nodiscard]] virtual Result<BlockHash> genesis() = 0;
     /// Returns the currency of the wallet's network. It is empty for BZT, and if a node does not
-    /// answer; in that case the backend refuses all payments.
+    /// answer; in that case all later questions to it fail.
     [[nodiscard]] virtual std::optional<Currency> currency() = 0;
     /// Returns the tip that the wallet knows now. A light wallet asks no server for it.
     [[nodiscard]] virtual Result<ChainFacts> chain() = 0;

@@ -43,10 +43,11 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
         "Pay anyway?");
 }
 
-/// Only the register knows whether the payee's card is lost. A wallet that is not up to date has no
-/// doubt here, because its payment fails with a better message.
+/// Only the register knows whether the payee's card is lost. A wallet that is not up to date says
+/// that in place of the doubt, because it is the likely cause.
 Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, const Error& why) {
-    if (!wallet.statement()) return {};
+    if (const auto known = wallet.statement(); !known && !doubts.accepts(Doubt::unread_books))
+        return unexpected{known.error()};
     return doubts.settle(
         Doubt::unread_books,
         fmt::format("the club's register cannot be read, so the payee's card may be lost: {}",
