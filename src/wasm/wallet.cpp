@@ -19,11 +19,12 @@ LoadedWallet& Call::wallet() const {
 
 namespace {
 
-/// Returns what the driver must do next. A wallet that has heard all locks itself.
+/// Returns the worker's next work: HTTP requests, what to store, and when to call again. It locks
+/// the wallet once every server is fully read or has failed; scanning may need to derive keys.
 Answer take_turn(const Call& call) {
     light::LightWallet& light = call.light();
     if (const auto link = light::link_from_text(call.text("link"))) {
-        // Released pages let the owner remove the last server.
+        // A wallet from an earlier release may have no server left.
         if (light.stored().servers.empty()) std::ignore = light.source().add_server(*link);
         light.source().note_leads(*link);
     }
@@ -35,7 +36,7 @@ Answer take_turn(const Call& call) {
                             {"isWaiting", request.is_waiting}});
     };
     for (const light::Outgoing& request : light.source().requests(call.now)) add(request, "");
-    // A request replaces an open one to the same URL, so the reader's have a URL of their own.
+    // A request replaces an open one to the same URL, so "#books" sets the club reader's apart.
     if (const auto request =
             call.club
                 ? call.club->request(call.tip(), light.source().synced_servers(call.now), call.now)
@@ -85,7 +86,8 @@ Answer acknowledge_servers(const Call& call) {
     return {};
 }
 
-/// A request to pay never asks for consent: the owner expects to press a button there.
+/// Checks the chain of the signers that a link names, so that the owner can accept a forced
+/// handover. A payment link is ignored: she might accept by habit, while she means to pay.
 Answer consider_handover(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     call.light().source().consider(link && link->address.empty() ? link->epoch : "");
@@ -161,7 +163,7 @@ namespace bezant::web {
 
 // Each target has the parameter `now`, in milliseconds since 1970. The body of "/answered" is a
 // server's reply. That of "/load" and the answers to "/save" and "/saveBooks" are files. All others
-// are JSON.
+// are JSON. `too_early` becomes HTTP status 425 (Too Early), and any other error 400.
 Reply module_reply(std::string_view target, std::string_view body) {
     static std::optional<wallet::LoadedWallet> open;
     static std::optional<light::ClubReader> club;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the phone of a member or of the bar learns from its club's register.
+// What the phone of a member or of the bar (the wallet that sells drinks) learns from its club's
+// register. A card is a paper wallet; the treasurer can replace it, or report it lost.
 #include "wasm/wallet.hpp"
 #include "web/api/json_members.hpp"
 
@@ -7,7 +8,8 @@ namespace bezant::web::wallet {
 
 namespace {
 
-/// Returns a `FormerCard`.
+/// Returns what a replaced or lost card holds, and how much of that one payment can move.
+/// `successor` is the new card, or zeros while there is none.
 json::value former_card_json(const Call& call, const PublicKeyHash& successor) {
     Amount held;
     for (const UnspentCoin& coin : call.light().books().unspent())
@@ -31,7 +33,7 @@ void open_club(const Call& call, ByteView books_file) {
     call.club.emplace(club, BooksCache::from_bytes(books_file, club).chain);
 }
 
-// The worker takes a turn after each request, in which the reader asks if it can.
+// After each call the worker sends the reader's next request, so a synced server is worth a wait.
 Result<void> await_club(const Call& call, bool whole) {
     const light::ClubReader& reader = *call.club;
     if (whole ? reader.is_at(call.tip()) : reader.has_register_at(call.tip())) return {};
@@ -47,7 +49,7 @@ Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount 
     if (is_dues) call.club->follow_dues();
     const auto read = await_club(call, is_dues);
     if (!read && read.error().kind == ErrorKind::interrupted) return unexpected{read.error()};
-    // Books that are behind would miscount the dues, so the wallet pays them as any request.
+    // Stale books would miscount what is owed, so the dues are paid like an ordinary request.
     if (!read && is_dues) return ClubPayment{.amount = amount};
     const auto quantity = number_in(call.request, "quantity", quantity_max).value_or(1);
     return club_payment(call.club->treasury(), payee, amount, static_cast<std::uint32_t>(quantity),

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the orders of the treasurer's desk, and makes the payments that club/orders/order.hpp
-// decides on.
+// The desk is the treasurer's page. This file parses her orders, and makes the payments that
+// `next_step` (club/orders/order.hpp) decides on. A sheet is a pasted spreadsheet of members.
 #include <algorithm>
 
 #include "club/orders/member_sheet.hpp"
@@ -15,7 +15,7 @@ namespace bezant::web::wallet {
 
 namespace {
 
-/// In the order of ClubOrder::Kind. The desk gives none of the later ones.
+/// These names are in the order of ClubOrder::Kind. The desk does not use the later kinds.
 constexpr auto desk_order_names = std::to_array<std::string_view>(
     {"add",     "replace",  "confirm", "lose",  "rename",   "leave",  "topUp",
      "expense", "refund",   "cashOut", "book",  "tickOff",  "cancel", "moveIn",
@@ -38,7 +38,7 @@ Result<SealKey> key_of_texts(const Call& call) {
     return SealKey{tagged_hash("bezant/desk-text", seed->view()).bytes};
 }
 
-/// Returns the order's `text`, or else what `seal_text` has made its `sealedText` of.
+/// Decrypts the order's `sealedText` (see `seal_text`); without one, returns its plain `text`.
 Result<std::string> text_of_order(const Call& call) {
     if (call.text("sealedText").empty()) return call.text("text");
     const auto key = key_of_texts(call);
@@ -70,7 +70,7 @@ Result<MemberSheet> sheet_in(const Call& call, const json::value& pasted) {
     return sheet;
 }
 
-/// The text of an order `moveIn` is a `Sheet` with its `cards`.
+/// Parses the members that a `moveIn` order imports. Its text is a JSON `Sheet` with their `cards`.
 Result<std::vector<Newcomer>> people_of_order(const Call& call, const std::string& text) {
     const json::value pasted = json_or_null(text);
     const auto sheet = sheet_in(call, pasted);
@@ -134,7 +134,8 @@ Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasu
                         {"warnings", std::move(warnings)}};
 }
 
-/// The desk calls an order final once it is done, and prints no card that one may still enter.
+/// The desk waits while this is true. Otherwise it could report an order as done before that is
+/// final, or print a card for a member to whom a pending entry gives one.
 bool has_pending_payment(const WalletStatement& statement) {
     return std::ranges::any_of(statement, [](const StatementRow& row) {
         return row.is_outgoing && row.status == PaymentStatus::waiting;
@@ -222,7 +223,8 @@ Result<Receipt> merge_coins(const Call& call) {
     return unexpected{explain_refusal(receipt.error(), {}, call.decider(), FrontEnd::phone)};
 }
 
-/// Makes the step's payment if the treasurer has agreed. Otherwise it only checks that it could.
+/// Makes the step's payment if `isAgreed` is set. Otherwise it pays nothing, and checks that the
+/// wallet could pay (except for a merge). `pass_on` pays all its money to the present treasurer.
 Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& step) {
     using enum OrderStep::Kind;
     const bool is_agreed = is_true_in(call.request, "isAgreed");
@@ -290,6 +292,8 @@ Answer desk_step(const Call& call) {
         *order, {*treasury, statement, &seed, run, call.light().books().free_coins().size()});
     const auto paid = step ? make_payment(call, *step) : unexpected{step.error()};
     if (!paid) return unexpected{paid.error()};
+    // `head` is the register's last entry that the treasurer has seen, or the one just made. The
+    // order's next step brings it back, so that a stale order cannot overrule a later entry.
     const bool has_entered = *paid && step->kind == OrderStep::Kind::enter;
     const PublicKeyHash party = order->party();
     json::array says;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the treasurer's desk shows: `Desk`, `CashOut` and `Report` of
-// page/src/wallet/desk/protocol.ts.
+// What the treasurer's page shows: `Desk`, `CashOut` and `Report` of
+// page/src/wallet/desk/protocol.ts. A booking is a journal row that moves no coins, such as cash
+// spent. `is_office` means a present or former treasurer.
 #include <algorithm>
 #include <ranges>
 
@@ -96,7 +97,8 @@ json::array runs_json(const Treasury& treasury) {
     return all;
 }
 
-/// Returns the `DeskOrder` that takes a row's booking back, without its key; null if there is none.
+/// Returns the `DeskOrder`, without its idempotency key, that undoes a row's booking; null if it
+/// cannot be undone. A booking that has charged a member is undone by withdrawing the charge.
 json::value cancellation_json(const Call& call, const Register& book, const JournalRow& row) {
     const MemberId id = row.booking();
     if (!is_booking(row.kind) || !book.bookings.contains(id) ||
@@ -111,6 +113,7 @@ json::value cancellation_json(const Call& call, const Register& book, const Jour
     return {{"kind", "withdraw"}, {"request", call.text_of({book.treasurer(), charge->first})}};
 }
 
+/// Returns the payment links of the drinks on sale, for printing.
 Result<json::array> signs_json(const Call& call, const Register& book) {
     json::array all;
     const auto invitation = printed_invitation(call);
@@ -161,8 +164,9 @@ json::object row_json(const Call& call, const Treasury& treasury, const JournalR
             {"awaitsCash", is_open && row.asks_for_cash() && row.is_unexplained()}};
 }
 
-/// Returns the newest rows that concern a member or, without one, the treasurers' wallets and
-/// bookings. Each has the `sign` that it has for her card, or for those.
+/// Returns the newest `entries` rows that concern the request's `member` or, without one, the
+/// treasurers' wallets and the bookings. `sign` says whether her cards, or those wallets, gain or
+/// lose. For a booking it refers to the cash box or bank account; between those two it is empty.
 json::array rows_json(const Call& call, const Treasury& treasury) {
     const auto count = number_in(call.request, "entries").value_or(0);
     const KnownMember* const member = treasury.members().with_id(
@@ -188,8 +192,8 @@ json::array rows_json(const Call& call, const Treasury& treasury) {
     return all;
 }
 
-/// Returns the payments that wait for their cash, or the undone rows, of the last 30 days. The
-/// report has all of them.
+/// Returns, for the last 30 days, the payments for which the treasurer has not yet booked the cash
+/// that the payer asks for or, with `of_undone`, the rows of undone blocks. The report has all.
 json::array notices_json(const Call& call, const Treasury& treasury, bool of_undone) {
     json::array all;
     for (const JournalRow& row : of_undone ? treasury.books().undone : treasury.books().journal)
@@ -251,6 +255,8 @@ Answer desk_view(const Call& call) {
         {"rows", rows_json(call, *treasury)}};
 }
 
+// Returns the link by which a member changes `amount` into cash, and the payments to that link.
+// `isHers` is a dry run of the cash-out order: if it is false, she must get no cash for it.
 Answer cash_out(const Call& call) {
     const auto amount = typed_cents(call);
     const auto treasury = amount ? named_treasury(call) : unexpected{amount.error()};

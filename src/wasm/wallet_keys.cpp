@@ -96,7 +96,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
     stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
-    // A stand-in is a further server of the link, which has answered because the first one is off.
+    // `standIn` is another server of the link, which has answered in place of the first one.
     if (const std::string stand_in = call.text("standIn"); light::is_server_url(stand_in))
         stored.servers.push_back({.url = stand_in});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the wallet on a phone asks for money, and pays.
+// How the wallet on a phone requests and makes payments.
 #include <algorithm>
 
 #include "core/ledger/address.hpp"
@@ -25,7 +25,7 @@ std::string trimmed(const std::string& text) {
     return text.substr(first, text.find_last_not_of(spaces) + 1 - first);
 }
 
-/// The page draws the key for each order, and keeps it across reloads.
+/// Returns the order's idempotency key. The page draws it at random, and keeps it across reloads.
 std::string key_of(const Call& call) {
     const std::string key = call.text("key");
     return key.empty() ? key : std::string{random_key_prefix} + key;
@@ -37,6 +37,8 @@ struct CheckedOrder {
     ClubPayment club;
 };
 
+/// Builds the request's order. The register overrules the link's amount: a drink with a price costs
+/// that times `quantity`, and dues are capped at what is still owed.
 Result<CheckedOrder> order_of(const Call& call) {
     const auto address = typed_address(call, call.text("address"));
     if (!address) return unexpected{address.error()};
@@ -47,7 +49,8 @@ Result<CheckedOrder> order_of(const Call& call) {
     const bool may_repeat = is_true_in(call.request, "mayRepeat");
     auto club = ask_register(call, *address, *amount);
     if (!club) return unexpected{club.error()};
-    // She may pay her own dues once more, as any request, after a question.
+    // If nothing is owed, only a wallet that has paid these dues itself may pay them again. They
+    // then count as an ordinary request, so `paid_before` can make the page ask first.
     if (club->kind == ClubPayment::Kind::dues && club->amount == Amount{}) {
         if (!call.decider().paid_to(*address).newest)
             return unexpected{
@@ -68,8 +71,9 @@ Result<CheckedOrder> order_of(const Call& call) {
 }
 
 /// Fails unless the register is read up to the wallet's tip, because the payee's card may have been
-/// lost since. The treasurer has no card. A sign risks only the price of a drink, and the bar would
-/// not tick it. So no server can stop these two by withholding the register.
+/// reported lost since. Two payees are exempt, so that no server can block them by withholding the
+/// register: a treasurer, who has no card, and the standing request of a non-member, such as the
+/// bar's code for a drink, which risks only the drink's price.
 Result<void> await_payee(const Call& call, const Address& payee) {
     if (!call.club) return {};
     const Register& book = call.club->treasury().club_register();
@@ -82,15 +86,15 @@ Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
 
-/// Returns a `Paid`.
+/// Returns a `Paid`. `by` says what has paid: this "call", this "order" earlier, or an "other" one.
 json::value paid_json(const Call& call, const Receipt& receipt, std::string_view by) {
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
     return {{"paid", entry_of(call, *payment)}, {"by", by}};
 }
 
-/// Returns a `Paid` if the order's key has paid in a club. The register may have changed since, so
-/// this does not ask it.
+/// In a club, returns the payment that was already made under the order's idempotency key. It runs
+/// before `order_of`, because the register may by now refuse the order, or change its amount.
 std::optional<json::value> paid_by_key(const Call& call) {
     const PaymentFacts* const paid =
         call.club && !key_of(call).empty()
@@ -100,8 +104,8 @@ std::optional<json::value> paid_by_key(const Call& call) {
     return paid_json(call, {paid->id, {}, {}}, "order");
 }
 
-/// Returns a `Paid` for an earlier payment of any tab or device, about which the page then asks.
-/// Of dues, the register has told what is left.
+/// Returns an earlier payment of this order or, unless `mayRepeat` is set, a similar one from any
+/// device; the page then asks the owner. Dues may repeat, as they are capped at what is owed.
 std::optional<json::value> paid_before(const Call& call, const CheckedOrder& checked) {
     const bool may_repeat =
         is_true_in(call.request, "mayRepeat") || checked.club.kind == ClubPayment::Kind::dues;
@@ -111,16 +115,16 @@ std::optional<json::value> paid_before(const Call& call, const CheckedOrder& che
 }
 
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
-/// limit. A card has neither limit nor password.
+/// `limit` for paying without a password (0 if it is missing). A card never needs a password.
 bool needs_password(const Call& call, Amount sum) {
     if (!call.text("card").empty()) return false;
     add(sum, call.decider().spent_after(unix_seconds(call.now) - 86'400));
     return sum > amount_from_text(call.text("limit")).value_or(Amount{});
 }
 
-/// Returns the names under which the wallet has paid, by their likeness, each with its payees. A
-/// payee's first name is the label of her address; a further one is that of its payment. The bar
-/// has the name that the register gives it.
+/// Maps the names under which the wallet has paid to their payees. `likeness_of` normalises each
+/// name. A payee's first name is the label of her address; a later one is stored with its payment.
+/// The bar has the name that the register gives it.
 std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
     const light::LightWallet& light = call.light();
     std::multimap<std::string, PublicKeyHash> names;
@@ -150,7 +154,8 @@ bool was_paid_as(const std::multimap<std::string, PublicKeyHash>& names, const s
     return std::any_of(first, end, [&](const auto& each) { return each.second == payee; });
 }
 
-/// Returns an `Acquaintance`. It warns of a name that the wallet has paid, but never to this payee.
+/// Returns what the wallet knows of a payee. `isNameTaken` warns of an impostor: the name that the
+/// link claims is known, but only for other payees.
 json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
     const std::string claimed = call.text("claimedName");
     const auto names = paid_names(call);
@@ -184,6 +189,7 @@ Result<Address> address_for_vouchers(const Call& call) {
     return Address{owner};
 }
 
+/// Stores the name that the payee's link has claimed, for `paid_names`.
 void keep_name(const Call& call, const Output& paid, const TransactionId& payment) {
     const std::string name = call.text("claimedName");
     light::LightWallet& own = call.light();
@@ -272,7 +278,8 @@ Answer picture(const Call& call) {
     return json::value(light::picture_of(address->owner));
 }
 
-// The payment is not kept: until it is confirmed, the voucher itself can make it again.
+// Returns, for each synced server, a request that submits the payment of the voucher's coin to this
+// wallet. The payment is not stored: until it is confirmed, the voucher can make it again.
 Answer redeem(const Call& call) {
     const BlockHash& genesis = call.parameters().genesis_hash;
     const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
@@ -286,8 +293,8 @@ Answer redeem(const Call& call) {
             return unexpected{input_error(phrase("this wallet has used this voucher already"))};
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
-    // The treasurer may take this wallet for that of the voucher's member, so one that is in use
-    // makes no offer until its owner has agreed.
+    // The treasurer may register the redeeming wallet as that of the voucher's member. So a wallet
+    // that is already in use submits nothing until its owner has agreed (`isMeant`).
     const bool is_in_use = !own.stored().payments.empty() || !own.stored().records.requests.empty();
     if (is_in_use && !is_true_in(call.request, "isMeant")) return json::array{};
     if (const auto warning = light::epoch_warning(link, own, call.now);
@@ -304,7 +311,7 @@ Answer redeem(const Call& call) {
     return offers;
 }
 
-// One server that takes the payment is enough.
+// Reads the servers' replies to the requests of `redeem`. One that accepts the payment is enough.
 Answer read_redeemed(const Call& call) {
     Error failure = input_error(
         phrase("the server says that this voucher was used or taken back"),
@@ -402,7 +409,9 @@ Answer quote(const Call& call) {
                                         : json::value()}};
 }
 
-// `total` is what the owner has seen. The register may have changed the order's sum since.
+// Pays once for each idempotency key: a repeat returns the earlier payment. `fee` and `total` are
+// from the quote that the owner has seen. It pays nothing if the fee would be higher, if a club's
+// register has changed the total, or if the sum needs a password and none is given.
 Answer pay(const Call& call) {
     if (auto paid = paid_by_key(call)) return *std::move(paid);
     auto checked = order_of(call);
@@ -427,13 +436,13 @@ Answer pay(const Call& call) {
     return paid_json(call, *receipt, "call");
 }
 
-// The bar pays a member at her present address, so it must have read the register.
+// The bar refunds a member at her present address, so it must have read the register.
 Answer refund(const Call& call) {
     const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
     if (auto read = call.club ? await_club(call, false) : Result<void>{}; !read)
         return unexpected{read.error()};
     WalletStatement rows = call.statement();
-    // The phone keeps offering a refund that no server has yet, so a second tap is no error.
+    // A stuck refund would be an error. But the phone keeps resubmitting it, so it counts as made.
     for (StatementRow& row : rows) row.is_stuck = false;
     const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
         return row.payment == id && row.output == number_in(call.request, "output") && row.payer &&

@@ -15,7 +15,8 @@ namespace bezant::web::wallet {
 
 namespace {
 
-/// For so long the till shows its newest sale in large, so that no old tick serves a second drink.
+/// The till (the bar's screen of sales) highlights its newest sale only for this long, so that a
+/// guest cannot claim a second drink with an old payment.
 constexpr std::int64_t fresh_sale_seconds = 180;
 
 std::string_view name_of(PaymentState state) {
@@ -36,7 +37,7 @@ std::string paid_address(const light::LightWallet& light, const PaymentFacts& pa
     return {};
 }
 
-/// The change of own payments counts: it comes from confirmed coins, and can be spent.
+/// Returns the balance that the owner sees. It includes the change of her unconfirmed payments.
 Amount own_money(const WalletBalance& balance) {
     Amount own = balance.spendable;
     add(own, balance.waiting_change);
@@ -64,7 +65,7 @@ json::array urls_json(const std::vector<std::string>& urls) {
     return list;
 }
 
-/// The request has the further servers that the opened link names.
+/// Returns servers that the owner might add, from the opened link and from the wallet's servers.
 json::array offers_json(const Call& call) {
     std::vector<std::string> named;
     for (const json::value& url : items_of(member_of(call.request, "furtherServers")))
@@ -81,7 +82,7 @@ json::array problems_json(const light::LightWallet& light, Time now) {
     return problems;
 }
 
-/// Returns a payment's own note, or else that of the first own address with one that it pays.
+/// Returns a payment's note, or else the first note among the wallet's addresses that it pays.
 std::string note_of(const light::LightWallet& light, const PaymentFacts& payment) {
     const WalletRecords& records = light.stored().records;
     std::string note = records.label({LabelKind::payment, payment.id.bytes});
@@ -105,12 +106,13 @@ bool redeems_voucher(const light::LightWallet& light, const PaymentFacts& paymen
     return false;
 }
 
-/// Returns 1 unless the amount is a multiple of the price.
+/// Returns how many items the amount buys; 1 if it is no multiple of the price.
 std::uint64_t quantity_of(Amount amount, Amount price) {
     return price > Amount{} && amount.value % price.value == 0 ? amount.value / price.value : 1;
 }
 
-/// Names a payment by the register, so that a restored wallet has the same history.
+/// Sets a history entry's name, note and purpose from the register, so that a restored wallet shows
+/// the same. `is_office` means a present or former treasurer, and a sign is a drink's payment code.
 void name_by_register(const Call& call, const PaymentFacts& named, json::object& entry) {
     const Register& book = call.club->treasury().club_register();
     const Address paid = address_paid_by(named.transaction, 0);
@@ -148,7 +150,8 @@ json::value total_json(const DayTotal& day) {
     return {{"count", day.count}, {"sum", to_text(day.sum)}};
 }
 
-/// Returns a `Till`. Its sales have their own amounts and times.
+/// Returns the newest `count` sales and the daily totals. `spare` is the balance less the last
+/// hour's sales, which may still need a refund.
 json::value till_json(const Call& call, std::size_t count) {
     const light::LightWallet& light = call.light();
     const Register none{.board = {}, .head = {}};
@@ -212,7 +215,7 @@ json::value handover_json(const Call& call) {
     return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
 }
 
-/// Whether final payments of any device have paid each order of this one in full, under its id.
+/// Whether a failed payment has order ids, and final payments of any device have paid each in full.
 bool is_made_good(const WalletBooks& books, const Transaction& payment) {
     bool has_id = false;
     for (std::size_t i = 0; i < payment.outputs.size(); ++i) {
@@ -247,8 +250,8 @@ struct History {
     bool has_older = false;
 };
 
-/// Lists so many payments, and among them a tenth as many that give only crumbs. So nobody can push
-/// real payments off the screen for nothing.
+/// Lists the newest `count` payments, and among them up to a tenth as many more that give only
+/// crumbs. So nobody can cheaply push real payments off the screen.
 History history_of(const light::LightWallet& light, std::uint64_t count) {
     History history;
     std::uint64_t crumbs = 0;
@@ -270,7 +273,7 @@ History history_of(const light::LightWallet& light, std::uint64_t count) {
     return history;
 }
 
-/// Returns the standing requests and so many others, and whether there are more.
+/// Returns all standing (reusable) requests, the newest `count` others, and whether there are more.
 std::pair<json::array, bool> requests_json(const Call& call, const History& history,
                                            std::size_t count) {
     std::vector<TransactionId> listed;

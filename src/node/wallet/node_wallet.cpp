@@ -99,9 +99,9 @@ Result<void> NodeWallet::open_database() {
     return {};
 }
 
-/// A light file of a released program has records of its own. And a terminal may have made a
-/// database beside the wallet, while the node had one in its folder. Returns the light file's
-/// received_payments.
+/// Merges two other sources into the database: a second database in the node's folder (the command
+/// line may since have made one beside the wallet), and the records in an earlier release's light
+/// wallet file. Returns the incoming payments that this file has proofs of.
 Result<std::vector<PaymentFacts>> NodeWallet::merge_other_stores() {
     if (const auto spare = spare_database(file_, options_.spare_folder);
         spare != database_path_ && system::is_taken(spare)) {
@@ -141,7 +141,7 @@ void NodeWallet::noticed(const Notice& notice, Time /*now*/) {
     if (scanner_->noticed(notice, options_.clock()) || has_moved) following_.begin();
 }
 
-/// The timer stands still while the machine sleeps, so the time of day is checked, too.
+/// The lock's timer stands still while the machine sleeps, so this checks the time of day, too.
 void NodeWallet::update() {
     const Time now = options_.clock();
     if (locks_at_ && now >= *locks_at_) lock();
@@ -158,7 +158,7 @@ void NodeWallet::update() {
 }
 
 void NodeWallet::watch() {
-    // An idle signed chain brings no block after which waiting payments would be judged.
+    // An idle signed chain makes no block that would trigger `tend_pool`.
     if (books().are_blocks_final() && !books().waiting().empty()) is_pool_due_ = true;
     if (state() != tended_state_ || driver_.participant().fee_floors_of_peers() != tended_floors_)
         is_pool_due_ = true;
@@ -166,7 +166,8 @@ void NodeWallet::watch() {
     if (!std::exchange(has_told_of_lock_, database_->is_locked()) && has_told_of_lock_)
         options_.warn("another program has locked " + database_path_.string() +
                       ", so the wallet neither pays nor hands out addresses; end that program");
-    // So a database that is copied or moved without its log lacks only the last second.
+    // This moves SQLite's write-ahead log into the database, so that a copy without the log lacks
+    // only the last second.
     if (!std::exchange(has_new_changes_, false)) return;
     database_->checkpoint();
     update_store();
@@ -178,8 +179,8 @@ void NodeWallet::rescan() {
     following_.begin();
 }
 
-/// Does a part of the work that follows a change. Returns true when all is done. While the node has
-/// less work than the wallet has seen, the books are brought up to date only on request.
+/// Does a portion of the background work after a change, and returns true when none is left. While
+/// the node's chain has less work than one that the wallet has seen, it does not call `update`.
 bool NodeWallet::follow() {
     const auto is_synced = [&] { return scanner_->state() == WalletState::up_to_date; };
     if (database_->is_locked()) std::ignore = scanner_->add({});
@@ -194,9 +195,9 @@ bool NodeWallet::follow() {
     return is_synced() ? !is_pool_due_ : scanner_->state() != WalletState::scanning;
 }
 
-/// Submits the waiting payments that the pool lacks, and removes those that have waited too long.
-/// The pool alone would count their time anew after each start. Unless the wallet is up to date,
-/// they may have been confirmed.
+/// Submits the waiting payments that the pool lacks, notes stuck ones, and evicts expired ones: the
+/// pool's own expiry would start anew with each restart. Unless the wallet is up to date it only
+/// submits, because the payments may have been confirmed.
 void NodeWallet::tend_pool() {
     const Mempool& pool = driver_.participant().mempool();
     const std::vector<WalletBooks::Payment> offered = scanner_->offered(options_.clock());
@@ -223,9 +224,9 @@ void NodeWallet::tend_pool() {
     }
 }
 
-/// Submits a payment to the node, and succeeds if the pool has it now. A payment that would be
-/// refused is not submitted, because the pool would keep an orphan and accept it later. The changes
-/// are stored just before one is.
+/// Submits a payment to the node, and succeeds if the pool has it now. It asks the pool first,
+/// which might otherwise keep a refused payment as an orphan, and accept it later. `changes` are
+/// stored after that check and before the submission; if that fails, nothing is submitted.
 Result<void, PaymentError> NodeWallet::submit(Transaction payment, const ChangeSet* changes) {
     const TransactionId id = transaction_id(payment);
     const TransactionIndex index = driver_.add_transaction(std::move(payment));
@@ -259,7 +260,7 @@ void NodeWallet::lock() {
     locks_at_.reset();
 }
 
-/// Exchanges keys and counts with the file. After an error the wallet goes on with what it has.
+/// Merges keys and counts with the wallet's file, in both directions. Errors are ignored.
 void NodeWallet::read_file() {
     file_stamp_ = system::stamp_of(path_);
     [[maybe_unused]] const auto changed =
@@ -292,7 +293,7 @@ Result<Address> NodeWallet::issue_address(UserWallet::AddressUse use) {
     return Address{*owner};
 }
 
-// It decides while the file is locked, because a terminal may hand out addresses, too.
+// It decides while the file is locked, because the command line may hand out addresses, too.
 Result<RequestReport> NodeWallet::request(RequestTerms terms) {
     terms.key = key_or_random(terms.key);
     has_new_changes_ = true;

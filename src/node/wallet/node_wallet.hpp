@@ -29,7 +29,7 @@ struct WalletSource {
 };
 
 struct WalletOptions {
-    /// The node's folder. It has the database if the wallet's folder cannot be written.
+    /// The node's folder. The wallet's database goes there if the wallet's folder is not writable.
     std::filesystem::path spare_folder;
     WalletLimits limits{};
     std::function<Time()> clock = system::time_of_day;
@@ -41,9 +41,10 @@ struct WalletOptions {
 /// Why a payment is not made: the wallet cannot make it, or the node's pool refuses it.
 using PaymentError = std::variant<SendError, Refusal>;
 
-/// The wallet of a running node, with all that it needs to work by itself: it reads new blocks,
-/// submits waiting payments again, locks itself in time, and updates its file. It tells the node's
-/// listeners of changes. It lives on the participant's thread.
+/// The wallet of a running node. It reads new blocks, resubmits waiting payments to the mempool
+/// ("the pool"), locks itself in time, and tells the node's listeners of changes. It lives on the
+/// participant's thread. Its *file* has the keys, its *database* has payments and labels, and the
+/// node's *store* has counts that reveal an old copy of either.
 class NodeWallet final : private NodeListener {
 public:
     /// Opens the wallet. The driver must outlive it and have started before the event loop runs.
@@ -55,7 +56,7 @@ public:
     /// Brings the wallet up to date, but reads only a portion of the blocks that it lacks. Call it
     /// before each of the functions below, and not from a listener.
     void update();
-    /// Does what no notice of the participant asks for. Call it about once a second.
+    /// Does the periodic work that no event triggers. Call it about once a second.
     void watch();
     /// Reads the chain again, in the background.
     void rescan();
@@ -70,10 +71,10 @@ public:
     [[nodiscard]] WalletState state() const;
     /// Says why the wallet is not up to date, and what to do.
     [[nodiscard]] std::optional<std::string> sync_warning() const;
-    /// Returns whether it knows which of its addresses were paid: it is up to date, or has been
-    /// with a peer, and has heard of no missing block since.
+    /// Returns whether it knows which of its addresses were paid: it is up to date, or it was so
+    /// (with a peer, or as the only node) and has heard of no missing block since.
     [[nodiscard]] bool knows_its_addresses() const;
-    /// Whether a payment of the wallet waits for the flood gate, and not for signers.
+    /// Whether the signers are active, but seem to delay a payment of the wallet as flood control.
     [[nodiscard]] bool has_held_payment() const;
     enum class Warnings : std::uint8_t { all, own };
     /// Returns sentences that say why the balance may be wrong, and what to do. `own` leaves out
@@ -82,7 +83,7 @@ public:
     /// Returns the fee rate that a stuck payment lacked, if a peer still demands it; otherwise 0.
     [[nodiscard]] std::uint64_t missed_fee_rate() const;
     using Stuck = std::map<TransactionId, Obstacle>;
-    /// Returns the payments that the owner is advised to give up.
+    /// Returns the waiting payments that are unlikely to be confirmed, each with the reason.
     [[nodiscard]] Stuck stuck() const;
     [[nodiscard]] std::optional<Obstacle> obstacle_of(const TransactionId& payment) const;
     /// Returns a warning if the store showed at the start that the database is missing or old.
@@ -91,8 +92,7 @@ public:
     /// The wallet's file as it is on the disk: its password may have been changed.
     [[nodiscard]] const keys::WalletFile& file() const { return file_; }
     [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-    /// Unlocks the wallet for this time, and derives missing keys. The seed comes from
-    /// unsealed_seed.
+    /// Unlocks the wallet for `length`, and derives missing keys. See `unsealed_seed` for `seed`.
     [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Duration length);
     /// Tells the node's listeners.
     void report_wrong_password();
@@ -102,8 +102,7 @@ public:
 
     /// Returns a new address that is given to one payer only. When this succeeds, the wallet's
     /// file, its database and the store record it. The wallet must lack no block that it knows of.
-    /// On a network with a currency it is the lasting address with a random topic, which needs no
-    /// record.
+    /// On a network with a currency it is the first key with a random topic, which needs no record.
     [[nodiscard]] Result<Address> issue_address(
         UserWallet::AddressUse use = UserWallet::AddressUse::any);
     [[nodiscard]] Result<RequestReport> request(RequestTerms terms);
@@ -119,7 +118,7 @@ public:
     [[nodiscard]] Result<void> set_entry(const PublicKeyHash& key, const AddressEntry& entry);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the
-    // node's pool, and the wallet submits it again for `pool_time_max`. After an error it was not
+    // pool, and the wallet resubmits it for two weeks (`pool_time_max`). After an error it was not
     // sent, and never will be.
 
     using Paid = Result<Receipt, PaymentError>;
@@ -168,9 +167,9 @@ private:
     system::FileLock use_;  ///< no other node can use the wallet
     std::filesystem::path path_;
     keys::WalletFile file_;           ///< as it was last read
-    system::FileStamp file_stamp_{};  ///< from before that
+    system::FileStamp file_stamp_{};  ///< taken just before that read
     keys::Keyring keyring_;
-    PublicKeyHash id_;  ///< the owner of the first address
+    PublicKeyHash id_;  ///< the first key's hash, which names the wallet in the store
     std::filesystem::path database_path_;
     std::optional<WalletDatabase> database_;
     std::optional<WalletScanner> scanner_;
@@ -179,8 +178,8 @@ private:
     WalletScanner::Audit told_audit_{};
     bool has_told_of_lock_ = false;
     bool has_new_changes_ = false;  ///< since the last call of `watch`
-    bool is_pool_due_ = true;
-    // From when the pool was last tended
+    bool is_pool_due_ = true;       ///< `tend_pool` must run
+    // The stuck payments, and the state and the peers' fee floors at the last `tend_pool`.
     Stuck stuck_;
     WalletState tended_state_{};
     std::vector<Amount> tended_floors_;

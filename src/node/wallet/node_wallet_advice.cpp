@@ -16,7 +16,8 @@ NodeStatus NodeWallet::node_status() const {
                      driver_.role());
 }
 
-/// A node on a network for tests is the whole network, unless it was told of another.
+/// A node without peers can be up to date: on a test network it may be the only one. It is `unsure`
+/// if it was told to dial a peer.
 WalletState NodeWallet::state() const {
     if (driver_.participant().lacks_blocks())
         return std::max(scanner_->state(), WalletState::catching_up);
@@ -121,7 +122,7 @@ NodeWallet::Stuck NodeWallet::stuck() const {
     return present;
 }
 
-/// Returns what the owner was told of a payment, if it still holds.
+/// Returns why a payment that was reported as stuck still is; nothing if it is not.
 std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) const {
     const auto told = stuck_.find(payment);
     const PaymentFacts* const facts = scanner_->graph().find(payment);
@@ -133,8 +134,8 @@ std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) co
     return told->second;
 }
 
-/// The wallet keeps strangers' payments from which its own descend, but its owner sees only her
-/// own.
+/// Says why a payment that the wallet still submits is stuck: it or an ancestor lacks a coin, or
+/// peers refuse it. Strangers' payments that are kept only as ancestors are not reported.
 std::optional<Obstacle> NodeWallet::obstacle_of_offered(const PaymentFacts& payment) const {
     const auto lacks_coin = [&](const PaymentFacts* each) {
         return !books().ledger().holds(each->id) &&
@@ -161,6 +162,8 @@ void NodeWallet::note_stuck(const PaymentFacts& payment, const Obstacle& obstacl
               .obstacle = obstacle});
 }
 
+/// Whether a peer's demand is at most `peers_factor_max` times this node's own lowest fee rate,
+/// taken as at least 2 units a byte. This bounds how far peers can drive fees up.
 bool NodeWallet::is_reasonable(std::uint64_t fee_rate) const {
     return fee_rate <= peers_factor_max *
                            std::max<std::uint64_t>(
@@ -181,8 +184,9 @@ bool NodeWallet::has_missed_blocks(const PaymentFacts& payment) const {
     return books().next_height().value >= payment.seen_height.value + missed_blocks_max;
 }
 
-/// Says why peers refuse a payment of the wallet. One that some of them take is stuck only when it
-/// has missed several blocks: the others may be the miners.
+/// Says why peers refuse a payment of the wallet, judging by their fee floors from low to high. If
+/// the lowest passes, higher ones count only when the payment is overdue, since those peers may be
+/// the miners. With `by_all`, only the lowest counts.
 std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment,
                                                      bool by_all) const {
     constexpr std::uint64_t kilobyte = 1'000;
@@ -202,7 +206,7 @@ std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment
         if (Wide{meaning.fee.value} * kilobyte <
             Wide{floor.value} * encoded_size(payment.transaction))
             return Obstacle{Obstacle::Kind::fee_too_low, rate};
-        // The least fee of a network file also sets the dust limit.
+        // A network's minimum fee rate also sets its dust limit, so a peer's floor implies one.
         if (own.dust_limit > Amount{} && smallest < keys::dust_limit(rate))
             return Obstacle{Obstacle::Kind::dust, rate};
         if (by_all || !has_missed_blocks(payment)) break;

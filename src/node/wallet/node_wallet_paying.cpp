@@ -32,6 +32,7 @@ Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& or
     return std::move(decided->value);
 }
 
+/// Adds a child that pays for its parent. That cannot help if no peer relays the parent.
 NodeWallet::Paid NodeWallet::bump(const TransactionId& payment, const FeeOrder& fee) {
     if (const auto* const known = scanner_->graph().find(payment);
         known != nullptr && driver_.participant().mempool().find(payment) &&
@@ -46,19 +47,20 @@ NodeWallet::Paid NodeWallet::merge(Amount amount_max, const FeeOrder& fee) {
     return carry_out(wallet.sign(wallet.planner().merge(amount_max, fee)));
 }
 
+/// Stores and submits a signed payment. An order that was paid before only returns its receipt.
 NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
     if (!decided) return unexpected{decided.error()};
     const auto& [receipt, changes] = *decided;
     if (!changes.made) return receipt;
     has_new_changes_ = true;
-    // An ancestor that the wallet lacks is a sweep to its lasting key, which it may always send.
+    // A new ancestor only sweeps coins to the wallet's own first key, so it is safe to send first.
     for (const PaymentFacts& ancestor : changes.payments) {
         if (scanner_->graph().find(ancestor.id) != nullptr) continue;
         if (auto swept = submit(ancestor.transaction); !swept) return unexpected{swept.error()};
     }
     const auto sent = submit(changes.made->transaction, &changes);
     const PaymentFacts* const stored = scanner_->graph().find(receipt.payment);
-    // A full pool can evict a payment at once, after it was stored.
+    // A full pool can evict the stored payment at once. Abandoning it keeps it from being resent.
     if (!sent && stored != nullptr) {
         PaymentFacts withdrawn = *stored;
         withdrawn.is_abandoned = true;
