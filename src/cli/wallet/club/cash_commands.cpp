@@ -46,7 +46,8 @@ Result<std::pair<OpenClub, Amount>> open_with_amount(const CashFlags& flags, Wal
     return std::pair{*std::move(opened), *amount};
 }
 
-/// Carries out an order that pays once. `doing` and `done` are the verbs for its line.
+/// Carries out a refund or a top-up without a confirmation prompt; doubts still stop it. If it was
+/// paid before, this pays nothing. The output has the verb `doing`, or `done` for such a repeat.
 Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_json,
                       std::string_view doing, std::string_view done) {
     const auto outcome = opened.club->carry_out(order, ClubDriver::Asking::never);
@@ -65,7 +66,8 @@ Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_js
     return {};
 }
 
-/// Returns the one output of a payment that another wallet has paid to this one.
+/// Returns the confirmed incoming output of the payment `flags.subject`. If it has several,
+/// --output must choose one. For the treasurer, payments to former treasurers count, too.
 Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
     const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
     std::vector<OutPoint> sales;
@@ -82,6 +84,8 @@ Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
                                   "choose one with --output, as the statement numbers them")};
 }
 
+/// Refunds a payment to its payer. --amount is the total, including earlier refunds, so a repeat
+/// pays nothing. The default is the whole payment.
 Result<void> refund_sale(const CashFlags& flags) {
     const auto begun = open_with_amount(flags, WalletUse::pay);
     const auto sale = begun ? sale_in(*begun->first.club, flags) : unexpected{begun.error()};
@@ -91,6 +95,7 @@ Result<void> refund_sale(const CashFlags& flags) {
                     opened, flags.location.is_json, "goes back", "has already gone back");
 }
 
+/// Pays a member club money for her cash, once per idempotency key. The default key is random.
 Result<void> top_up(const CashFlags& flags) {
     const auto begun = open_with_amount(flags, WalletUse::pay);
     if (!begun) return unexpected{begun.error()};
@@ -104,7 +109,7 @@ Result<void> top_up(const CashFlags& flags) {
                     opened, flags.location.is_json, "for the cash goes", "has already gone");
 }
 
-/// Returns the payment to a request that follows `count` others, once it is final.
+/// Waits without a time limit for final payment number `count` (from 0) to a request.
 Result<OutPoint> await_payment(const OpenClub& opened, const Address& request, std::size_t count) {
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds{500})) {
         opened.wallet->fetch_news(std::chrono::steady_clock::now() + std::chrono::seconds{5});
@@ -114,7 +119,8 @@ Result<OutPoint> await_payment(const OpenClub& opened, const Address& request, s
     }
 }
 
-/// Books the cash for a payment, and returns its amount.
+/// Books a member's payment as a cash-out, and returns its amount. The treasurer is told to give
+/// cash only after the entry is final, so that no payment is exchanged for cash twice.
 Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
                            const CashFlags& flags) {
     if (!payment) return unexpected{payment.error()};
@@ -129,6 +135,7 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
     if (!outcome) return unexpected{outcome.error()};
     const ClubBooks& books = club.treasury().books();
     const JournalRow& row = *books.row_of(*payment);
+    // If `undone` has shrunk, this entry restores a cash-out that a forced handover had undone.
     const bool is_repeated = !outcome->has_entered || books.undone.size() < undone;
     std::string text =
         fmt::format("The books have it. Now give her {} in cash.\n", cents_text(row.amount));
@@ -140,6 +147,9 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
     return row.amount;
 }
 
+/// Prints a link by which a member pays club money to get cash. At a terminal, unless --no-wait or
+/// --json is given, it then books each payment until the amount is reached. With --payment, it only
+/// books that payment.
 Result<void> cash_out(const CashFlags& flags) {
     if (flags.amount.empty() == flags.subject.empty())
         return unexpected{
@@ -189,14 +199,14 @@ Result<void> cash_out(const CashFlags& flags) {
     return {};
 }
 
-/// Returns the days since 1970 of a date; nothing for another text, and for one after 2106.
+/// Returns a date (YYYY-MM-DD) as days since 1970; nothing for other text, or up to 1970-01-01.
 std::optional<std::uint16_t> day_in(const std::string& text) {
     const auto moment = text.size() == 10 ? moment_from_text(text, false) : std::nullopt;
     if (!moment || *moment == 0) return std::nullopt;
     return static_cast<std::uint16_t>(*moment / seconds_per_day);
 }
 
-/// The words for the kinds of booking have dashes in place of spaces.
+/// Returns the kinds of booking by their command-line words, which have dashes for spaces.
 std::map<std::string, RowKind> booking_words() {
     std::map<std::string, RowKind> words;
     for (const RowRule& rule : row_rules) {
@@ -207,6 +217,8 @@ std::map<std::string, RowKind> booking_words() {
     return words;
 }
 
+/// Writes a booking: a journal row that moves no coins, such as cash spent or a write-off. It needs
+/// a member exactly if it changes what she owes. The same idempotency key books only once.
 Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
     if (auto plain = light::check_note(flags.note); !plain) return plain;
     if (rule_of(kind).has(Account::dues_owed) == flags.member.empty()) {

@@ -29,7 +29,7 @@ unexpected<Error> changed_meanwhile() {
                                         "repeat this command")};
 }
 
-/// Prints what is about to be done, and asks as told.
+/// Prints what is about to be done, and gets the user's consent, as far as `asking` requires.
 Result<void> agree(const std::string& lines, ClubDriver::Asking asking) {
     using enum ClubDriver::Asking;
     if (asking == never) return {};
@@ -118,6 +118,7 @@ void ClubDriver::forget_chain() {
     save();
 }
 
+/// Updates the cached payments to the wallet's tip. A treasurer always fetches every member's.
 Result<void> ClubDriver::follow(const DeviceRecords& device) {
     const auto now = wallet_.chain();
     if (!now) return unexpected{now.error()};
@@ -143,6 +144,7 @@ Result<void> ClubDriver::follow(const DeviceRecords& device) {
     return {};
 }
 
+/// Rebuilds `treasury_`, even if no server answers, and warns of newly undone journal rows.
 Result<void> ClubDriver::read() {
     const auto payees = wallet_.payees();
     const auto requests = payees ? wallet_.requests() : unexpected{payees.error()};
@@ -168,7 +170,7 @@ Result<void> ClubDriver::read() {
                                       treasury().name_of(row.member)));
     }
     if (!followed || use_ <= Use::report) return followed;
-    // A long statement takes its time, so a list asks for it only if it may name a voucher.
+    // A long statement is slow to get, so it is read only if a voucher of this wallet has no name.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);
         return each.issuer == club_.own && !each.is_back &&
@@ -233,7 +235,8 @@ ListedRequest ClubDriver::listed(const RequestReport& request) {
     return rpc::listed_request(request, *invitation_, club_.prefix);
 }
 
-/// Returns when the entry counts.
+/// Sends one entry, and succeeds only when it is final and in the register. The register's `head`
+/// is the id of its last entry. The ledger accepts only one entry after each head.
 Result<TransactionId> ClubDriver::send_entry(std::span<const Payout> rows) {
     const Hash256 head = treasury().club_register().head;
     auto paid = wallet_.send_many(rows, {}, {}, {});
@@ -289,7 +292,7 @@ Result<void> ClubDriver::take_step(const OrderStep& step, ClubOrder& order, Outc
     return settle();
 }
 
-// A club of 0.4.0 has no time zone. Either answer enters one, so the question comes once.
+// A club from release 0.4.0 has no time zone. Either answer enters one, so the user is asked once.
 Result<void> ClubDriver::ask_for_zone() {
     const Register& book = treasury().club_register();
     const std::string zone = local_zone_name();
@@ -305,6 +308,7 @@ Result<void> ClubDriver::ask_for_zone() {
 Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking,
                                                   const RegisterChange& first) {
     using enum ClubOrder::Kind;
+    // Only the treasurer gives orders, except for refunds and a former treasurer passing money on.
     const bool needs_office =
         order.kind != refund && !(order.kind == hand_over && treasury().has_handed_over());
     auto done = needs_office ? prepare_entry() : settle();
@@ -318,6 +322,7 @@ Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking
         if (!step) return unexpected{step.error()};
         outcome.single = step->single;
         if (step->kind == OrderStep::Kind::done) break;
+        // The user agrees once. `head` then stops the order from writing after another's entry.
         if (!order.head) {
             std::string lines = first.description;
             for (const Phrase& each : step->says) lines += to_text(each) + '\n';

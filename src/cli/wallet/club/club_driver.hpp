@@ -18,30 +18,31 @@ namespace bezant::cli {
     return difference_in_json(amount_of(cents), amount_of(-cents));
 }
 
-/// A wallet on a network with a currency, with its club's books. It brings the facts to a Treasury
-/// or an order, which decides, and makes the payments.
+/// Connects one command's wallet to its club's books. It fetches the club's payments, lets a
+/// `Treasury` or an order decide, asks the user, and sends the resulting payments and entries.
 class ClubDriver {
 public:
+    /// Says how much of the books a command needs. The code compares these values by their order.
     enum class Use : std::uint8_t {
-        board,   ///< it stores no label, asks and warns of nothing, and may lack the dues
-        glance,  ///< likewise, but it has the dues
-        report,  ///< likewise, and the books have all balances
-        list,    ///< the books have all balances and, if the password can be had, all names
-        decide,  ///< they have the names, and are checked against the wallet's statement
+        board,   ///< the register; asks for no password, and stores no address label
+        glance,  ///< as `board`, plus the payments that show which dues are paid
+        report,  ///< as `glance`, plus all balances
+        list,    ///< all balances, and all names if the password is available; stores labels
+        decide,  ///< as `list`, but calls `settle`; only the treasurer gets all balances
     };
 
-    /// Reads the books. For `list` and `decide` it refuses a wallet that has handed over. The
-    /// wallet must outlive the result.
+    /// Reads the books. For `list` and `decide` it refuses a former treasurer's wallet. The wallet
+    /// must outlive the result.
     [[nodiscard]] static Result<std::unique_ptr<ClubDriver>> open(WalletBackend& wallet,
                                                                   const WalletLocation& location,
                                                                   Use use);
 
-    /// Valid until the next call of another method, and so is all that it returns.
+    /// The result, and all that it returns, is valid until a non-const method is called.
     [[nodiscard]] const Treasury& treasury() const { return *treasury_; }
-    /// For `Use::list`, `open` succeeds without a server, because a label needs none. This then has
-    /// the error, and the books are as the device last knew them.
+    /// Returns the outcome of the first read. For `Use::list`, `open` succeeds without a server, so
+    /// that an address can be labelled offline. The books then come from the cache.
     [[nodiscard]] const Result<void>& first_reading() const { return first_reading_; }
-    /// The statement as of the last `settle`.
+    /// Returns the wallet's statement (its payments, row by row) as of the last `settle`.
     [[nodiscard]] const WalletStatement& statement() const { return statement_; }
     [[nodiscard]] const RegisterKeys& keys() const { return cache_.keys; }
     [[nodiscard]] std::string money(Amount amount) const {
@@ -50,43 +51,47 @@ public:
     /// Returns a request with its link.
     [[nodiscard]] ListedRequest listed(const RequestReport& request);
 
-    /// Lets the next reading store labels, as for `Use::decide`.
+    /// Switches to `Use::decide` for all later reads.
     void use_to_decide() { use_ = Use::decide; }
-    /// Lets the next reading fetch all payments again. The rows of undone blocks stay.
+    /// Drops the cached payments, so all are fetched again. It keeps the rows of undone blocks.
     void forget_chain();
-    /// Reads statement and books again, once no entry of the wallet is pending.
+    /// Reads the statement and the books again, until no entry of this wallet is pending. It fails
+    /// after 20 seconds, or if the books lack a confirmed payment by this wallet.
     [[nodiscard]] Result<void> settle();
-    /// Gets the password, unless it has it, and derives the keys of the register. Returns the seed.
+    /// Gets the password if needed, derives the keys to the register's names, and returns the seed.
     [[nodiscard]] Result<SecretBytes<64>> unlock();
-    /// Does that if the treasurer's device lacks names, and the password can be had.
+    /// Calls `unlock` if some names are still encrypted, and a password file or a terminal exists.
     [[nodiscard]] Result<void> read_names();
-    /// Whether the club has a register, and a person, a file or the node has the password for it.
+    /// Whether this wallet may write entries, and is unlocked or can get its password.
     [[nodiscard]] bool can_enter();
-    /// Settles, and gets the keys. It fails unless the wallet is the treasurer's.
+    /// Gets the register's keys, and calls `settle`. It fails unless the wallet is the treasurer's.
     [[nodiscard]] Result<void> prepare_entry();
 
-    /// With `always`, a script does nothing, and is told to add --yes. With `told` it has done so.
+    /// `at_terminal` prints a change, and asks if there is a terminal. `always` also fails without
+    /// one, and advises --yes. `told` (--yes) only prints. `never` neither prints nor asks.
     enum class Asking : std::uint8_t { at_terminal, always, told, never };
-    /// Says what a change does, enters it, and returns when it is final. After a failure, the
-    /// command that has planned it can be repeated.
+    /// Describes a change, writes it in one or more entries, and returns when those are final. A
+    /// failure can leave a part written; repeating the command writes the rest.
     [[nodiscard]] Result<void> enter(Result<RegisterChange> change,
                                      Asking asking = Asking::at_terminal);
 
-    /// What this command has done for an order. That is nothing if an earlier one has done it all.
+    /// Says what this command did for an order: nothing if an earlier command had completed it.
     struct Outcome {
         bool has_entered = false;
         std::optional<MadePayment> paid{};
-        std::optional<SinglePayout> single{};  ///< see OrderStep
+        std::optional<SinglePayout> single{};  ///< the plan of a top-up, expense or refund
     };
-    /// Says what an order does, settles its doubts, and takes its steps, after entering `first`. It
-    /// waits for entries, but not for a last payment.
+    /// Describes an order, has the user accept its doubts, writes `first` to the register, and then
+    /// sends the order's entries and payment. Entries are final on return; the payment may be
+    /// pending. A repeated order with the same idempotency key does only what is missing.
     [[nodiscard]] Result<Outcome> carry_out(ClubOrder order, Asking asking = Asking::at_terminal,
                                             const RegisterChange& first = {});
     /// Lets a person at a terminal choose the time zone of a club that has none.
     [[nodiscard]] Result<void> ask_for_zone();
-    /// Before members are paid by name, a person at a terminal confirms their proposed addresses.
+    /// Asks at a terminal to confirm these members' proposed addresses, and enters them. Such an
+    /// address comes from a label or a redeemed voucher, which a stranger may have used.
     [[nodiscard]] Result<void> confirm_addresses(const std::vector<std::string>& names);
-    /// Does that, and settles the doubts that are left about these members.
+    /// Does the same, and fails unless all can be paid and the user accepts the remaining doubts.
     [[nodiscard]] Result<void> check_payees(const std::vector<std::string>& names);
 
     ClubDriver(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
@@ -104,8 +109,8 @@ private:
     ClubIdentity club_;
     Doubts doubts_;
     bool has_password_file_;
-    std::string file_;  ///< of the wallet; empty if it is not on this machine
-    bool has_secret_ = false;
+    std::string file_;         ///< the wallet's path; empty if the file is not on this machine
+    bool has_secret_ = false;  ///< the wallet file has a seed, so it is not watch-only
     Result<void> first_reading_;
     BooksCache cache_;
     WalletStatement statement_;
@@ -115,9 +120,9 @@ private:
     std::optional<Treasury> treasury_;
 };
 
-/// Enters the notes of a treasurer's payments as their purposes, once those are final. It only
-/// warns of a failure, because the payments are made. It does nothing for another wallet, or
-/// without a register.
+/// Copies the notes of a treasurer's expenses into the register, if the last payment is final
+/// within 3 seconds. A failure is at most a warning, because the money is already sent. It does
+/// nothing for another wallet, or without a register. `payments` must not be empty.
 void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wallet,
                     const WalletLocation& location);
 
@@ -125,13 +130,12 @@ void enter_purposes(std::span<const TransactionId> payments, WalletBackend& wall
 [[nodiscard]] std::string line_of(const JournalRow& row, Cents amount, const Treasury& treasury,
                                   const TimeZone& zone);
 
-/// A wallet and its books.
 struct OpenClub {
     Backend wallet;
     std::unique_ptr<ClubDriver> club;
 };
 
-/// Opens both. It refuses a network without a currency.
+/// Opens a wallet and its club's books. It refuses a network without a currency.
 [[nodiscard]] Result<OpenClub> open_club(const WalletLocation& location, WalletUse wallet_use,
                                          ClubDriver::Use use);
 

@@ -16,8 +16,9 @@ void warn_of_draft() {
         "only this device knows that, until you run 'bezant wallet register' with the password");
 }
 
-/// Gives each row its member's present name. It refuses a name that the wallet does not know,
-/// unless it knows none, as after the restoration of a wallet without a register.
+/// Gives each row its member's present name, and enters members whom the register lacks if it can.
+/// It refuses an unknown name, unless the wallet knows no member, as after a restore without a
+/// register.
 Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
     const bool can_enter = club.can_enter();
     if (can_enter)
@@ -44,12 +45,13 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
                      : Result<void>{};
 }
 
+/// Reuses or makes each row's request. `is_second_look` marks the one retry, which asks nothing.
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
                                                  ClubDriver* club, const Doubts& doubts,
                                                  bool is_second_look) {
     auto all = requests_of(wallet, club);
     if (!all) return all;
-    // Of two requests with one note, a member keeps the last.
+    // Of two requests with one note, `plan_dues` keeps the last, so withdrawn ones go first.
     std::ranges::stable_partition(
         *all, [](const ListedRequest& each) { return each.state == RequestState::withdrawn; });
     if (auto complete = wallet.check_complete("so payments may be missing"); !complete)
@@ -93,7 +95,8 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     if (requests.empty() && !list.dues.empty())
         return unexpected{input_error("all of these dues were withdrawn, so nobody is charged",
                                       "for new dues, give their run a new name")};
-    // A restored wallet has just learned that it made these requests before, perhaps last year.
+    // If a new request is already paid, this is a restored wallet that made it before, perhaps last
+    // year. Plan again, so that an old payment is not taken for these dues.
     if (!has_found_money || is_second_look) return requests;
     if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
         return unexpected{settled.error()};
@@ -133,7 +136,7 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
         if (!club->treasury().club_register().charges.contains(each.report().topic))
             unentered.push_back(each.report());
     if (unentered.empty()) return requests;
-    // The links work without the register, also while the signers are away.
+    // The links can be paid without an entry, so a failure to write one is only a warning.
     const auto entered = club->can_enter()
                              ? std::optional{club->enter(club->treasury().charge(unentered),
                                                          ClubDriver::Asking::never)}
@@ -176,7 +179,7 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
     const auto done = club.carry_out({.kind = ClubOrder::Kind::withdraw, .request = *request},
                                      ClubDriver::Asking::never);
     if (!done) return unexpected{done.error()};
-    // Only the device that has made a request has a record of it, for its programs.
+    // This may fail, because only the device that made a request has a local record of it.
     std::ignore = wallet.withdraw(address);
     return {};
 }

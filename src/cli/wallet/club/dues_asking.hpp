@@ -16,8 +16,9 @@ struct DuesList {
     RunTerms run;
 };
 
-/// Returns a request for each member of a list, unless hers was withdrawn, and charges it in the
-/// register if that is possible. The whole list is checked before the first request is made.
+/// Returns a payment request for each member of a list, except for withdrawn ones. A repeat of a
+/// run reuses its requests. The whole list is checked before the first request is made. New charges
+/// go into the register if possible; if that fails, it only warns.
 [[nodiscard]] Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wallet,
                                                               const WalletLocation& location);
 
@@ -25,7 +26,7 @@ struct DuesList {
 [[nodiscard]] Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wallet,
                                                const WalletLocation& location);
 
-/// Withdraws all dues of a run, and returns how many those were.
+/// Withdraws all dues of a run, even paid ones, and returns their number. It refunds nothing.
 [[nodiscard]] Result<std::size_t> withdraw_run(const std::string& run,
                                                const WalletLocation& location);
 

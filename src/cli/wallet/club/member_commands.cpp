@@ -26,7 +26,7 @@ struct MemberFlags {
     bool is_agreed = false;
 };
 
-/// Adds a member to both forms of the list. Her balance is that of the wallet at which she is paid.
+/// Adds a member to the JSON list and the text, unless she has left and neither has nor owes money.
 void add_member(const KnownMember& member, ClubDriver& club, json::array& list, std::string& text) {
     const ClubBooks& books = club.treasury().books();
     const std::string address =
@@ -101,7 +101,8 @@ Result<Address> foreign_address(const std::string& text, WalletBackend& wallet) 
                                   "ask for the one that the other wallet shows to receive")};
 }
 
-/// Without the password, or while the signers are away, only this device learns the name.
+/// Gives an address a member's name, in the register and as a local label. Without the password, or
+/// if the entry fails for lack of a server or signers, it stores only the label.
 Result<void> name_address(const MemberFlags& flags, const MemberName& name,
                           const OpenClub& opened) {
     ClubDriver& club = *opened.club;
@@ -109,6 +110,7 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
     const KnownMember* const holder = club.treasury().members().at(given->owner);
+    // --not says that this address has redeemed a member's voucher, but is not hers.
     const bool is_misused = !flags.other.empty();
     if (is_misused &&
         (holder == nullptr || holder != club.treasury().members().called(flags.other)) &&
@@ -171,6 +173,7 @@ Result<void> name_member(const MemberFlags& flags) {
     return {};
 }
 
+/// Prints the address of the club's bar, and its signs: requests that anybody can pay many times.
 void print_bar(const ClubDriver& club, bool is_json) {
     const Register& book = club.treasury().club_register();
     const std::string& prefix = club.treasury().books().club.prefix;
@@ -208,6 +211,7 @@ Result<void> name_bar(const MemberFlags& flags) {
                                  : foreign_address(link->address, *opened->wallet);
         if (!address) return unexpected{address.error()};
         std::optional<SignRecord> sign;
+        // A sign's topic is derived from its price and note, so it reveals a truncated link.
         if (price_in(address->topic))
             sign = {address->owner, link->amount.value_or(Amount{}), link->note};
         if (sign && standing_topic(sign->price, sign->note) != address->topic)
@@ -223,6 +227,8 @@ Result<void> name_bar(const MemberFlags& flags) {
     return opened->wallet->check_complete("so signs may be missing");
 }
 
+/// Enters the drafts: names, addresses, dues, signs and notes that only this device has. --cash
+/// books the difference from the books' cash box as its opening sum, which is possible only once.
 Result<void> enter_drafts(const MemberFlags& flags) {
     const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
@@ -244,7 +250,7 @@ Result<void> enter_drafts(const MemberFlags& flags) {
         return unexpected{
             input_error("the register has an opening sum",
                         "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
-    // A register needs an entry to begin, even if that says nothing.
+    // A register begins with its first entry. An empty `ZoneRecord` ensures that there is one.
     if (missing != 0 || !club.treasury().may_enter()) {
         change->add(missing != 0 ? club.treasury().booking(opening, opening_cash_key)
                                  : RegisterChange{{ZoneRecord{}}});

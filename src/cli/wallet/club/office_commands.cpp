@@ -19,7 +19,8 @@ struct OfficeFlags {
     bool is_agreed = false;
 };
 
-// The password proves that the successor can open the wallet that is to get all money.
+/// Prints the successor's code: her public key with a checksum. Asking for the password proves that
+/// she can open the wallet that will receive all of the club's money.
 Result<void> print_code(const OfficeFlags& flags) {
     const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::glance);
     if (!opened) return unexpected{opened.error()};
@@ -45,7 +46,9 @@ Result<void> print_code(const OfficeFlags& flags) {
     return {};
 }
 
-/// It first enters all drafts, because they would stay behind on this device.
+/// Makes the successor the treasurer, for good, and then pays her this wallet's whole balance. It
+/// first enters the drafts (names, dues and notes that only this device has), or she would lack
+/// them. In a former treasurer's wallet, it only passes the balance on to the present treasurer.
 Result<void> hand_over(const OfficeFlags& flags) {
     const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::glance);
     if (!opened) return unexpected{opened.error()};

@@ -33,7 +33,7 @@ Result<void> find_members(std::vector<ListedRow>& rows, ClubDriver& club) {
     return {};
 }
 
-/// Only unpaid rows can be in doubt, so a repeat passes.
+/// Checks only the members of unpaid rows, so that a doubt about a paid row stops no repeat.
 Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan& plan,
                              ClubDriver& club) {
     std::vector<std::string> names;
@@ -42,7 +42,7 @@ Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan
     return club.check_payees(names);
 }
 
-/// Returns the rows that pay others. Their addresses and networks are then checked.
+/// Checks each row's network and address, and returns the rows that do not pay this wallet itself.
 Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
                                             WalletBackend& wallet) {
     const auto genesis = wallet.genesis();
@@ -91,9 +91,10 @@ Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& w
                            : plan_table(table, *statement, run, *facts);
 }
 
-/// With its references, a row takes up to three times the room. The rows of one payee then stay in
-/// one payment if they fit: their ids follow from each other, so a part of them must not be
-/// confirmed beside an undone payment of an earlier version of the table.
+/// Returns how many rows go into the next payment. A row with an order id needs up to three times
+/// the space, so fewer fit. One payee's rows then stay in one payment if they fit: their ids are
+/// numbered in sequence, so a part of them must not be confirmed beside an undone payment of an
+/// earlier version of the table.
 std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     const std::size_t most = rest.front().id ? payees_max / 2 : payees_max;
     if (rest.size() <= most || !rest.front().id) return std::min(most, rest.size());
@@ -102,6 +103,7 @@ std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     return count == 0 ? most : count;
 }
 
+/// `other_signers` is the warning about a link with an epoch unknown to the wallet, or empty.
 Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signers,
                            const Doubts& doubts) {
     Result<void> settled;

@@ -9,7 +9,8 @@ namespace bezant::cli {
 /// Adds --run, which needs the command's --table.
 CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help);
 
-/// Pays the rows of a table that `plan_table` finds unpaid.
+/// Pays those rows of a CSV table that the wallet's statement does not show as paid in this run. A
+/// long table takes several payments. After a failure, a repeat pays only the remaining rows.
 [[nodiscard]] Result<void> pay_table(const std::string& path, const PaymentFlags& flags,
                                      const RunTerms& run);
 

@@ -37,7 +37,7 @@ struct Issuer {
     Backend wallet;
     VoucherBook book;
     light::Link invitation;
-    std::string prefix;  ///< of addresses
+    std::string prefix;  ///< the network's address prefix
     std::optional<Currency> currency;
     std::unique_ptr<ClubDriver> club;  ///< null without a currency
     std::vector<VoucherOrder> orders{};
@@ -51,7 +51,7 @@ struct Issuer {
         return rows ? book.read(*rows) : unexpected{rows.error()};
     }
 
-    /// Reads the statement until no payment for a voucher, or back from one, is pending.
+    /// Reads the vouchers again, without a time limit, until no funding or take-back is pending.
     Result<void> settle() {
         for (int tries = 1;; ++tries) {
             auto known = read();
@@ -96,8 +96,9 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
     return issuer;
 }
 
-/// Gives each row of a list its member's present name, and her id. `may_repeat` takes a name that a
-/// member had earlier for that of a new one.
+/// Fills `issuer.orders` from the rows; in a club, with each member's present name and id. Unless
+/// `may_repeat` (--again), it refuses a member's former name, and a new name that resembles
+/// another.
 Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
     std::set<MemberId> ids;
     std::map<std::string, std::string> outlines;
@@ -128,7 +129,8 @@ Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, boo
     return {};
 }
 
-/// Lists all orders, and pays for the `unfunded` ones.
+/// Prints all orders, asks at a terminal, and funds the `unfunded` ones in one payment. If the
+/// wallet may write entries, it first enters new members. The random bytes salt the vouchers' keys.
 Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
                            std::span<const VoucherOrder> unfunded, const FeeFlags& fee) {
     Amount sum;
@@ -182,8 +184,9 @@ Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
     return links;
 }
 
-/// Checks the sheet before it pays. A failure after the payment loses nothing: the links follow
-/// from the seed and the chain, and a repeat without new names writes all of them.
+/// Funds one voucher per name, and writes the sheet (a page to print), whose path it checks first.
+/// A failure after the payment loses nothing: the links are derived from the seed and the chain,
+/// and a repeat without new names writes all of them.
 Result<void> issue_vouchers(VoucherFlags& flags) {
     if (auto found = flags.location.find_file(); !found) return found;
     const auto file = node::read_wallet_file(flags.location.wallet);
@@ -214,10 +217,12 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     return {};
 }
 
+/// Signs a payment of a voucher's coin to the issuer's wallet.
 using Taking = std::function<Transaction(const Voucher&, Amount, const OrderId&)>;
 
-/// Takes back all other coins at the addresses of the wallet's vouchers: somebody has mistaken
-/// those for a member's. Returns their sum.
+/// Takes back coins that somebody sent to a voucher's address, mistaking it for a member's, and
+/// returns the sum that the server accepted. It skips a coin of at most twice the `reserve`, which
+/// is the fee for redeeming (0 in a club).
 Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
                                 const WalletServer& server, const Taking& taking) {
     const VoucherBook& book = issuer.book;
@@ -272,7 +277,7 @@ void print_taken_back(const std::vector<IssuedVoucher>& chosen, const Issuer& is
     print_result(is_json, list, text + money_text(sum, issuer.currency) + " came back\n");
 }
 
-/// Returns the vouchers that the flags name, each once. A word is a name before it is a number.
+/// Returns the vouchers that the flags select, each once. An exact name wins over a number.
 Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
                                                    const VoucherBook& book) {
     if (flags.is_all) return book.issued();
@@ -290,7 +295,7 @@ Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
         if (std::ranges::count(chosen, found->number, &IssuedVoucher::number) == 0)
             chosen.push_back(*found);
     }
-    // The order of the payments is public, and must not follow the names.
+    // The order of the payments is public, so it must reveal nothing about the names.
     std::ranges::sort(chosen, {}, &IssuedVoucher::number);
     return chosen;
 }
@@ -319,6 +324,7 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     const auto taking = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
         return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis, id);
     };
+    // A used voucher is no error. A successor lacks the keys of those used before her term.
     for (const IssuedVoucher& each : *chosen) {
         if (!each.has_secret()) continue;
         if (const auto outcome = server.redeem(taking(each.voucher, each.amount, {})); !outcome)
@@ -336,7 +342,7 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     return {};
 }
 
-/// Returns the address to which a wallet redeems a voucher, so that it shows the money as one.
+/// Returns an address of the wallet with a topic or a mark that shows its income as a voucher's.
 Result<Address> redeeming_address(WalletBackend& wallet) {
     const auto text = wallet.new_address(wallet.currency() ? "" : voucher_label);
     if (!text) return unexpected{text.error()};

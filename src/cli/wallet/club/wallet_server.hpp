@@ -7,16 +7,17 @@
 
 namespace bezant::cli {
 
-/// Asks one server of wallets about addresses that the wallet does not watch.
+/// A blocking client of one light-wallet server, for addresses that the wallet does not watch.
 class WalletServer {
 public:
     WalletServer(std::string url, const BlockHash& genesis)
         : url_(std::move(url)), genesis_(genesis) {}
 
-    /// Offers a payment that spends a coin of a voucher, as a member's phone would.
+    /// Submits a payment that spends a voucher's coin. After an error, the coin may be unspent.
     [[nodiscard]] Result<light::Redeemed> redeem(const Transaction& redemption) const;
 
-    /// Is a ChainSource. The wallet must know that `last` is on its chain.
+    /// Returns the confirmed payments to and from `owners` after one block and up to `last`, which
+    /// the caller must know to be on its chain. The server can omit payments, but not invent any.
     [[nodiscard]] Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
                                                       const BlockName& after,
                                                       const BlockName& last) const;
