@@ -19,10 +19,12 @@ public:
     /// Adds --despite, with the kinds that this command can have.
     void add_flag(CLI::App& app, const std::vector<Doubt>& kinds);
 
+    /// Accepts every kind of doubt, as if --despite had named them all.
     void accept_all();
     [[nodiscard]] bool accepts(Doubt kind) const;
-    /// Succeeds, after a warning, if the flag accepts this kind or if the user at a terminal
-    /// answers the question with yes. The caller must not have paid or entered anything yet.
+    /// Prints the warning `what`, and succeeds if --despite names this kind or if the user at a
+    /// terminal answers `question` with yes. Call it before paying or changing the register,
+    /// because its error says that nothing was done.
     [[nodiscard]] Result<void> settle(Doubt kind, const std::string& what,
                                       std::string_view question) const;
     /// Does that for each warning that has a doubt, and prints the others.
@@ -32,8 +34,8 @@ private:
     std::vector<std::string> accepted_;
 };
 
-/// Asks for a plain confirmation. It fails if a terminal does not answer yes, and passes without
-/// a terminal.
+/// Asks for a confirmation, and fails unless the user answers yes. Unlike a doubt, it never stops a
+/// script: without a terminal it succeeds.
 [[nodiscard]] Result<void> ask_to_go_on(std::string_view question);
 
 }  // namespace bezant::cli

@@ -16,7 +16,7 @@ bool is_amount(std::string_view text) {
     return amount_from_text(text).value_or(Amount{}) > Amount{};
 }
 
-/// An amount on the command line overrules that of the link.
+/// Reads the payment link in `flags.address`. A typed `amount` overrides that of the link.
 Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount) {
     const auto link = light::link_from_text(flags.address);
     if (!link) return unexpected{link.error()};
@@ -26,7 +26,8 @@ Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount
     }
     Payee payee{link->address, amount, link->note, link->network, {}, link->epoch};
     if (!link->amount) {
-        // Only a request with a topic says by its address which payments are for it.
+        // The payer chooses the amount. Only a topic in the address then shows which payments are
+        // for this request. The typed amount counts as the requested one; for "all", 0.01 does.
         const auto address = address_from_text(link->address, prefix_of_address(link->address));
         if (link->kind == light::Link::Kind::once && address && address->has_topic())
             payee.requested = amount_from_text(payee.amount).value_or(hundredth);
@@ -86,7 +87,8 @@ Result<Payee> payee_of(const PaymentFlags& flags) {
         return unexpected{usage_error("no payee is named",
                                       "write the address before the amount; a wallet's file in the "
                                       "first place is the payer")};
-    // Only `open_to_pay` knows the currency, and so whether the text may be read like this.
+    // A club's money may be typed as "1,50", but BZT may not. The currency is not known yet, so
+    // `doubtful_amount` keeps such a text for `open_to_pay` to check.
     const std::vector<Amount> readings = readings_of(flags.amount, "");
     const std::string amount =
         readings.size() == 1 && !is_amount(flags.amount) ? to_text(readings[0]) : flags.amount;

@@ -16,9 +16,9 @@
 
 namespace bezant::cli {
 
-/// Limits on the fee. Those that are not given are left to the node or the servers.
+/// The fee flags. By default the node or the servers estimate the rate, and the limit is 0.1 BZT.
 struct FeeFlags {
-    std::optional<std::uint32_t> fee_rate;
+    std::optional<std::uint32_t> fee_rate;  ///< in units of 0.00000001 BZT per byte
     std::string max_fee;
 };
 void add_fee_flags(CLI::App& app, FeeFlags& flags);
@@ -26,29 +26,31 @@ void add_fee_flags(CLI::App& app, FeeFlags& flags);
 [[nodiscard]] ValueCheck allow_amount();
 [[nodiscard]] ValueCheck allow_payment_id();
 
-/// The flags of a payment.
 struct PaymentFlags {
     WalletLocation location;
-    std::string address;  ///< or a link
+    std::string address;  ///< or a payment link, or a club member's name
     std::string amount;
     FeeFlags fee;
     bool fee_included = false;
 };
 void add_payment_flags(CLI::App& app, PaymentFlags& flags);
 
-/// What the flags ask to pay, by an address or by a link.
+/// Whom to pay and how much, as read from the flags and from a payment link.
 struct Payee {
     std::string address;  ///< not yet checked
-    std::string amount;   ///< a valid one, or "all"
+    std::string amount;   ///< a valid amount above 0, or "all"
     std::string note{};
-    light::Fingerprint network{};  ///< empty if any will do
-    Amount requested{};            ///< as in SendOrder
-    light::Fingerprint epoch{};
-    std::string member{};  ///< the name by which the user has called the payee, if any
-    /// The amount as it was typed, if BZT and a club's money read that text differently.
+    light::Fingerprint network{};  ///< the start of the link's genesis hash; empty fits any network
+    /// The amount of the one-time request that this pays, or 0. The wallet's earlier payments to
+    /// the request's address count towards it, so that paying a link again does not pay twice.
+    Amount requested{};
+    light::Fingerprint epoch{};  ///< identifies the list of signers that the link names, if any
+    std::string member{};        ///< the name by which the user has called the payee, if any
+    /// The amount as typed, if its meaning depends on the currency, as for "1,50" or "1.000".
     std::string doubtful_amount{};
-    bool is_epoch_unknown = false;  ///< `open_to_pay` sets it
+    bool is_epoch_unknown = false;  ///< `open_to_pay` sets it if it cannot recognise `epoch`
 };
+/// Reads the payee and the amount. It opens no wallet; `open_to_pay` makes the remaining checks.
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Returns the address in a link. Any other text is returned as it is.
 [[nodiscard]] std::string address_or_link(const std::string& text);
@@ -57,14 +59,13 @@ struct Payee {
 [[nodiscard]] Result<void> check_network(const light::Fingerprint& network,
                                          const BlockHash& genesis);
 
-/// `subject` is the beginning of a sentence, such as "the node has".
+/// Returns the error for paying from a watch-only wallet. `subject` begins it: "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);
 
 /// Returns "1.50 BZT (fee 0.00000364 BZT) to ADDRESS". A network with a currency has no fee.
 [[nodiscard]] std::string cost_text(Amount amount, Amount fee, const Payee& payee,
                                     const std::optional<Currency>& currency);
 
-/// Adds --idempotency-key.
 void add_idempotency_flag(CLI::App& app, std::string& key);
 
 }  // namespace bezant::cli

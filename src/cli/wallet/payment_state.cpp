@@ -12,7 +12,7 @@
 namespace bezant::cli {
 namespace {
 
-/// After this time a node, too, reports that payments wait for signers.
+/// A command waits this long for the signers. After the same time a node reports them as late.
 constexpr std::chrono::seconds finality_wait_max{3};
 
 bool is_pending(const std::optional<rpc::PaymentProgress>& item) {

@@ -8,14 +8,15 @@
 
 namespace bezant::cli {
 
-/// Returns "pending", "final", "3 confirmations" or the like for an item of the history.
+/// Returns "pending", "final", "3 confirmations" or the like for an item of the history. It adds
+/// "counted as 2" if the blocks took unusually little work, until they count as six.
 [[nodiscard]] std::string state_text(const rpc::PaymentProgress& item);
 
-/// Merges the wallet's coins until one payment can spend them all. That costs nothing only on a
-/// network with a currency.
+/// Merges the wallet's coins, by payments to itself, until at most 500 confirmed ones are left, so
+/// that one payment can spend them all. Only a network with a currency takes no fee for that.
 [[nodiscard]] Result<void> gather_coins(WalletBackend& wallet);
 
-/// Waits while a payment is pending, but not beyond `end`, and returns its state.
+/// Polls while a payment is pending, but not beyond `end`. Returns its state, if that is known.
 std::optional<rpc::PaymentProgress> await_block(WalletBackend& wallet, const TransactionId& id,
                                                 std::chrono::steady_clock::time_point end);
 

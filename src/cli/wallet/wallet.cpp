@@ -33,6 +33,7 @@ Command add_wallet(CLI::App& program) {
         add_wallet_take_over(*app), add_wallet_hand_over(*app),    add_wallet_journal(*app),
         add_wallet_zone(*app),      add_wallet_book(*app)};
     return {app, [commands] {
+                // A core dump could contain a password or private keys.
                 if (const auto forbidden = system::forbid_core_files(); !forbidden)
                     return print_failure(forbidden.error());
                 for (const Command& command : commands)

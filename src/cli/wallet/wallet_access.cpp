@@ -15,7 +15,7 @@ namespace bezant::cli {
 
 namespace {
 
-/// Far more than a payment that fills a block.
+/// This limit, 256 MiB, is far above the size of a payment that fills a block.
 constexpr std::size_t small_file_bytes_max = std::size_t{256} << 20U;
 
 }  // namespace
@@ -30,7 +30,8 @@ Result<void> write_new_file(const std::filesystem::path& path, ByteView bytes) {
     const bool was_taken = system::is_taken(path);
     auto written = system::write_private_file(path, bytes, system::Existing::keep);
     if (written || was_taken) return written;
-    // The file is there if only its folder could not be synced. One with other bytes is not ours.
+    // If only the sync of the folder failed, the file exists and must be removed. A file with other
+    // content was written by somebody else, and stays.
     std::error_code ignored;
     if (const auto left = system::read_file(path, bytes.size());
         left && std::ranges::equal(*left, bytes))

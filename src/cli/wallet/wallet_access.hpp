@@ -23,15 +23,15 @@ CLI::Option* add_wallet_file(CLI::App& app, std::string& path,
 void add_password_file(CLI::App& app, std::string& password_file);
 
 /// Decrypts the secret of a wallet file. The password comes from the first line of `password_file`
-/// or, if that is empty, from the terminal. Unless `right_password` is null, it gets that password
-/// as its only item.
+/// or, if that is empty, from the terminal. A line that is not plain UTF-8 is tried in two
+/// encodings. On success, `right_password` (unless null) holds only the one that worked.
 [[nodiscard]] Result<keys::WalletSecret> secret_of(
     const keys::WalletFile& file, const std::string& password_file,
     std::vector<SecretBuffer>* right_password = nullptr);
 /// Unlocks the keys of a wallet file in the same way, and derives those that are missing.
 [[nodiscard]] Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
                                                    const std::string& password_file);
-/// Returns the file of these keys, with the secret encrypted by a password.
+/// Builds a wallet file in memory from these keys, with the secret encrypted by the password.
 [[nodiscard]] Result<keys::WalletFile> sealed_wallet(const BlockHash& genesis,
                                                      const keys::Keyring& keyring,
                                                      const keys::WalletSecret& secret,
@@ -39,7 +39,8 @@ void add_password_file(CLI::App& app, std::string& password_file);
 
 /// Opens the database beside a wallet's file; null if there is none.
 [[nodiscard]] Result<std::unique_ptr<node::WalletDatabase>> database_of(const std::string& path);
-/// Does what node::change_wallet does, with that database.
+/// Merges the keys and address counts of the wallet file and its database into `keyring`, and
+/// writes the result to both, so that no address is handed out twice. Returns the new file.
 [[nodiscard]] Result<keys::WalletFile> change_wallet(const std::string& path,
                                                      keys::Keyring& keyring);
 

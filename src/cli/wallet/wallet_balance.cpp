@@ -17,12 +17,13 @@ namespace {
 
 void print_balance(const rpc::Balances& balance, const std::optional<Currency>& currency) {
     const rpc::OwnMoney& money = balance.mine;
+    // `change` comes from the wallet's unconfirmed payments; only a part may be spendable yet.
     const std::uint64_t usable = std::min(money.change, balance.spendable_change).value;
     std::vector<std::pair<std::string_view, Amount>> rows{
         {"can be spent", Amount{money.trusted.value + usable}},
         {"change, not yet spendable", Amount{money.change.value - usable}},
         {"received, still pending", money.untrusted_pending}};
-    // Nobody mines a currency.
+    // A club's money is not mined.
     if (!currency) rows.emplace_back("mined, not yet spendable", money.immature);
     report::AmountColumn column;
     for (const auto& [label, amount] : rows) column.make_room(amount);

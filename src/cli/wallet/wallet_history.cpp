@@ -32,20 +32,22 @@ struct HistoryFlags {
 
 std::string time_text(const ListedPayment& listed) { return statement_time(listed.time); }
 
-/// What the wallet gains by a payment, as "1.50" or "-0.25". `refund` is not counted as spent.
+/// Returns what the wallet gains by a payment, as "1.50" or "-0.25". `refund` is added to that; the
+/// CSV passes the fee here, because it shows the fee in a column of its own.
 std::string gain_text(const ListedPayment& payment, Amount refund) {
     const std::uint64_t in = payment.received.value + refund.value;
     const std::uint64_t out = payment.sent.value;
     return in >= out ? to_text(Amount{in - out}) : '-' + to_text(Amount{out - in});
 }
 
-/// A text in quotes after two spaces, with its control characters escaped; nothing for none.
+/// Returns two spaces and the text as a JSON string, or nothing for an empty text.
 std::string remark_of(const std::string& text) {
     return text.empty() ? "" : "  " + json_text(json::value(text));
 }
 
 void print_for_people(const ListedPayment& listed, const std::string& unit) {
     const std::string gain = gain_text(listed, {});
+    // A coinbase pays a signer's fees, a miner's reward or, at height 0, the initial money.
     const char* const earned = listed.final ? "fees, " : "mined, ";
     const char* const source = listed.blockheight.value_or(1) == 0 ? "as a first owner, " : earned;
     std::string text = fmt::format(
@@ -62,7 +64,8 @@ void print_for_people(const ListedPayment& listed, const std::string& unit) {
     say(text + "    payment " + to_hex_reversed(listed.txid.view()) + '\n');
 }
 
-/// The addresses that a payment pays, or their labels, in one field.
+/// Joins the addresses or the labels (`member`) of a payment's payees into one CSV field. If the
+/// wallet sent nothing, the `counterparts` are the payers, and are left out.
 std::string payees_field(const ListedPayment& listed, std::string rpc::Party::* member) {
     std::string field;
     for (const auto* list : {&listed.counterparts, &listed.addresses}) {
@@ -90,7 +93,7 @@ void print_as_csv(const ListedPayment& listed) {
 
 void print_as_json(const ListedPayment& listed, bool is_first) {
     json::value item = message_json(listed);
-    item.get_object()["date"] = time_text(listed).replace(10, 1, "T") + 'Z';
+    item.get_object()["date"] = time_text(listed).replace(10, 1, "T") + 'Z';  // ISO 8601
     fmt::print("{}\n{}", is_first ? "" : ",", json_text(item));
 }
 

@@ -34,33 +34,34 @@ struct ReceivingFlags {
     WalletLocation location;
     std::string amount;
     std::string note;
-    bool is_standing = false;
+    bool is_standing = false;  ///< the request may be paid any number of times
     bool lists = false;
     std::string name;
     std::string table;
     RunTerms run;
-    std::string sheet;
+    std::string sheet;  ///< the HTML file to write, with a printable QR code for each link
 
     [[nodiscard]] RequestTerms terms() const {
         return {amount_from_text(amount).value_or(Amount{}), note, is_standing};
     }
 };
 
-/// Returns the first server of the wallet's light file, or an empty text. Links name it if the
-/// wallet's node serves no wallets.
+/// Returns the first server that the wallet has stored as a light wallet, or an empty text. A link
+/// names that server if the wallet's node does not serve light wallets.
 std::string stored_server(const std::string& wallet) {
     const auto file = node::read_wallet_file(wallet);
     const auto stored = file ? node::read_light_file(wallet, *file) : unexpected{file.error()};
     return stored && !stored->servers.empty() ? stored->servers.front().url : "";
 }
 
-/// Refuses a sheet whose links would name no server, before its requests use up addresses.
+/// Fails if the links on the printed sheet would name no server, because a phone cannot open those.
+/// Call it before making the requests, which use up addresses.
 Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& wallet) {
     if (flags.sheet.empty()) return {};
     const auto invitation = wallet.invitation();
     if (!invitation && invitation.error().kind == ErrorKind::environment)
         return unexpected{invitation.error()};
-    // A light wallet without a server has advice of its own.
+    // For a light wallet without a server, prefer its own error to the advice for a node.
     if (invitation && invitation->server.empty()) {
         if (auto complete = wallet.check_complete("so it makes no request"); !complete)
             return complete;
@@ -69,8 +70,8 @@ Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& w
                                             : stored_server(flags.location.wallet));
 }
 
-/// Completes the links with the payee's name and a server. It prints them before it writes the
-/// sheet, so that a full disk loses none.
+/// Completes the links with the payee's name and a server, and prints them. It writes the sheet
+/// last, so that the user has the links even if the disk is full.
 Result<void> hand_out_requests(const ReceivingFlags& flags, std::vector<ListedRequest> listed,
                                WalletBackend& wallet) {
     std::vector<light::Link> links;
@@ -187,9 +188,9 @@ void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool 
     print_result(is_json, list, text);
 }
 
-/// A network with a currency has one lasting address. Elsewhere a running node keeps the file up to
-/// date. Without one, the wallet asks its servers, if it has
-/// any.
+/// Returns an address to receive a payment. With a currency that is always the wallet's first one.
+/// Otherwise a light wallet that no node has open asks its servers which addresses were paid. Any
+/// other wallet takes the next key of its file, which a running node keeps up to date.
 Result<std::string> new_address(const WalletLocation& location, const keys::WalletFile& file,
                                 const WalletNetwork& network) {
     const std::string& prefix = network.address_prefix;
@@ -242,6 +243,7 @@ Result<void> print_address(const Result<std::string>& address, bool is_json) {
     return {};
 }
 
+/// Runs `bezant wallet address`. Without a wallet file it asks the running node.
 Result<void> hand_out(ReceivingFlags& flags) {
     if (auto found = flags.location.find_file(); !found) {
         if (flags.lists) return found;
@@ -304,6 +306,7 @@ Command add_wallet_request(CLI::App& wallet) {
         "Example: bezant wallet request --wallet my.bzw --amount 20 --note \"dues of Mia\"");
     return {app, [flags] {
                 const std::string& file = flags->location.wallet;
+                // In `wallet request 20`, the amount was parsed as the name of the wallet file.
                 if (!readings_of(file).empty() && !system::is_taken(file))
                     return print_failure(
                         usage_error("there is no wallet file " + file,

@@ -27,7 +27,7 @@ struct SendOptions {
     RunTerms run;
 };
 
-/// The flags of a payment of the wallet to itself.
+/// The flags of `bump` and `merge`, in which the wallet pays itself.
 struct TidyingOptions {
     WalletLocation location;
     FeeFlags fee;
@@ -35,7 +35,7 @@ struct TidyingOptions {
 };
 
 /// Prints a payment as soon as the wallet has stored it, so that its id survives an interruption.
-/// A terminal has just shown its cost. A pipe or a file gets the whole receipt.
+/// For a new payment a terminal gets only the id, because it has just shown amount and fee.
 void print_paid(const MadePayment& paid, const Payee& payee,
                 const std::optional<Currency>& currency, bool is_json) {
     const std::string amount = money_text(paid.amount, currency);
@@ -71,8 +71,9 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
                              coins == 1 ? "" : "s", to_hex_reversed(paid.txid.view())));
 }
 
-/// Signers confirm a payment within seconds. So if an equal one is pending, they are away, and the
-/// user may think that it has failed.
+/// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
+/// address the same amount. Signers confirm within seconds, so they are probably offline, and the
+/// user may think that it has failed. A one-time request is exempt: the wallet pays that once.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
     constexpr std::size_t newest = 25;
     if (payee.requested > Amount{}) return {};
@@ -97,7 +98,7 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const 
     return {};
 }
 
-/// Says what a payment of `all` has left.
+/// Warns if a payment of `all` has left spendable money in the wallet.
 void warn_of_rest(WalletBackend& wallet) {
     const auto money = wallet.balances();
     if (!money || money->mine.trusted == Amount{}) return;
@@ -107,6 +108,8 @@ void warn_of_rest(WalletBackend& wallet) {
         money_text(money->mine.trusted, wallet.currency())));
 }
 
+/// Runs `bezant wallet send`. With a currency, `all` first merges coins so that one payment can
+/// spend them, and the note of a treasurer's payment is entered in the register afterwards.
 Result<void> send(const SendOptions& options) {
     const PaymentFlags& flags = options.payment;
     if (!options.table.empty()) return pay_table(options.table, flags, options.run);

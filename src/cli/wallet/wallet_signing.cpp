@@ -47,8 +47,8 @@ Result<keys::UnsignedPayment> read_payment(const std::string& path) {
                     "it may be another kind of file, or damaged by a copy")};
 }
 
-/// A signer sees no chain, so its file may lack keys that were used. It searches so far beyond the
-/// last that it finds, which takes about a second.
+/// An offline wallet sees no chain, so its file may lack keys that are in use. The search for them
+/// gives up after this many further keys without a match, which takes about a second.
 constexpr std::size_t searched_keys = 2 * std::size_t{keys::gap_limit_max};
 
 constexpr std::string_view advice_on_keys =
@@ -60,7 +60,7 @@ std::size_t count_unknown(std::span<const Output> outputs, const keys::Keyring& 
         outputs, [&](const Output& each) { return !keyring.path_of(each.owner); }));
 }
 
-/// Unlocks a wallet, and derives keys until it has the owners of these coins.
+/// Unlocks a wallet, and derives keys until it has those of all `coins`, or the search gives up.
 Result<keys::Keyring> keyring_for(std::span<const Output> coins, const keys::WalletFile& file,
                                   const std::string& password_file) {
     constexpr std::size_t step = 1'000;
@@ -86,6 +86,7 @@ void show_payment(const keys::UnsignedPayment& payment, const WalletNetwork& net
     for (const Output& coin : payment.spent) line("spends", coin.amount, {coin.owner});
     const Transaction& paying = payment.transaction;
     for (std::size_t i = 0; i < paying.outputs.size(); ++i)
+        // A reference is an output of amount 0 that only carries a topic and an order id.
         if (!is_reference(paying, i))
             line("pays", paying.outputs[i].amount, address_paid_by(paying, i));
     const auto fee = keys::fee_of(payment);
@@ -98,6 +99,8 @@ Result<void> refuse_unsigned() {
                                   "answer y, or add --yes to sign without a question")};
 }
 
+/// Writes the finished transaction in hexadecimal or, if other wallets must still sign, the partly
+/// signed payment in the format of `bezant wallet prepare`.
 Result<void> write_signed(const SigningFlags& flags, keys::UnsignedPayment payment,
                           const keys::SignedPayment& done) {
     const std::string& out = flags.out;
@@ -169,7 +172,8 @@ Result<void> sign_text(const SigningFlags& flags) {
     return {};
 }
 
-/// The networks to check the signature for: the one that was named, or all that fit the address.
+/// A signature is valid for one network only. Returns those to try: the one that --network names,
+/// or all that use the address's prefix, which ends before its first '1'.
 Result<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
     if (!flags.network.name.empty()) {
         const auto named = network_of(flags.network);

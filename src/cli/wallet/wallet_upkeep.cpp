@@ -38,7 +38,8 @@ void print_content(const BackupFlags& flags, const std::string& title,
                              summary.requests));
 }
 
-/// Reads the light file of a wallet, or that of its backup; nothing if there is none.
+/// Reads the light file (a light wallet's servers and what they have proved) beside `path`, which
+/// is `wallet` or its backup. Returns nothing if there is none.
 Result<std::optional<light::StoredState>> light_part_of(const std::string& path,
                                                         const std::string& wallet) {
     if (!node::has_light_file(path)) return std::nullopt;
@@ -64,7 +65,7 @@ Result<void> back_up(const BackupFlags& flags) {
                   *summary);
     if (*stored) {
         const std::filesystem::path second = node::light_file_of(flags.backup);
-        (*stored)->is_cache = true;
+        (*stored)->is_cache = true;  // omits labels, orders and requests, which the backup has
         if (auto written = write_new_file(second, encoded(**stored)); !written) return written;
         if (!flags.is_json)
             say(fmt::format("{}: its servers; keep it beside {}\n", second.string(), flags.backup));
@@ -77,7 +78,8 @@ Result<void> back_up(const BackupFlags& flags) {
     return {};
 }
 
-/// The database has the backup's records by now, so a light file that exists can stay.
+/// Copies the backup's light file to the wallet, unless that has one. Keeping the existing file
+/// loses no labels or orders, because those of the backup are in the database by now.
 Result<void> recover_light_file(const BackupFlags& flags) {
     if (!node::has_light_file(flags.backup)) return {};
     const auto lock = lock_light_file(flags.wallet);
@@ -113,6 +115,7 @@ Result<void> recover(const BackupFlags& flags) {
 Result<void> rescan(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::rescan);
     if (!wallet) return unexpected{wallet.error()};
+    // A club's books cache payments from the chain, so those must be fetched again too.
     if ((*wallet)->currency())
         if (const auto club = (*wallet)->identity())
             ClubDriver{**wallet, location, ClubDriver::Use::glance, *club}.forget_chain();

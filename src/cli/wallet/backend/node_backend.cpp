@@ -29,7 +29,7 @@ json::object arguments_of(const PaymentFlags& flags, const Payee& payee) {
     return arguments_of(flags.fee, std::move(arguments));
 }
 
-/// Reads the result of a method as a message.
+/// Parses the JSON result of an RPC method into a `Reply`, or passes its error on.
 template <class Reply>
 Result<Reply> reply_in(const Result<json::value>& answer, std::string_view method) {
     if (!answer) return unexpected{answer.error()};
@@ -178,7 +178,8 @@ public:
                             *owner};
     }
 
-    // The node is the user's own, so its blocks need no proofs. It needs no index either.
+    // Reads whole blocks, from `last` back to `after`, so it returns the payments of all owners and
+    // needs no address index. The node is the user's own, so its blocks need no proofs.
     Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> /*owners*/,
                                         const BlockName& after, const BlockName& last) override {
         FetchedPayments fetched{.has_all_owners = true};
@@ -196,6 +197,7 @@ public:
         return fetched;
     }
 
+    // The node may run on another machine, so its path counts only if the same wallet is there.
     std::string file() override {
         if (!location_.wallet.empty()) return location_.wallet;
         const std::string path = wallet_info().file.value_or("");
@@ -262,11 +264,14 @@ public:
         const auto cost = ask<rpc::QuotedPayment>("quotepayment", arguments);
         if (cost)
             say_aside("paying " + cost_text(cost->amount, cost->fee, payee, currency()) + '\n');
-        // A repeated payment may have been made already, and have left no money to quote for.
+        // With a key or a request this may be a repeat, whose first payment left too little money
+        // for a quote. Then go on, so that the node can return that payment.
         if (!cost && payee.requested == Amount{} && key.empty()) return unexpected{cost.error()};
         if (auto unlocked = unlock(); !unlocked) return unlocked;
+        // Even without a key from the user the payment gets one, so that it can be retried safely.
         const std::string used_key = node::key_or_random(key);
-        // Nodes have stored a key in JSON's quotes without them, so a repeat must have none either.
+        // Nodes have stored a key that is a JSON string, such as "a", without its quotes. Strip
+        // them here too, or a repeat would not match the stored key and would pay again.
         const json::value unquoted = json_or_null(used_key);
         arguments["idempotency_key"] = unquoted.is_string() ? unquoted : json::value(used_key);
         arguments["comment"] = payee.note;
@@ -362,7 +367,8 @@ private:
         return not_understood("getblock");
     }
 
-    /// Calls a method with each password in turn, while the node refuses. The node unlocks the
+    /// Calls a method that pays, with each of `passwords_` in turn until the node accepts one. It
+    /// stops after a lost answer, because the payment may have been made. The password unlocks the
     /// wallet for this payment only, even if other callers lock or unlock it at the same time.
     template <class Reply>
     Result<Reply> pay(std::string_view method, json::object arguments) {
@@ -379,10 +385,11 @@ private:
 
     rpc::HttpClient node_;
     WalletLocation location_;
-    std::optional<rpc::WalletInfo> wallet_info_;  ///< as it was at the first question
-    /// Why that got no answer. The command may then have taken a club for BZT, and must not go on.
+    std::optional<rpc::WalletInfo> wallet_info_;  ///< caches the first answer to `wallet_info()`
+    /// Is set if `wallet_info()` got no answer. Every later call then fails: `currency()` has
+    /// returned nothing, so the command may be treating a club's money as BZT.
     std::optional<Error> lost_info_;
-    std::vector<SecretBuffer> passwords_;  ///< the readings of the password; none if unlocked
+    std::vector<SecretBuffer> passwords_;  ///< the password, in each encoding to try
 };
 
 }  // namespace

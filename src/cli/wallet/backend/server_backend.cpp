@@ -23,7 +23,7 @@ namespace {
 
 using system::time_of_day;
 
-/// Moves those of the wallet's servers to the front that its owner has chosen.
+/// Moves the servers that the wallet's owner added ahead of those learned from signers' notices.
 void prefer_owners(std::vector<std::string>& urls, const light::LightWallet& wallet) {
     std::ranges::stable_partition(urls, [&](const std::string& url) {
         return std::ranges::find(wallet.stored().servers, url, &light::KnownServer::url)->source ==
@@ -31,18 +31,19 @@ void prefer_owners(std::vector<std::string>& urls, const light::LightWallet& wal
     });
 }
 
-/// Returns an invitation that names a server that answers, if there is one.
+/// Returns a link to join the wallet's network. It names one of the owner's servers if there is
+/// any, and among equals prefers a synced one, which has lately told its tip and all payments.
 light::Link invitation_of(const light::LightWallet& wallet) {
     std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
     for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);
-    // The link's page reads a voucher's secret, so it is one that the owner has chosen.
+    // The server's web page can read a voucher's key from the link, so the server must be trusted.
     prefer_owners(urls, wallet);
     return wallet.source().invitation(urls.empty() ? "" : urls.front());
 }
 
 /// Returns the servers to ask for a club's books, in order; at least one. A server cannot invent a
-/// payment, but it can leave one out, and it learns the addresses. So the owner's come first, and
-/// one that has left a payment out is not asked while another is synced.
+/// payment, but it can omit one, and it learns the addresses. So the owner's servers come first,
+/// and one that was caught omitting a payment is not asked while another is synced.
 std::vector<std::string> servers_for_books(const light::LightWallet& wallet) {
     std::vector<std::string> urls = wallet.source().synced_servers(time_of_day());
     for (const light::Problem& problem : wallet.source().problems(time_of_day())) {
@@ -158,7 +159,8 @@ public:
         return wallet_.source().progress().scanned.value;
     }
 
-    // It hands out an address even if no server has said whether that is still unused.
+    // With a currency, this is the wallet's first address with a new topic. If no server is synced,
+    // it still returns an address, with a warning that it may have been used.
     Result<std::string> new_address(const std::string& label) override {
         ChangeSet changes;
         Address address = decider().address_for(new_topic(time_of_day(), node::key_or_random({})));
@@ -179,10 +181,11 @@ public:
     }
 
     Result<ListedRequest> request(const RequestTerms& terms) override {
-        // A long list of requests may outlast the servers' last answers, and the derived keys.
+        // Sync before each further request: during a long list the servers' last answers may grow
+        // too old, and the derived keys may run out.
         auto ready = std::exchange(has_requested_, true) ? driver_->refresh() : Result<void>{};
         if (!ready) return unexpected{ready.error()};
-        // Topics never collide, so a request with one needs no server.
+        // With a currency, a request has its own topic and uses up no address, so needs no server.
         if (auto synced = check_synced("so it cannot know which addresses were paid");
             !synced && !rules().currency)
             return unexpected{synced.error()};
@@ -249,8 +252,9 @@ public:
         return driver_->save();
     }
 
-    // The servers were asked whether they have the payment, but not offered it once more. If one
-    // says that it has, the others are offered it, because that server may only pretend.
+    // Opening the wallet asked the servers about the payment, but did not resubmit it. If one
+    // claims to have it, it is now submitted to the others, because that server may be lying. The
+    // payment is kept if no server is synced, or if it is confirmed or still on its way to a block.
     Result<void> abandon(const TransactionId& id) override {
         if (wallet_.source().is_delivered(id)) {
             wallet_.source().wake();
@@ -285,6 +289,8 @@ public:
 
     Result<SecretBytes<64>> seed() override { return driver_->unlock_for_seed(); }
 
+    // If the key or the request was paid before, nothing is signed: the earlier payment is reported
+    // and delivered again. A random key stands in for a missing one, so that a retry is safe.
     Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
                       const PaymentReport& report) override {
         if (auto plain = light::check_note(payee.note); !plain) {
@@ -324,7 +330,7 @@ public:
         return receipt->payment;
     }
 
-    // It plans before it asks for the password, and again afterwards, when there may be news.
+    // It plans once to fail before asking for the password, and again because unlocking syncs.
     Result<void> pay_itself(const OwnPayment& own, const PaymentReport& report) override {
         const SendOrder order{.outputs = {}, .fee = fee_order_of(own.fee)};
         const auto plan = [&] {
@@ -344,7 +350,7 @@ public:
 
 private:
     [[nodiscard]] const Parameters& rules() const { return wallet_.stored().parameters; }
-    /// The result is valid until the wallet changes or asks its servers.
+    /// Returns the wallet's decision logic, valid until the wallet changes or asks its servers.
     [[nodiscard]] UserWallet decider() const { return wallet_.at(time_of_day()); }
 
     /// Prints the wallet's problems, and fails if no server has told it all payments.
@@ -359,7 +365,7 @@ private:
         return unexpected{input_error(address.error().text, "copy the whole address")};
     }
 
-    /// Returns the limits of the flags, or else the fee rate that the servers advise.
+    /// Returns the fee rate and limit of the flags; by default the servers' advice and 0.1 BZT.
     [[nodiscard]] FeeOrder fee_order_of(const FeeFlags& flags) const {
         const std::uint64_t advised = wallet_.source().fee_rate(time_of_day()).value_or(0);
         return {.units_per_byte = flags.fee_rate ? *flags.fee_rate : advised,
@@ -379,7 +385,8 @@ private:
                          .purposes = {{address->topic}}};
     }
 
-    /// Without a synced server that is the reason, unless the records alone refuse the order.
+    /// Explains why an order was refused. If no server is synced, the error says that instead,
+    /// unless the idempotency key was used for another order, which no server can change.
     unexpected<Error> refusal_of(SendError why, const SendOrder& order) {
         if (auto synced = check_synced("so nothing was paid");
             !synced && why != SendError::key_of_another)
@@ -396,8 +403,9 @@ private:
         return *receipt;
     }
 
-    /// Saves a payment of the wallet, calls `report`, and offers the payment to the servers. Fails
-    /// unless one of them has it then. The error names the idempotency key, if there is one.
+    /// Saves a payment to disk, calls `report`, and only then submits it to the servers. It fails
+    /// unless one of them has it in its mempool or a block. A failure does not undo a saved
+    /// payment, which later commands submit again. The error names the idempotency `key`, if any.
     Result<void> deliver(const TransactionId& payment, const std::function<void()>& report,
                          const std::string& key = {}) {
         const std::string repeating =
@@ -427,7 +435,7 @@ private:
     light::LightWallet& wallet_;
     bool is_json_;
     bool has_requested_ = false;
-    std::vector<std::string> book_servers_;  ///< that have not yet failed to tell the books
+    std::vector<std::string> book_servers_;  ///< the servers still to try for the club's books
 };
 
 }  // namespace

@@ -19,6 +19,7 @@ namespace bezant::cli {
 
 namespace {
 
+/// Returns whether the node is on the wallet's network and owns the wallet's first address.
 bool has_wallet(rpc::HttpClient& node, const std::string& path, const keys::WalletFile& file) {
     if (file.keys.front().keys.empty()) return false;
     const std::string address = address_of(public_key_hash(file.keys.front().keys.front()),
@@ -29,8 +30,9 @@ bool has_wallet(rpc::HttpClient& node, const std::string& path, const keys::Wall
                to_hex_reversed(file.genesis.view());
 }
 
-/// A node writes its folder into the wallet's lock. An older one does not, nor one that may not
-/// write there; then --data must name it.
+/// Connects to the node that has this wallet open, if any. `note` is the data folder that the node
+/// wrote into the wallet's lock file. It is empty for an older node, or one that may not write
+/// there; then --data must name the folder.
 std::optional<rpc::HttpClient> node_with(const WalletLocation& location,
                                          const keys::WalletFile& file, const std::string& note) {
     NodeLocation where = location.node;
@@ -56,6 +58,7 @@ Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) 
     if (!file) return unexpected{file.error()};
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{node.wait};
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds{50})) {
+        // There is no note if nobody holds the lock. A light wallet leaves an empty one.
         const auto note = system::FileLock::note_of_user(wallet);
         const bool has_servers = !servers.empty() || node::has_light_file(wallet);
         if (!note && has_servers) return std::nullopt;

@@ -9,11 +9,11 @@ namespace bezant::cli {
 
 /// What a command does with a wallet. That decides how a light wallet is opened.
 enum class WalletUse : std::uint8_t {
-    read,     ///< a node may have the wallet meanwhile
-    rescan,   ///< likewise, and its servers are not asked beforehand
-    write,    ///< no node may have it, because both would use the same coins and addresses
-    abandon,  ///< likewise, and its servers are not offered its pending payments
-    pay,      ///< like `write`, and it must not be watch-only
+    read,     ///< only reads, so a node may have the wallet open meanwhile
+    rescan,   ///< like `read`, but opening does not sync with the servers
+    write,    ///< locks out nodes, which would use the same coins and addresses
+    abandon,  ///< like `write`, but opening does not resubmit pending payments
+    pay,      ///< like `write`, but a watch-only wallet is refused
 };
 
 [[nodiscard]] constexpr bool only_reads(WalletUse use) {
@@ -28,8 +28,8 @@ struct WalletLocation {
     std::string password_file;
     bool is_json = false;
     Doubts doubts{};
-    std::string link{};      ///< no flag: what the command pays or redeems, if that is a link
-    std::string encoding{};  ///< of a table; empty for UTF-8
+    std::string link{};      ///< not a flag: the link to pay or redeem, which may name servers
+    std::string encoding{};  ///< the character encoding of a CSV table; empty for UTF-8
 
     [[nodiscard]] WalletLocation with_link(std::string text) const {
         WalletLocation location = *this;
@@ -37,16 +37,16 @@ struct WalletLocation {
         return location;
     }
 
-    /// Returns a connection to the running node that has the wallet; nothing if the wallet must
-    /// ask its servers.
+    /// Connects to the running node that has the wallet open; `node.wait` limits the wait for it.
+    /// Returns nothing if it is to be opened as a light wallet, as for reading with --server.
     [[nodiscard]] Result<std::optional<rpc::HttpClient>> find_node(WalletUse use) const;
 
-    /// For a command that needs the wallet's file: without --wallet, takes that of a club's folder.
+    /// Without --wallet, sets `wallet` to the wallet file in a club's folder. Fails if it has none.
     [[nodiscard]] Result<void> find_file();
 };
 
-/// Adds all flags, also --password-file and --json. If the command has no arguments so far, it
-/// also takes the wallet as one.
+/// Adds the flags that fill `location`, except --despite and that of the encoding. If the command
+/// has no positional argument so far, it also accepts the wallet file as one.
 void add_wallet_location(CLI::App& app, WalletLocation& location);
 
 }  // namespace bezant::cli
