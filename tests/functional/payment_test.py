@@ -4,6 +4,7 @@
 import base64
 import http.client
 import json
+import shlex
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -244,6 +245,14 @@ class PaymentTest(WalletNodesTest):
             self.assertEqual(each.returncode, GOOD, each.stderr)
         self.assertEqual(len(self.paid(node)), 2)
         self.assertEqual(self.call(node, "getwalletinfo")["unlocked_until"], 0)
+
+    def test_advice_to_repeat_gave_a_shell_another_key(self):
+        alice, address = self.start_rich()
+        way = Middleman(alice, lost=("sendtoaddress",))
+        self.addCleanup(way.close)
+        key = "Ben's $5 for May"
+        unheard = self.send(alice, address, "1.5", "--idempotency-key", key, port=way.port)
+        self.assertEqual(shlex.split(unheard.stderr.split("--idempotency-key ")[1]), [key])
 
     def test_a_payment_can_be_repeated_safely_after_a_lost_answer(self):
         alice, address = self.start_rich()

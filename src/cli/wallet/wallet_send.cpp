@@ -72,8 +72,9 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 }
 
 /// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
-/// address the same amount. Signers confirm within seconds, so they are probably offline, and the
-/// user may think that it has failed. A one-time request is exempt: the wallet pays that once.
+/// address the same amount, with or without its fee. Signers confirm within seconds, so they are
+/// probably offline, and the user may think that it has failed. A one-time request is exempt: the
+/// wallet pays that once.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
     constexpr std::size_t newest = 25;
     if (payee.requested > Amount{}) return {};
@@ -82,10 +83,12 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const 
     if (!chain->is_signed) return {};
     const auto history = wallet.history({.count = newest});
     if (!history) return unexpected{history.error()};
+    const auto typed = amount_from_text(payee.amount);
     for (const ListedPayment& each : *history) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
         for (const rpc::Party& paid : each.counterparts) {
-            if (paid.address == payee.address && paid.amount == amount_from_text(payee.amount)) {
+            const Amount with_fee{paid.amount.value + each.fee.value_or(Amount{}).value};
+            if (paid.address == payee.address && (typed == paid.amount || typed == with_fee)) {
                 return doubts.settle(
                     Doubt::repeat,
                     fmt::format("an equal payment of {} UTC is pending, and counts "

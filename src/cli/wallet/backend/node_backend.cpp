@@ -9,6 +9,7 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/text/shell_word.hpp"
 #include "node/wallet/random_key.hpp"
 
 namespace bezant::cli {
@@ -280,7 +281,7 @@ public:
         if (!made && made.error().kind == ErrorKind::environment)
             made.error().advice =
                 "the payment may have been made. To repeat it safely, add --idempotency-key " +
-                used_key;
+                shell_word(used_key);
         if (!made) return unexpected{made.error()};
         report(*made);
         if (!made->stuck.value_or(false)) return {};

@@ -409,7 +409,9 @@ private:
     Result<void> deliver(const TransactionId& payment, const std::function<void()>& report,
                          const std::string& key = {}) {
         const std::string repeating =
-            key.empty() ? "" : ". To repeat this command safely, add --idempotency-key " + key;
+            key.empty()
+                ? ""
+                : ". To repeat this command safely, add --idempotency-key " + shell_word(key);
         auto done = driver_->save();
         if (done) report();
         std::fflush(stdout);
