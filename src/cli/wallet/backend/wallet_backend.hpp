@@ -33,7 +33,7 @@ BOOST_DESCRIBE_STRUCT(HistoryQuery, (), (count, after, since, until))
 /// (PaymentPlanner::bump). Otherwise it turns the smallest coins into one (PaymentPlanner::merge).
 struct OwnPayment {
     std::optional<TransactionId> pending{};
-    std::optional<Amount> largest_coin{};
+    std::optional<Amount> largest_coin{};  ///< a merge takes no larger coin
     FeeFlags fee{};
 };
 
@@ -53,7 +53,7 @@ struct ChainFacts {
 ///   (`check_complete`). A node either answers or refuses.
 /// - A node's errors are those of its methods, with their codes.
 /// - A node takes any comment. A light wallet takes one short line (light::check_note).
-/// - A node shows the cost and needs the password for a repeated payment, too.
+/// - Even if a payment is a repeat that pays nothing, a node shows its cost and needs the password.
 /// - A node has a payment in its mempool when it returns it. A light wallet fails if no server
 ///   takes the payment, but keeps it.
 class WalletBackend {
@@ -83,11 +83,13 @@ public:
     /// Call it after printing one of those three. It prints the warnings that are left, and fails
     /// unless the result was complete. `consequence` continues "the wallet is not up to date,".
     [[nodiscard]] virtual Result<void> check_complete(std::string_view consequence) = 0;
-    /// Returns the statement as of this call. It fails unless the wallet is up to date.
+    /// Returns the statement: a row for each amount that was paid or received, oldest first. It
+    /// fails unless the wallet is up to date.
     [[nodiscard]] virtual Result<WalletStatement> statement() = 0;
-    /// Does the same, and returns it as `statement_json` does.
+    /// Returns the same statement as JSON, in the form that `--json` prints.
     [[nodiscard]] virtual Result<json::value> printed_statement() = 0;
-    /// Returns what a table or a list of dues depends on.
+    /// Returns the wallet's time, its limits and its kind of chain. With them a *run*, such as the
+    /// payouts or dues of June, decides which of its rows are done.
     [[nodiscard]] virtual Result<RunFacts> run_facts() = 0;
     /// Returns the state of a payment; nothing if it is unknown or a node does not answer.
     [[nodiscard]] virtual std::optional<rpc::PaymentProgress> payment(const TransactionId& id) = 0;
@@ -120,15 +122,16 @@ public:
 
     // What only a ClubDriver asks.
 
-    /// Returns the first owner of the network, and the wallet's lasting one. The network must have
-    /// a currency.
+    /// Returns what identifies the club (its genesis block, which names the first treasurer) and
+    /// this wallet in it (its permanent address). The network must have a currency.
     [[nodiscard]] virtual Result<ClubIdentity> identity() = 0;
     /// Returns the path of the wallet's file; an empty one if it is not on this machine.
     [[nodiscard]] virtual std::string file() = 0;
     /// Returns the addresses of others that have a name or a mark. It fails with a node of 0.4.0,
     /// which tells no marks.
     [[nodiscard]] virtual Result<std::vector<rpc::ListedPayee>> payees() = 0;
-    /// Returns the confirmed payments of other owners, as ChainSource specifies.
+    /// Returns the confirmed payments that concern these owners, in the blocks above `after` and up
+    /// to `last`. The result may also have payments of other owners.
     [[nodiscard]] virtual Result<FetchedPayments> payments_of(std::span<const PublicKeyHash> owners,
                                                               const BlockName& after,
                                                               const BlockName& last) = 0;
@@ -152,9 +155,9 @@ public:
     [[nodiscard]] virtual Result<void> send(const PaymentFlags& flags, const Payee& payee,
                                             const std::string& key,
                                             const PaymentReport& report) = 0;
-    /// Pays all payouts by one payment, unless this idempotency key has one; if the payouts have
-    /// ids, those replace the key. Returns its id. The statement has the name of the `run`, unless
-    /// that is empty.
+    /// Pays all payouts by one payment, and returns that payment's id. It pays nothing if the
+    /// idempotency key has a payment; payouts with ids of their own are recognised by those
+    /// instead. The statement shows the name of the `run`, unless that is empty.
     [[nodiscard]] virtual Result<TransactionId> send_many(std::span<const Payout> payouts,
                                                           const FeeFlags& fee,
                                                           const std::string& key,
