@@ -26,6 +26,7 @@
 #include "core/ledger/parameters_codec.hpp"
 #include "core/ledger/target.hpp"
 #include "core/rules/bounded.hpp"
+#include "core/text/shell_word.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 #include "system/os/machine.hpp"
@@ -234,8 +235,9 @@ Result<void> found_network(const FoundingFlags& flags) {
     if (!rules) return unexpected{rules.error()};
     if (!flags.is_json) {
         if (auto explained = show_network(flags); !explained) return explained;
-        say(fmt::format("\nAnybody who has {0} can join:\n  bezant node --network {0}{1}\n",
-                        flags.path, flags.peers.empty() ? " --connect HOST" : ""));
+        say(fmt::format("\nAnybody who has {} can join:\n  bezant node --network {}{}\n",
+                        flags.path, shell_word(flags.path),
+                        flags.peers.empty() ? " --connect HOST" : ""));
         if (rules->is_signed())
             say("Each signer runs such a node, with --sign and its key file.\n");
     }

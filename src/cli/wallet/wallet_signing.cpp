@@ -13,6 +13,7 @@
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
+#include "core/text/shell_word.hpp"
 #include "wallet/keys/signed_message.hpp"
 #include "wallet/keys/signing.hpp"
 
@@ -108,9 +109,9 @@ Result<void> write_signed(const SigningFlags& flags, keys::UnsignedPayment payme
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
         if (auto written = write_new_file(out, as_bytes(text)); !written) return written;
-        print_result(
-            flags.is_json, result,
-            fmt::format("{0}: the signed payment; send it with 'bezant wallet submit {0}'\n", out));
+        print_result(flags.is_json, result,
+                     fmt::format("{}: the signed payment; send it with 'bezant wallet submit {}'\n",
+                                 out, shell_word(out)));
         return {};
     }
     payment.transaction = done.transaction;

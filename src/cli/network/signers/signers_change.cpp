@@ -5,6 +5,7 @@
 #include "cli/network/signers/signers.hpp"
 #include "core/base/hex.hpp"
 #include "core/rules/signer_files.hpp"
+#include "core/text/shell_word.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
@@ -35,12 +36,13 @@ Result<void> write_change(const SignersFlags& flags, const SignerChange& change,
                   {"signers", rpc::keys_in_json(change.next)},
                   {"awaited", rpc::keys_in_json(keys)}},
                  keys.empty()
-                     ? fmt::format("It is approved. At any node: bezant signers submit {}\n", path)
+                     ? fmt::format("It is approved. At any node: bezant signers submit {}\n",
+                                   shell_word(path))
                      : fmt::format("It needs each new key, and {} of the {} present ones. Not yet "
                                    "there: {}\nPass the "
                                    "file on for: bezant signers approve {} KEY\n",
                                    quorum_of(change.current.size()), change.current.size(),
-                                   short_keys(keys), path));
+                                   short_keys(keys), shell_word(path)));
     return {};
 }
 
