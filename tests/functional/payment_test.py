@@ -4,7 +4,6 @@
 import base64
 import http.client
 import json
-import shlex
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -252,7 +251,8 @@ class PaymentTest(WalletNodesTest):
         self.addCleanup(way.close)
         key = "Ben's $5 for May"
         unheard = self.send(alice, address, "1.5", "--idempotency-key", key, port=way.port)
-        self.assertEqual(shlex.split(unheard.stderr.split("--idempotency-key ")[1]), [key])
+        self.assertIn("keep its --idempotency-key", unheard.stderr)
+        self.assertNotIn("May", unheard.stderr)
 
     def test_a_payment_can_be_repeated_safely_after_a_lost_answer(self):
         alice, address = self.start_rich()

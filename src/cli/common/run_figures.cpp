@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fstream>
 
 #include "cli/common/flag_values.hpp"
+#include "core/base/text_encoding.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
@@ -31,9 +31,8 @@ enum class PlotFormat : std::uint8_t { svg, csv };
 
 /// Returns the format that the file's extension says; SVG if it has none.
 Result<PlotFormat> plot_format_of(const std::string& plot) {
-    std::string extension = std::filesystem::path{plot}.extension().string();
-    for (char& letter : extension)
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    const std::string extension =
+        ascii_lower_case(std::filesystem::path{plot}.extension().string());
     if (extension.empty() || extension == ".svg") return PlotFormat::svg;
     if (extension == ".csv") return PlotFormat::csv;
     return unexpected(

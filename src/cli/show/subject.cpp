@@ -9,6 +9,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/suggestion.hpp"
+#include "core/base/text_encoding.hpp"
 #include "core/ledger/address.hpp"
 #include "sim/topology/foreign_text.hpp"
 
@@ -27,20 +28,13 @@ struct Match {
 };
 using Matches = std::vector<Match>;
 
-std::string in_lower_case(std::string_view text) {
-    std::string lower{text};
-    for (char& letter : lower)
-        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-    return lower;
-}
-
 /// Returns the beginning of a hash or an address as reports write it: "00ab…", "stranger 00ab".
 std::string beginning_in(std::string_view word) {
     for (const std::string_view dots : {"…", "..."})
         if (word.ends_with(dots)) word.remove_suffix(dots.size());
     if (constexpr std::string_view stranger = "stranger "; word.starts_with(stranger))
         word.remove_prefix(stranger.size());
-    return in_lower_case(word);
+    return ascii_lower_case(word);
 }
 
 /// Reads a number without a leading zero, with which the hashes of blocks begin.
@@ -66,7 +60,7 @@ Matches participants_called(std::string_view word, const Names& names) {
     Matches exact;
     Matches similar;
     for (std::size_t number = 0; number < all.size(); ++number) {
-        if (in_lower_case(all[number].name) != in_lower_case(word)) continue;
+        if (ascii_lower_case(all[number].name) != ascii_lower_case(word)) continue;
         (all[number].name == word ? exact : similar)
             .push_back({all[number], fmt::format("'#{}' is {}", number, all[number].name)});
     }
@@ -129,7 +123,7 @@ Matches hashes_beginning(const std::string& beginning, const IndexedLedger& ledg
         const Place place = indexed.place;
         const auto make = [&] {
             return Match{place,
-                         in_lower_case(report::transaction_title(place.height, place.position))};
+                         ascii_lower_case(report::transaction_title(place.height, place.position))};
         };
         if (!offer(to_hex_reversed(indexed.id.view()), make))
             offer(to_hex_reversed(full_transaction_id(ledger.transaction(place)).view()), make);

@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include <cctype>
 #include <span>
 
 #include "core/base/check.hpp"
+#include "core/base/text_encoding.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/version/version.hpp"
 #include "system/files.hpp"
@@ -66,9 +66,7 @@ Result<void> make_folder(const std::filesystem::path& folder) {
 }  // namespace
 
 bool is_name_of_page(const std::filesystem::path& path) {
-    std::string extension = path.extension().string();
-    for (char& letter : extension)
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    const std::string extension = ascii_lower_case(path.extension().string());
     return extension == ".html" || extension == ".htm";
 }
 

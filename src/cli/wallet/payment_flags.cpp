@@ -6,6 +6,7 @@
 #include "cli/common/failure.hpp"
 #include "club/member_name.hpp"
 #include "core/base/hex.hpp"
+#include "core/text/shell_word.hpp"
 #include "core/text/table.hpp"
 
 namespace bezant::cli {
@@ -79,9 +80,10 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
 
 Result<Payee> payee_of(const PaymentFlags& flags) {
     if (flags.address.ends_with(".bzw") && !flags.address.contains('#'))
-        return unexpected{input_error(
-            flags.address + " is a wallet's file, and no address",
-            fmt::format("'bezant wallet address {}' prints an address to pay", flags.address))};
+        return unexpected{
+            input_error(flags.address + " is a wallet's file, and no address",
+                        fmt::format("'bezant wallet address {}' prints an address to pay",
+                                    shell_word(flags.address)))};
     const bool is_link = looks_like_link(flags.address);
     if (is_amount(flags.address) && flags.amount.empty())
         return unexpected{usage_error("no payee is named",
@@ -112,6 +114,10 @@ Result<void> check_network(const light::Fingerprint& network, const BlockHash& g
     if (network.empty() || network == light::fingerprint_of(genesis)) return {};
     return unexpected{input_error("the link asks for money of another network",
                                   "pay it from a wallet of that network")};
+}
+
+std::string key_advice(const std::string& key) {
+    return shell_word(key) == key ? "add --idempotency-key " + key : "keep its --idempotency-key";
 }
 
 Error watch_only_error(const std::string& subject) {

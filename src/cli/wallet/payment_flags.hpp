@@ -42,7 +42,7 @@ struct Payee {
     std::string note{};
     light::Fingerprint network{};  ///< the start of the link's genesis hash; empty fits any network
     /// The amount of the one-time request that this pays, or 0. The wallet's earlier payments to
-    /// the request's address count towards it, so that paying a link again does not pay twice.
+    /// the request's address count towards it, so that their sum never exceeds it.
     Amount requested{};
     light::Fingerprint epoch{};  ///< identifies the list of signers that the link names, if any
     std::string member{};        ///< the name by which the user has called the payee, if any
@@ -58,6 +58,11 @@ struct Payee {
 /// Refuses a link whose fingerprint is that of another network. An empty one fits all.
 [[nodiscard]] Result<void> check_network(const light::Fingerprint& network,
                                          const BlockHash& genesis);
+
+/// Returns how to give a repeated command this idempotency key: "add --idempotency-key KEY". A key
+/// that needs quotes is the user's own, and is not printed: a line break within it would make it
+/// another key, which pays again.
+[[nodiscard]] std::string key_advice(const std::string& key);
 
 /// Returns the error for paying from a watch-only wallet. `subject` begins it: "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);

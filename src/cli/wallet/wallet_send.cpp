@@ -13,6 +13,7 @@
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
 #include "system/os/terminal.hpp"
 
 namespace bezant::cli {
@@ -72,24 +73,28 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 }
 
 /// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
-/// address the same amount, with or without its fee. Signers confirm within seconds, so they are
-/// probably offline, and the user may think that it has failed. A one-time request is exempt: the
-/// wallet pays that once.
-Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee, const Doubts& doubts) {
+/// address the same amount. Signers confirm within seconds, so they are probably offline, and the
+/// user may think that it has failed. An order for the whole of a one-time request is exempt,
+/// because the wallet never pays more than is requested.
+Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee,
+                               const PaymentFlags& flags) {
     constexpr std::size_t newest = 25;
-    if (payee.requested > Amount{}) return {};
+    const auto typed = amount_from_text(payee.amount);
+    if (payee.requested > Amount{} && typed.value_or(payee.requested) >= payee.requested) return {};
     const auto chain = wallet.chain();
     if (!chain) return unexpected{chain.error()};
     if (!chain->is_signed) return {};
     const auto history = wallet.history({.count = newest});
     if (!history) return unexpected{history.error()};
-    const auto typed = amount_from_text(payee.amount);
     for (const ListedPayment& each : *history) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
+        // A payment without change also gives the excess of its coins as a fee, so the amount that
+        // was typed with --fee-included may hold only a part of the fee.
+        const Amount fee = flags.fee_included ? each.fee.value_or(Amount{}) : Amount{};
         for (const rpc::Party& paid : each.counterparts) {
-            const Amount with_fee{paid.amount.value + each.fee.value_or(Amount{}).value};
-            if (paid.address == payee.address && (typed == paid.amount || typed == with_fee)) {
-                return doubts.settle(
+            if (paid.address == ascii_lower_case(payee.address) && typed >= paid.amount &&
+                typed <= Amount{paid.amount.value + fee.value}) {
+                return flags.location.doubts.settle(
                     Doubt::repeat,
                     fmt::format("an equal payment of {} UTC is pending, and counts "
                                 "as soon as the signers sign it",
@@ -127,8 +132,7 @@ Result<void> send(const SendOptions& options) {
     if (!wallet) return unexpected{wallet.error()};
     const auto currency = (*wallet)->currency();
     if (options.idempotency_key.empty())
-        if (auto meant = check_not_retyped(**wallet, *payee, flags.location.doubts); !meant)
-            return meant;
+        if (auto meant = check_not_retyped(**wallet, *payee, flags); !meant) return meant;
     if (currency && payee->amount == "all")
         if (auto gathered = gather_coins(**wallet); !gathered) return gathered;
     std::optional<MadePayment> paid;

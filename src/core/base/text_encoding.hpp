@@ -53,6 +53,14 @@ Character take_character(std::string_view& text);
 /// on a version of Unicode.
 [[nodiscard]] bool is_one_line(std::string_view text);
 
+/// Returns a text with the letters A to Z in lower case. No other byte changes, in any locale.
+[[nodiscard]] inline std::string ascii_lower_case(std::string_view text) {
+    std::string lower{text};
+    for (char& letter : lower)
+        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+    return lower;
+}
+
 /// Returns how many columns of a terminal a text takes. Chinese, Japanese and Korean characters and
 /// most emoji take two, and combining marks none.
 [[nodiscard]] std::size_t display_width(std::string_view text);

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "core/base/check.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant {
 
@@ -20,7 +21,6 @@ constexpr std::array<std::uint32_t, 5> generator = {0x3b6a57b2, 0x26508e6d, 0x1e
 bool is_upper(char letter) { return letter >= 'A' && letter <= 'Z'; }
 bool is_lower(char letter) { return letter >= 'a' && letter <= 'z'; }
 bool is_printable(char letter) { return letter > ' ' && letter <= '~'; }
-char to_lower(char letter) { return is_upper(letter) ? static_cast<char>(letter + 32) : letter; }
 
 /// One step of the BCH code: returns the remainder after one more group (BIP 350, bech32m_polymod).
 std::uint32_t absorb(std::uint32_t remainder, unsigned group) {
@@ -64,9 +64,7 @@ Result<std::string, Bech32mError> normalised(std::string_view text) {
         return unexpected(Bech32mError::invalid_character);
     if (std::ranges::any_of(text, is_upper) && std::ranges::any_of(text, is_lower))
         return unexpected(Bech32mError::mixed_case);
-    std::string lower{text};
-    std::ranges::transform(lower, lower.begin(), to_lower);
-    return lower;
+    return ascii_lower_case(text);
 }
 
 }  // namespace

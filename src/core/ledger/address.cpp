@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <iterator>
+#include "core/base/text_encoding.hpp"
 #include "core/crypto/bech32m.hpp"
 #include "core/crypto/bit_groups.hpp"
 
@@ -84,6 +85,10 @@ std::string address_of(const Address& address, std::string_view prefix) {
     Bytes groups = to_five_bit_groups(data);
     groups.insert(groups.begin(), address.has_topic() ? topic_version : plain_version);
     return bech32m_encode_groups(prefix, groups);
+}
+
+std::string prefix_of_address(std::string_view text) {
+    return ascii_lower_case(text.substr(0, text.rfind('1')));
 }
 
 Result<Address, AddressError> address_from_text(std::string_view text, std::string_view prefix) {

@@ -58,10 +58,9 @@ struct AddressError {
 [[nodiscard]] Result<Address, AddressError> address_from_text(std::string_view text,
                                                               std::string_view prefix);
 
-/// Returns what a text has before its last 1, which is the prefix if it is an address.
-[[nodiscard]] inline std::string_view prefix_of_address(std::string_view text) {
-    return text.substr(0, text.rfind('1'));
-}
+/// Returns what a text has before its last 1, which is the prefix if it is an address. The result
+/// is in lower case, so that `address_from_text` accepts an address in capitals with it.
+[[nodiscard]] std::string prefix_of_address(std::string_view text);
 
 /// Reads an address that this network can pay.
 [[nodiscard]] Result<Address, AddressError> address_on(const Parameters& network,

@@ -88,7 +88,7 @@ std::optional<StatementRow> statement_row_from_json(const json::value& cells) {
     const auto time = time_from_text(text_in(cells, "time"));
     if (!amount || !id || !status || !time) return std::nullopt;
     const std::string address = text_in(cells, "address");
-    const std::string_view prefix = prefix_of_address(address);
+    const std::string prefix = prefix_of_address(address);
     const auto paid = address_from_text(address, prefix);
     if (!paid && !address.empty()) return std::nullopt;
     const auto payer = owner_of_address(text_in(cells, "from"), prefix);

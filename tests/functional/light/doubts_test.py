@@ -134,6 +134,26 @@ class Doubts(MembersTest):
         self.ada("send", mia, 3, "--json")
         self.assert_doubt("repeat", "send", mia, 3, "--json")
 
+    def test_an_address_in_capitals_skipped_the_doubts(self):
+        self.admit("Mia")
+        self.ada("register", "--yes")
+        self.ada("name", "Mia", "--lost")
+        cy = self.join("cy").upper()
+        self.settled("lost-wallet", "send", self.addresses["Mia"].upper(), 1)
+        self.assertIn("hand-over", self.ada("send", cy, "all", code=INPUT).stderr)
+        self.node.stop()
+        self.start(signs=False)
+        self.ada("send", cy, 3, "--json")
+        self.assert_doubt("repeat", "send", cy, 3, "--json")
+
+    def test_a_retyped_part_of_a_request_was_paid_twice(self):
+        self.join("cy")
+        link = self.listed("cy", "request", "--amount", 10)["link"]
+        self.node.stop()
+        self.start(signs=False)
+        self.ada("send", link, 2, "--json")
+        self.assert_doubt("repeat", "send", link, 2, "--json")
+
     def assert_no_lost_answer_pays(self, *words):
         """Loses the answers to each question of a doubtful payment, and to each two in a row, also if the client asks again."""
         before, questions = self.ledger(), []

@@ -9,7 +9,6 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
-#include "core/text/shell_word.hpp"
 #include "node/wallet/random_key.hpp"
 
 namespace bezant::cli {
@@ -175,8 +174,7 @@ public:
         const std::string own = wallet_info().lasting_address.value_or("");
         const auto owner = owner_of_address(own, prefix_of_address(own));
         if (!owner) return not_understood("getwalletinfo");
-        return ClubIdentity{*hash, first->transactions.front(), std::string{prefix_of_address(own)},
-                            *owner};
+        return ClubIdentity{*hash, first->transactions.front(), prefix_of_address(own), *owner};
     }
 
     // Reads whole blocks, from `last` back to `after`, so it returns the payments of all owners and
@@ -280,8 +278,7 @@ public:
         auto made = pay<MadePayment>("sendtoaddress", std::move(arguments));
         if (!made && made.error().kind == ErrorKind::environment)
             made.error().advice =
-                "the payment may have been made. To repeat it safely, add --idempotency-key " +
-                shell_word(used_key);
+                "the payment may have been made. To repeat it safely, " + key_advice(used_key);
         if (!made) return unexpected{made.error()};
         report(*made);
         if (!made->stuck.value_or(false)) return {};

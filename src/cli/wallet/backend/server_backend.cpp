@@ -290,7 +290,7 @@ public:
     Result<SecretBytes<64>> seed() override { return driver_->unlock_for_seed(); }
 
     // If the key or the request was paid before, nothing is signed: the earlier payment is reported
-    // and delivered again. A random key stands in for a missing one, so that a retry is safe.
+    // and delivered again. A random key stands in for a missing one; an error names it for a retry.
     Result<void> send(const PaymentFlags& flags, const Payee& payee, const std::string& key,
                       const PaymentReport& report) override {
         if (auto plain = light::check_note(payee.note); !plain) {
@@ -409,9 +409,7 @@ private:
     Result<void> deliver(const TransactionId& payment, const std::function<void()>& report,
                          const std::string& key = {}) {
         const std::string repeating =
-            key.empty()
-                ? ""
-                : ". To repeat this command safely, add --idempotency-key " + shell_word(key);
+            key.empty() ? "" : ". To repeat this command safely, " + key_advice(key);
         auto done = driver_->save();
         if (done) report();
         std::fflush(stdout);

@@ -8,7 +8,6 @@
 
 #include "cli/wallet/payment_state.hpp"
 #include "cli/wallet/zones.hpp"
-#include "core/text/shell_word.hpp"
 #include "system/files.hpp"
 #include "system/os/terminal.hpp"
 
@@ -341,8 +340,7 @@ Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking
         done = take_step(*step, order, outcome);
         if (done) continue;
         if (!order.key.empty() && done.error().kind == ErrorKind::environment)
-            done.error().advice +=
-                ". So that it counts once, add --idempotency-key " + shell_word(order.key);
+            done.error().advice += ". So that it counts once, " + key_advice(order.key);
         return unexpected{done.error()};
     }
     return outcome;

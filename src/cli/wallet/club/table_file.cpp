@@ -21,12 +21,6 @@ namespace bezant::cli {
 
 namespace {
 
-std::string in_lower_case(std::string text) {
-    for (char& letter : text)
-        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-    return text;
-}
-
 /// A row's cells are in the order of the columns that were asked for: [0] address or name, [1]
 /// amount, and for payees [2] note and, in a club, [3] name.
 using Cells = std::vector<std::string>;
@@ -165,7 +159,7 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
         if (!name) return unexpected{name.error()};
         link->name = name->text();
     }
-    link->address = in_lower_case(link->address);
+    link->address = ascii_lower_case(link->address);
     if (!cells[2].empty()) link->note = cells[2];
     if (auto plain = light::check_note(link->note); !plain) return unexpected{plain.error()};
     if (cells[1].empty() && link->amount) return link;
