@@ -50,14 +50,9 @@ class Club(MachinesTest):
     def test_a_retyped_payment_that_includes_its_fee_was_paid_twice(self):
         ada = self.founder()
         self.join(ada)
-        self.pay(ada, 20, height=1)
-        ben = self.member("ben", invitation_of(ada))
-        self.join(ben)
-        self.pay(ada, 20, height=2)
-        self.wait_for(ben, blocks=2)
-        shop = self.at(ada, "rpc", "getnewaddress").strip()
         self.assertEqual(ada.stop(), 0)
-        order = ("wallet", "send", shop, 2, "--fee-included", "--json", "--wallet", "mia.bzw", *PASSWORD)
+        ada = self.machine("ada", "--network", "club.toml", "--wallet", "ada.bzw", *SERVING)
+        order = ("wallet", "send", self.mia, 2, "--fee-included", "--json", "--data", ada.folder / "data", *PASSWORD)
         self.run_good(*order)
         self.assert_refused(USAGE, "--despite repeat", *order)
 
