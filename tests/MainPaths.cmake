@@ -37,7 +37,9 @@ bezant_script_test(main.python ${package_python} run_test documents_test.Documen
                    WORKING_DIRECTORY ${here}/python ${in_steps})
 bezant_script_test(main.page ${page}/run ${page}/browser/run.test.ts ${in_steps})
 bezant_script_test(main.site env BEZANT_SITE=1 ${page}/run ${page}/browser/actions.test.ts "a payment is made" ${in_steps})
+bezant_script_test(main.site_files env BEZANT_SITE=1 ${page}/run ${page}/browser/files.test.ts "names in UTF-16" ${in_steps})
 bezant_script_test(main.class ${page}/run ${page}/class/doors.test.ts ${main_case_of_class} ${in_steps})
 bezant_script_test(main.phone ${page}/run ${page}/wallet/club.test.ts ${main_case_of_phone} ${in_steps})
-set_tests_properties(main.site main.class main.phone PROPERTIES FAIL_REGULAR_EXPRESSION "# pass 0")  # no case has that name
-set_tests_properties(main.page main.site main.class main.phone PROPERTIES PROCESSORS 2)
+set_tests_properties(main.site main.site_files main.class main.phone
+                     PROPERTIES FAIL_REGULAR_EXPRESSION "# pass 0")  # no case has that name
+set_tests_properties(main.page main.site main.site_files main.class main.phone PROPERTIES PROCESSORS 2)

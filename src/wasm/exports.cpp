@@ -2,6 +2,7 @@
 // What a WebAssembly module offers to the script that holds it (page/src/worker/simulator.ts). One
 // instance holds one run, phone or wallet. cmake/BezantModule.cmake lists these functions for the
 // linker.
+#include <clocale>
 #include <cstdlib>
 #include <new>
 #include <string>
@@ -30,6 +31,8 @@ namespace {
 struct Instance {
     Instance() {
         std::set_new_handler([] { std::_Exit(host_out_of_memory); });
+        // In any other locale, the iconv of wasi-libc garbles letters beyond ASCII.
+        (void)std::setlocale(LC_CTYPE, "C.UTF-8");
     }
 
     [[nodiscard]] ByteView content() const {

@@ -6,7 +6,7 @@ import { eventually, visits } from "../browser/visit";
 
 const visit = visits();
 
-/** Runs in the worker before its own script. Seed 13 fails as a CHECK does, and seed 14 finds all memory used. */
+/** Runs in the worker before its own script. Seed 13 fails as a CHECK does, and seed 14 allocates more than the module may have. */
 function sabotage(): void {
   type Call = (...values: number[]) => number;
   const { Instance } = WebAssembly;
@@ -25,17 +25,8 @@ function sabotage(): void {
       imports.wasi_snapshot_preview1.fd_write(2, at, 1, at);
       throw new WebAssembly.RuntimeError("unreachable");
     };
-    const fillMemory = (): void => {
-      for (let pages = 65_536; pages >= 1; pages /= 2) {
-        try {
-          memory.grow(pages);
-        } catch {
-          // Half as many may fit.
-        }
-      }
-    };
     const answer = (bytes: number): number => {
-      if (request.includes("seed=14")) fillMemory();
+      if (request.includes("seed=14")) call.request_buffer(2_000_000_000);
       return call.answer(bytes);
     };
     return { exports: { ...exports, answer, advance: () => (request.includes("seed=13") ? failCheck() : call.advance()) } };
@@ -45,7 +36,7 @@ function sabotage(): void {
 
 const failures = [
   ["a failed CHECK", "set=seed=13", "The simulation stopped: CHECK failed: luck > 0"],
-  ["lack of memory", "set=seed=14&set=participants=1000&set=topology=ring", "The simulation ran out of memory."],
+  ["lack of memory", "set=seed=14", "The simulation ran out of memory."],
 ];
 for (const [title, settings, message] of failures) {
   visit(`${title} gives a message and a new worker`, async (visitor) => {
