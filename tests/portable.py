@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the tests of the archive and of the wheels know of the build for glibc 2.28."""
+import json
 import re
 import subprocess
 from pathlib import Path
@@ -36,3 +37,11 @@ def needs_of(*folders):
     libraries = set(re.findall(r"NEEDED +(\S+)", headers)) - {file.name for file in files}
     references = re.findall(r"required from (\S+):\n((?: +0x.*\n)+)", headers)
     return libraries, {line.split()[-1] for name, lines in references if name in libraries for line in lines.splitlines()}
+
+
+def packages_of(files):
+    """The names of the conda packages with these files; where a package has only the headers of a library, that of the library."""
+    libraries = {"expat": "libexpat", "gcc_impl_linux-64": "libgcc", "libstdcxx-devel_linux-64": "libstdcxx"}
+    names = {str(file.resolve().relative_to(PREFIX)) for file in files}
+    records = [json.loads(file.read_text()) for file in PREFIX.glob("conda-meta/*.json")]
+    return {libraries.get(record["name"], record["name"]) for record in records if names & set(record["files"])}

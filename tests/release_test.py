@@ -60,14 +60,6 @@ def source_packages_of(files):
     return set(run("dpkg-query", "-W", "-f", "${source:Package}\n", *packages).split())
 
 
-def conda_packages_of(files):
-    """Their names; where a package has only the headers of a library, that of the library."""
-    libraries = {"expat": "libexpat", "gcc_impl_linux-64": "libgcc", "libstdcxx-devel_linux-64": "libstdcxx"}
-    names = {str(file.resolve().relative_to(portable.PREFIX)) for file in files}
-    records = [json.loads(file.read_text()) for file in portable.PREFIX.glob("conda-meta/*.json")]
-    return {libraries.get(record["name"], record["name"]) for record in records if names & set(record["files"])}
-
-
 def digest_of(*program):
     return json.loads(run(*program, "simulate", "--seed", 1, "--json", cwd="/"))["digest"]
 
@@ -236,9 +228,9 @@ class ReleaseTest(FolderTest):
     @needs_archive
     def test_the_archive_has_the_licence_of_every_library(self):
         build = SOURCE / "build/portable"
-        self.assertEqual(source_packages_of(system_files_of(build, "bezant")), set(), "nothing from the system")
+        self.assertEqual(system_files_of(build, "bezant"), set(), "nothing from the system")
         bundled = {portable.PREFIX / "lib" / name for name in os.listdir(self.archive / "lib/bezant")}
-        used = conda_packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
+        used = portable.packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
         self.assertLessEqual({"cli11", "rocksdb", "snappy"}, used)
         used |= {"cctz", "mimalloc", "utf8proc", "qr-code-generator", "node-react", "node-qrcode-generator"}
         self.assertEqual(used - libraries_in(self.archive / "share/bezant/licences.txt"), set())

@@ -65,10 +65,12 @@ class Wheels(Installation):
             self.assertIn("GLIBC_2.2.5", versions)
             self.assertEqual([name for name in libraries if not OF_EVERY_LINUX.fullmatch(name)], [])
             self.assertEqual(list(filter(portable.is_too_new, versions)), [])
-            licences = " ".join(re.findall(r"^======== (\S+)", (folder / "bezant/licences.txt").read_text(), re.MULTILINE))
-            bundled = {re.sub(r"^lib|[-_\d].*", "", name) for name in os.listdir(folder / "bezant.libs")}
-            for library in bundled - {"crypto"} | {"openssl", "pybind11", "boost", "fmt", "toml", "libstdcxx", "react"}:
-                self.assertIn(library, licences)
+            licences = set(re.findall(r"^======== (\S+)", (folder / "bezant/licences.txt").read_text(), re.MULTILINE))
+            bundled = portable.packages_of(portable.PREFIX / "lib" / re.sub(r"-[0-9a-f]{8}", "", name)
+                                           for name in os.listdir(folder / "bezant.libs"))
+            self.assertLessEqual({"krb5", "openssl", "libsodium"}, bundled)
+            compiled_in = {"pybind11-global", "libboost-headers", "fmt", "tomlplusplus", "libstdcxx", "node-react"}
+            self.assertEqual((bundled | compiled_in) - licences, set())
 
     def test_no_dll_is_shared_with_python_or_another_package(self):
         for tag in (f"cp{version.replace('.', '')}" for version in PYTHONS):
