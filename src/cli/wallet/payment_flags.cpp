@@ -79,11 +79,12 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
 }
 
 Result<Payee> payee_of(const PaymentFlags& flags) {
-    if (flags.address.ends_with(".bzw") && !flags.address.contains('#'))
+    if (flags.address.ends_with(".bzw") && !flags.address.contains('#')) {
         return unexpected{
             input_error(flags.address + " is a wallet's file, and no address",
                         fmt::format("'bezant wallet address {}' prints an address to pay",
                                     shell_word(flags.address)))};
+    }
     const bool is_link = looks_like_link(flags.address);
     if (is_amount(flags.address) && flags.amount.empty())
         return unexpected{usage_error("no payee is named",
