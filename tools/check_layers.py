@@ -91,6 +91,7 @@ EXCEPTIONS = {
     ("src/core/base/file_reader.cpp", "an operating system"): "a scenario names files relative to its own path",
     ("src/core/text/shell_word.hpp", "an operating system"): "a report quotes its command for the shell of its system",
     ("src/wasm/libraries/toml.cpp", "a file or a standard stream"): "toml++ needs the name of one",
+    ("src/wasm/exports.cpp", "the environment"): "it sets one fixed locale, which iconv needs, and reads none",
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
