@@ -152,7 +152,7 @@ Answer read_link(const Call& call) {
         {"server", link->server},
         {"furtherServers", json::array(link->further_servers.begin(), link->further_servers.end())},
         {"network", link->network},
-        {"address", link->address},
+        {"address", ascii_lower_case(link->address)},
         {"amount", link->amount ? to_text(*link->amount) : ""},
         {"note", link->note},
         {"claimedName", link->name},

@@ -2,6 +2,7 @@
 // How the wallet on a phone requests and makes payments.
 #include <algorithm>
 
+#include "core/base/text_encoding.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/currency.hpp"
 #include "core/text/table.hpp"
@@ -353,10 +354,12 @@ Answer read_payee(const Call& call) {
                                       phrase("ask the payee for an address"))};
     if (const auto address = typed_address(call, link->address); !address)
         return unexpected{address.error()};
-    return json::value{
-        {"address", link->address}, {"amount", link->amount ? to_text(*link->amount) : ""},
-        {"note", link->note},       {"claimedName", link->name},
-        {"epoch", link->epoch},     {"kind", to_text(link->kind)}};
+    return json::value{{"address", ascii_lower_case(link->address)},
+                       {"amount", link->amount ? to_text(*link->amount) : ""},
+                       {"note", link->note},
+                       {"claimedName", link->name},
+                       {"epoch", link->epoch},
+                       {"kind", to_text(link->kind)}};
 }
 
 Answer check_link(const Call& call) {
