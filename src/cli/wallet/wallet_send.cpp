@@ -73,37 +73,42 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 }
 
 /// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
-/// address the same amount. Signers confirm within seconds, so they are probably offline, and the
-/// user may think that it has failed. An order for the whole of a one-time request is exempt,
-/// because the wallet never pays more than is requested.
+/// address the same amount, with or without its fee. Signers confirm within seconds, so they are
+/// probably offline, and the user may think that it has failed. An order that would overpay a
+/// one-time request is exempt, because the wallet does not pay it.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee,
                                const PaymentFlags& flags) {
     constexpr std::size_t newest = 25;
+    const bool is_request = payee.requested > Amount{};
     const auto typed = amount_from_text(payee.amount);
-    if (payee.requested > Amount{} && typed.value_or(payee.requested) >= payee.requested) return {};
+    if (is_request && typed.value_or(payee.requested) >= payee.requested) return {};
     const auto chain = wallet.chain();
     if (!chain) return unexpected{chain.error()};
     if (!chain->is_signed) return {};
     const auto history = wallet.history({.count = newest});
     if (!history) return unexpected{history.error()};
+    const ListedPayment* equal = nullptr;
+    Amount total = typed.value_or(Amount{});  // of this order and the pending ones to its address
     for (const ListedPayment& each : *history) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
-        // A payment without change also gives the excess of its coins as a fee, so the amount that
-        // was typed with --fee-included may hold only a part of the fee.
-        const Amount fee = flags.fee_included ? each.fee.value_or(Amount{}) : Amount{};
         for (const rpc::Party& paid : each.counterparts) {
-            if (paid.address == ascii_lower_case(payee.address) && typed >= paid.amount &&
-                typed <= Amount{paid.amount.value + fee.value}) {
-                return flags.location.doubts.settle(
-                    Doubt::repeat,
-                    fmt::format("an equal payment of {} UTC is pending, and counts "
-                                "as soon as the signers sign it",
-                                statement_time(each.time)),
-                    "Pay a second time?");
-            }
+            if (paid.address != ascii_lower_case(payee.address)) continue;
+            add(total, paid.amount);
+            // A payment without change also gives the excess of its coins as a fee, so an amount
+            // with --fee-included may hold only a part of the fee.
+            const Amount with_fee{paid.amount.value + each.fee.value_or(Amount{}).value};
+            if (typed == paid.amount || typed == with_fee ||
+                (flags.fee_included && typed > paid.amount && typed < with_fee))
+                equal = &each;
         }
     }
-    return {};
+    if (equal == nullptr || (is_request && total > payee.requested)) return {};
+    return flags.location.doubts.settle(
+        Doubt::repeat,
+        fmt::format(
+            "an equal payment of {} UTC is pending, and counts as soon as the signers sign it",
+            statement_time(equal->time)),
+        "Pay a second time?");
 }
 
 /// Warns if a payment of `all` has left spendable money in the wallet.

@@ -153,6 +153,7 @@ class Doubts(MembersTest):
         self.start(signs=False)
         self.ada("send", link, 2, "--json")
         self.assert_doubt("repeat", "send", link, 2, "--json")
+        self.assertEqual([self.listed(ADA, "send", link, 6)["repeated"] for _ in range(2)], [False, True])
 
     def assert_no_lost_answer_pays(self, *words):
         """Loses the answers to each question of a doubtful payment, and to each two in a row, also if the client asks again."""

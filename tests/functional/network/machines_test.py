@@ -55,6 +55,7 @@ class Club(MachinesTest):
         order = ("wallet", "send", self.mia, 2, "--fee-included", "--json", "--data", ada.folder / "data", *PASSWORD)
         self.run_good(*order)
         self.assert_refused(USAGE, "--despite repeat", *order)
+        self.assert_refused(USAGE, "--despite repeat", *(word for word in order if word != "--fee-included"))
 
     def test_the_club_outlives_its_founder(self):
         ada = self.founder()
