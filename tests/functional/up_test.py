@@ -4,6 +4,7 @@
 import json
 import os
 import re
+import shlex
 import signal
 import subprocess
 import unittest
@@ -38,9 +39,9 @@ def nodes_of(folder):
 
 
 class UpTest(ProgramTest):
-    def start(self, *words):
-        """Starts `bezant up` with the folder `nodes` for the data of its nodes."""
-        self.data = self.folder / "nodes"
+    def start(self, *words, folder="nodes"):
+        """Starts `bezant up` with this folder for the data of its nodes."""
+        self.data = self.folder / folder
         self.output = self.folder / "output"
         with self.output.open("wb") as output:
             process = subprocess.Popen([os.environ["BEZANT"], "up", "--data", str(self.data), *words],
@@ -124,6 +125,14 @@ class UpTest(ProgramTest):
         self.assertEqual(nodes_of(self.data), {})
         for name in ("0-alice", "9-judy"):
             self.assertIn("intact", self.run_good("verify", self.data / name))
+
+    def test_a_shell_split_the_printed_folder_of_a_node(self):
+        process = self.start("--rounds", "1", "--participants", "3", "--keep", *QUICK, folder="Ben's nodes")
+        self.wait_for_output(process, "Ctrl-C")
+        flags = shlex.split(re.search(r"--data .*0-alice.*", self.output.read_text())[0])
+        self.assertNotEqual(self.run_good("rpc", *flags, "getblockcount"), "0\n")
+        process.send_signal(signal.SIGINT)
+        self.assertEqual(process.wait(PATIENCE_SECONDS), GOOD)
 
     def test_the_summary_has_the_form_of_a_simulation_s(self):
         real = json.loads(self.run_good("up", "--rounds", 1, "--json", *QUICK))

@@ -23,6 +23,7 @@
 #include "cli/up/live/visited_fleet.hpp"
 #include "cli/view/view_server.hpp"
 #include "core/base/hex.hpp"
+#include "core/text/shell_word.hpp"
 #include "core/version/version.hpp"
 #include "sim/scenario/exercise/participant_lookup.hpp"
 #include "sim/scenario/scenario_source.hpp"
@@ -250,7 +251,7 @@ private:
             const auto& at = fleet.node(id).answers_at();
             std::cout << fmt::format("  {:<10} http://{}:{}/rest/chaininfo.json   --data {}\n",
                                      people.numbered(id), at.host, at.port,
-                                     fleet.node(id).folder().string());
+                                     shell_word(fleet.node(id).folder().string()));
         }
         std::cout << report::wrapped(
             style_, "  ",
