@@ -74,26 +74,23 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 
 /// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
 /// address the same amount, with or without its fee. Signers confirm within seconds, so they are
-/// probably offline, and the user may think that it has failed. An order that would overpay a
-/// one-time request is exempt, because the wallet does not pay it.
+/// probably offline, and the user may think that it has failed. An order for the whole of a
+/// one-time request is exempt, because the wallet pays that only once.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee,
                                const PaymentFlags& flags) {
     constexpr std::size_t newest = 25;
-    const bool is_request = payee.requested > Amount{};
     const auto typed = amount_from_text(payee.amount);
-    if (is_request && typed.value_or(payee.requested) >= payee.requested) return {};
+    if (payee.requested > Amount{} && typed.value_or(payee.requested) >= payee.requested) return {};
     const auto chain = wallet.chain();
     if (!chain) return unexpected{chain.error()};
     if (!chain->is_signed) return {};
     const auto history = wallet.history({.count = newest});
     if (!history) return unexpected{history.error()};
     const ListedPayment* equal = nullptr;
-    Amount total = typed.value_or(Amount{});  // of this order and the pending ones to its address
     for (const ListedPayment& each : *history) {
         if (each.status != PaymentStatus::waiting || each.category != rpc::Category::send) continue;
         for (const rpc::Party& paid : each.counterparts) {
             if (paid.address != ascii_lower_case(payee.address)) continue;
-            add(total, paid.amount);
             // A payment without change also gives the excess of its coins as a fee, so an amount
             // with --fee-included may hold only a part of the fee.
             const Amount with_fee{paid.amount.value + each.fee.value_or(Amount{}).value};
@@ -102,7 +99,7 @@ Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee,
                 equal = &each;
         }
     }
-    if (equal == nullptr || (is_request && total > payee.requested)) return {};
+    if (equal == nullptr) return {};
     return flags.location.doubts.settle(
         Doubt::repeat,
         fmt::format(

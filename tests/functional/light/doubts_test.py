@@ -133,6 +133,8 @@ class Doubts(MembersTest):
         self.start(signs=False)
         self.ada("send", mia, 3, "--json")
         self.assert_doubt("repeat", "send", mia, 3, "--json")
+        self.ada("send", mia, 4, "--fee-included", "--json")
+        self.assert_doubt("repeat", "send", mia, 4, "--fee-included", "--json")
 
     def test_an_address_in_capitals_skipped_the_doubts(self):
         self.admit("Mia")
@@ -146,6 +148,17 @@ class Doubts(MembersTest):
         self.ada("send", cy, 3, "--json")
         self.assert_doubt("repeat", "send", cy, 3, "--json")
 
+    def test_dues_that_were_paid_in_cash_were_paid_again_to_capitals(self):
+        self.ada("name", "Ben", self.join("Ben"))
+        self.ada("top-up", "Ben", 20)
+        self.write("name", "Ben")
+        [dues] = self.listed(ADA, *DUES, "May")
+        self.ada("cash-box", "add", 5, "--dues-of", "Ben")
+        self.settle()
+        link = dues["link"].replace(dues["address"], dues["address"].upper())
+        self.assertNotEqual(link, dues["link"])
+        self.assertIn("in cash", self.wallet("Ben", "send", link, code=INPUT).stderr)
+
     def test_a_retyped_part_of_a_request_was_paid_twice(self):
         self.join("cy")
         link = self.listed("cy", "request", "--amount", 10)["link"]
@@ -153,7 +166,14 @@ class Doubts(MembersTest):
         self.start(signs=False)
         self.ada("send", link, 2, "--json")
         self.assert_doubt("repeat", "send", link, 2, "--json")
-        self.assertEqual([self.listed(ADA, "send", link, 6)["repeated"] for _ in range(2)], [False, True])
+        self.assertEqual([self.listed(ADA, "send", link, 6, "--despite", "repeat")["repeated"] for _ in range(2)], [False, True])
+
+    def test_a_part_that_a_request_does_not_count_was_paid_twice(self):
+        cy = self.join("cy")
+        self.node.stop()
+        self.start(signs=False)
+        self.ada("send", cy, 6, "--json")
+        self.assert_doubt("repeat", "send", f"#kind=once&to={cy}&amount=10", 6, "--json")
 
     def assert_no_lost_answer_pays(self, *words):
         """Loses the answers to each question of a doubtful payment, and to each two in a row, also if the client asks again."""
