@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads and writes the rows of a wallet's database. wallet_database_file.cpp has the schema, whose
-// order of columns each INSERT follows. The schema has names of its own: `invoices` are
-// WalletRecords::orders, `given_up` is `is_abandoned`, and `marks` continues `progress`.
+// order of columns each INSERT follows. The tables with less obvious names:
+//   invoices         payments that were made with an idempotency key (IdempotencyRecord)
+//   progress, marks  one row each: how far the wallet has scanned the chain (WalletProgress)
+//   reported         each payment's status, as the owner was last notified of it
+//   found            payments that spend the wallet's coins, but were made elsewhere
+//   imports          hashes of what was imported from the files of early releases
+// Each call on `Rows` takes the next column, and `number(N)` accepts only 0 to N. A failed `put` is
+// reported by `commit`.
 #include "node/wallet/wallet_database.hpp"
 
 #include <fmt/format.h>
@@ -86,13 +92,13 @@ std::optional<Reported> WalletDatabase::reported(const TransactionId& payment) {
 }
 
 bool WalletDatabase::read_records(WalletContent& content) {
-    Rows invoices{database_, "SELECT key, order_hash, id, paid, fee FROM invoices"};
-    while (invoices.step()) {
-        const IdempotencyRecord invoice{
-            invoices.fixed<Hash256>(),
-            invoices.fixed<Hash256>(),
-            {invoices.fixed<TransactionId>(), invoices.amount(), invoices.amount()}};
-        content.records.orders.emplace(invoice.key, invoice);
+    Rows orders{database_, "SELECT key, order_hash, id, paid, fee FROM invoices"};
+    while (orders.step()) {
+        const IdempotencyRecord record{
+            .key = orders.fixed<Hash256>(),
+            .order = orders.fixed<Hash256>(),
+            .receipt = {orders.fixed<TransactionId>(), orders.amount(), orders.amount()}};
+        content.records.orders.emplace(record.key, record);
     }
     // Labels are only appended, so a subject's last one wins. `payee` is the highest valid kind.
     Rows labels{database_, "SELECT kind, subject, label FROM labels ORDER BY number"};
@@ -102,8 +108,8 @@ bool WalletDatabase::read_records(WalletContent& content) {
         std::string& label = content.records.labels[{kind, labels.fixed<Hash256>().bytes}];
         label = labels.text();
     }
-    if (!invoices.is_valid || !labels.is_valid) return false;
-    if (!has_table("requests")) return true;
+    if (!orders.is_valid || !labels.is_valid) return false;
+    if (!has_table("requests")) return true;  // a copy from an early release
     Rows requests{database_, "SELECT owner, amount, standing, time, height FROM requests"};
     while (requests.step()) {
         const auto owner = requests.fixed<PublicKeyHash>();
@@ -127,7 +133,7 @@ bool WalletDatabase::read_progress(WalletContent& content) {
                             row.fixed<BlockHash>()};
     }
     if (!imports.is_valid || !row.is_valid) return false;
-    if (!has_table("marks")) return true;
+    if (!has_table("marks")) return true;  // a copy from an early release
     Rows marks{database_, "SELECT work, reported_tip FROM marks"};
     if (marks.step()) {
         content.progress.work = Uint256::from_little_endian(marks.fixed<Hash256>().bytes);
@@ -161,13 +167,15 @@ sqlite::Statement& WalletDatabase::statement(const char* text) {
     return statements_.emplace(text, database_.prepare(text)).first->second;
 }
 
+/// A durable transaction is synced fully, and waits two seconds for another program's lock. If that
+/// wait has failed, later calls fail at once until the lock is free, so the node does not stall.
 Result<void> WalletDatabase::begin(bool is_durable) {
-    // Without a log, a loss of power could damage the file after a commit that is not synced fully.
+    // Without a write-ahead log, a loss of power could damage a file that is not synced fully.
     is_locked_ = !database_.run_unless_locked(fmt::format(
         "PRAGMA synchronous = {}; PRAGMA busy_timeout = {}; BEGIN IMMEDIATE",
         is_durable || !has_log_ ? "FULL" : "NORMAL", is_durable && !has_waited_ ? 2'000 : 0));
     has_waited_ = is_locked_ && (has_waited_ || is_durable);
-    database_.run("PRAGMA busy_timeout = 10000");  // back to the value that `at` has set
+    database_.run("PRAGMA busy_timeout = 10000");  // back to the timeout for readers
     if (is_locked_) return failure();
     return {};
 }
@@ -228,13 +236,13 @@ void WalletDatabase::put(const PaymentFacts& payment) {
     }
 }
 
-void WalletDatabase::put(const IdempotencyRecord& invoice) {
+void WalletDatabase::put(const IdempotencyRecord& record) {
     statement("INSERT OR IGNORE INTO invoices VALUES (?, ?, ?, ?, ?)")
-        .bind_bytes(invoice.key.view())
-        .bind_bytes(invoice.receipt.payment.view())
-        .bind_bytes(invoice.order.view())
-        .bind(as_integer(invoice.receipt.paid.value))
-        .bind(as_integer(invoice.receipt.fee.value))
+        .bind_bytes(record.key.view())
+        .bind_bytes(record.receipt.payment.view())
+        .bind_bytes(record.order.view())
+        .bind(as_integer(record.receipt.paid.value))
+        .bind(as_integer(record.receipt.fee.value))
         .run();
 }
 

@@ -89,7 +89,7 @@ public:
     [[nodiscard]] bool is_locked() const { return is_locked_; }
     void put(const keys::AccountKeys& keys);
     void put(const PaymentFacts& payment);
-    void put(const IdempotencyRecord& invoice);
+    void put(const IdempotencyRecord& record);
     void put(const LabelSubject& subject, std::string_view label);
     void put(const WalletRecords& records);
     void put(const TransactionId& payment, const Reported& reported);

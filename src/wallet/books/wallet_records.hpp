@@ -10,9 +10,10 @@
 
 namespace bezant {
 
-// What a wallet stores beside keys and transactions: idempotency keys, requests and texts. All
-// texts are in one map. The user writes a *label* for an address, a *comment* for a payment, and a
-// *note* for one output. The wallet itself writes *facts* (FactKind) and *marks* (AddressMark).
+// What a wallet stores beside keys and transactions, because the chain cannot restore it:
+// idempotency keys, requests for money, and texts. The user writes a label for an address, a
+// comment for a payment, and a note for one output. The wallet writes metadata of its own: *facts*
+// (FactKind) and *marks* (AddressMark). The file formats have one map for all five kinds of text.
 
 /// A payment that was made with an idempotency key.
 struct IdempotencyRecord {
@@ -25,10 +26,13 @@ struct IdempotencyRecord {
     friend bool operator==(const IdempotencyRecord&, const IdempotencyRecord&) = default;
 };
 
-/// What a text describes. `payment` also serves notes, facts and marks, and `payee` is the name of
-/// whom a payment pays. The database stores the numbers.
-enum class LabelKind : std::uint8_t { address, payment, payee };
-/// The *subject* of a text is its key in the map: a kind, and an address, a payment's id or a hash.
+/// What the 32 bytes of a LabelSubject are. The database stores the numbers.
+enum class LabelKind : std::uint8_t {
+    address,  ///< an address's key; the text is its label
+    payment,  ///< a payment's id, for its comment; or a derived key, for a note, a fact or a mark
+    payee,    ///< a payment's id; the text is the name of whom it pays
+};
+/// The key of a text in WalletRecords::labels.
 using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 
 /// Returns the subject of the note for one payee of a payment.
@@ -43,10 +47,11 @@ enum class FactKind : std::uint8_t {
     debtor,              ///< by the same key; the member who is to pay the request
     withdrawn,           ///< by the same key; it is not empty while the request is withdrawn
     voucher_name,        ///< by `subject_of` an output; the member whose voucher it funds
-    further_name = 100,  ///< by the payment's id; a payee's name that her address's label lacks
+    further_name = 100,  ///< by the payment's id; the name in the paid link, if not the label
 };
 
-/// What the wallet has learnt about an address.
+/// What a treasurer's wallet has learnt about an address that has no member's name. An address that
+/// redeems a member's voucher usually gets her name. Any wallet may have the last mark.
 enum class AddressMark : std::uint8_t {
     none,
     replaced,      ///< it is a member's former address, so her name must not lead to it
@@ -111,14 +116,14 @@ struct WalletRecords {
     /// Records the note and the voucher's name of a new output. Both may be empty.
     void describe(const OutPoint& output, const std::string& note, const std::string& voucher_name);
 
-    /// Returns the mark of the address with this `record_key_of`.
+    /// Returns an address's mark. `key` is the address's key in the records (`record_key_of`).
     [[nodiscard]] AddressMark mark_of(const PublicKeyHash& key) const;
     /// Returns the owners that have the mark `redeems`. The caller must check that they are the
     /// wallet's. It is linear in the labels.
     [[nodiscard]] std::vector<PublicKeyHash> redeeming_owners() const;
     /// Returns the records to add so that an address has this entry. They must be stored together.
-    /// Setting a name, even an empty one, removes any mark but `redeems`, and setting such a mark
-    /// removes the name. Setting `redeems` keeps the name.
+    /// A name, even an empty one, replaces a mark, and a mark replaces a name. The exception is
+    /// `redeems`, which stands beside a name.
     [[nodiscard]] WalletRecords changes_for(const PublicKeyHash& key,
                                             const AddressEntry& entry) const;
 
