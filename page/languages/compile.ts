@@ -8,7 +8,7 @@ import { type PoFile, poFilesIn, readPoFile } from "./po_file";
 const sourcesOfPage = {
   lessons: /^page\/src\/lessons\//,
   class: /^(page\/src|src|src\/cli)\/class\//,
-  wallet: /^(page\/src\/wallet|src\/wasm|src\/core\/(books|crypto|keys|ledger|light))\//,
+  wallet: /^(page\/src\/wallet|src\/(club|core|wallet|wasm))\//,
 };
 
 const isShared = (source: string): boolean => !Object.values(sourcesOfPage).some((pattern) => pattern.test(source));

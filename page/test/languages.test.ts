@@ -57,6 +57,13 @@ void test("the C++ of phones makes no error that a page cannot translate", () =>
   assert.deepEqual(plain, ["../src/class/room/class_state.cpp"]);
 });
 
+void test("the lessons carried the wallet's messages after its C++ had moved", () => {
+  assert.equal(compile("languages"), "");
+  const ids = runInNewContext(`${readFileSync(`${folder}/lessons_catalogue.js`, "utf8")} bezantCatalogue.ids`) as string[];
+  const { messages } = readPoFile("languages/de.po");
+  assert.deepEqual([...ids].filter((id) => messages.get(id)?.files.every((file) => file.startsWith("src/"))), []);
+});
+
 void test("a new language is one file, however an editor saves it", () => {
   const windows = `\ufeff${polish.replaceAll("\n", "\r\n")}`;
   for (const bytes of [polish, windows, Buffer.from(windows, "utf16le"), Buffer.from(polish.replace("UTF-8", "ISO-8859-2"), "latin1")]) {
