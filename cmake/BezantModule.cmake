@@ -39,12 +39,13 @@ bezant_module(desk phone_wallet 805306368 wallet_desk.cpp wallet_desk_view.cpp)
 bezant_module(lab lab 1999962112 lab.cpp lab_host.cpp)
 target_link_options(lab.wasm PRIVATE LINKER:--import-undefined)
 
-# These targets are the largest parts of the site and of the wallet, so they give up some speed. `./check site` checks the sizes.
+# These targets are the largest parts of the site and of the wallet, or only read files and sum up runs, so they give up some
+# speed. `./check site` checks the sizes.
 if(NOT BEZANT_QUICK)
-  foreach(target bezant_sim bezant_report bezant_web)
-    target_compile_options(${target} PRIVATE -Oz)
-  endforeach()
-  foreach(target bezant_keys bezant_books bezant_light bezant_club bezant_phone_wallet wallet.wasm desk.wasm)
+  foreach(target bezant_sim bezant_statistics bezant_report bezant_web bezant_text bezant_mempool module_expat bezant_keys
+                 bezant_books bezant_light bezant_club bezant_phone_wallet wallet.wasm desk.wasm)
     target_compile_options(${target} PRIVATE -Oz -flto)
   endforeach()
+  set_source_files_properties(${folder}/libraries/toml.cpp PROPERTIES COMPILE_OPTIONS "-Oz;-flto")
+  target_link_options(bezant.wasm PRIVATE LINKER:-mllvm,-enable-merge-functions)
 endif()
