@@ -20,12 +20,13 @@ LoadedWallet& Call::wallet() const {
 namespace {
 
 /// Returns the worker's next work: HTTP requests, what to store, and when to call again. It locks
-/// the wallet once every server is fully read or has failed; scanning may need to derive keys.
+/// the wallet only when every server is fully read or has failed, as scanning may derive keys.
 Answer take_turn(const Call& call) {
     light::LightWallet& light = call.light();
     if (const auto link = light::link_from_text(call.text("link"))) {
         // A wallet from an earlier release may have no server left.
         if (light.stored().servers.empty()) std::ignore = light.source().add_server(*link);
+        // On a signed network, the link's servers can name new ones if the wallet's are all silent.
         light.source().note_leads(*link);
     }
     json::array requests;
@@ -36,7 +37,7 @@ Answer take_turn(const Call& call) {
                             {"isWaiting", request.is_waiting}});
     };
     for (const light::Outgoing& request : light.source().requests(call.now)) add(request, "");
-    // A request replaces an open one to the same URL, so "#books" sets the club reader's apart.
+    // A request replaces an open one to the same URL, so the ClubReader's URL ends in "#books".
     if (const auto request =
             call.club
                 ? call.club->request(call.tip(), light.source().synced_servers(call.now), call.now)
@@ -87,7 +88,7 @@ Answer acknowledge_servers(const Call& call) {
 }
 
 /// Checks the chain of the signers that a link names, so that the owner can accept a forced
-/// handover. A payment link is ignored: she might accept by habit, while she means to pay.
+/// handover. A payment link is ignored: an owner who only means to pay might accept by habit.
 Answer consider_handover(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     call.light().source().consider(link && link->address.empty() ? link->epoch : "");
@@ -163,7 +164,8 @@ namespace bezant::web {
 
 // Each target has the parameter `now`, in milliseconds since 1970. The body of "/answered" is a
 // server's reply. That of "/load" and the answers to "/save" and "/saveBooks" are files. All others
-// are JSON. `too_early` becomes HTTP status 425 (Too Early), and any other error 400.
+// are JSON. A request that the worker must repeat later (`interrupted`) gets HTTP status 425 (Too
+// Early), and any other error 400.
 Reply module_reply(std::string_view target, std::string_view body) {
     static std::optional<wallet::LoadedWallet> open;
     static std::optional<light::ClubReader> club;

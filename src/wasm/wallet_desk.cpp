@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The desk is the treasurer's page. This file parses her orders, and makes the payments that
-// `next_step` (club/orders/order.hpp) decides on. A sheet is a pasted spreadsheet of members.
+// `next_step` (club/orders/order.hpp) decides on. A sheet is a pasted spreadsheet of members,
+// and a card is a member's paper wallet. The page repeats an order until all its steps are done.
 #include <algorithm>
 
 #include "club/orders/member_sheet.hpp"
@@ -118,7 +119,7 @@ Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasu
                         {"isLeftOut", arrival.is_left_out},
                         {"isOpened", arrival.opened.has_value()}});
     }
-    std::string total;
+    std::string total;  // the sheet's last row, if that has totals and no member
     for (const std::string& cell : sheet.rows.back())
         if (sheet.heading_rows + people->size() < sheet.rows.size() && !cell.empty())
             total += (total.empty() ? "" : " · ") + cell;
@@ -311,7 +312,8 @@ Answer desk_step(const Call& call) {
                             : order->head.value_or(treasury->club_register().head).view())}};
 }
 
-// The padding hides how long a name is.
+// Encrypts an order's text, which may have a member's name, because the browser's history keeps the
+// order. The padding hides how long a name is.
 Answer seal_text(const Call& call) {
     std::string text = call.text("text");
     const auto key = key_of_texts(call);

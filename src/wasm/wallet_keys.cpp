@@ -265,6 +265,8 @@ Answer blank_card(const Call& call) {
                        {"words", as_text(mnemonic_phrase(secret_of(card).entropy))}};
 }
 
+// The parts, each after its length, are the wallet file, the light wallet's state, the *base* (a
+// snapshot to which that state adds later changes), and the club's cached books.
 Answer load(const Call& call, ByteView parts) {
     call.open.reset();
     if (parts.empty()) return {};
@@ -283,8 +285,9 @@ Answer load(const Call& call, ByteView parts) {
     return {};
 }
 
-// The page stores the result, so this clears the wallet's flag of unsaved changes. If storing a
-// user's action fails, the page loads its old record; what servers have told can be fetched again.
+// Returns the first three parts of `load` and the base's checksum. The base is empty if the page's
+// stored one (`base`) still serves. This clears the flag of unsaved changes: if storing a user's
+// action fails, the page loads its old record, and what servers have told can be fetched again.
 Bytes save(const Call& call) {
     (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;
@@ -306,6 +309,7 @@ Bytes save(const Call& call) {
     return parts;
 }
 
+// Later requests may give this seed in place of the password.
 Answer show_seed(const Call& call) {
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};

@@ -74,8 +74,8 @@ void print_tidied(const MadePayment& paid, const std::optional<Currency>& curren
 
 /// On a signed network, raises a doubt if one of the 25 newest payments is pending and gives this
 /// address the same amount, with or without its fee. Signers confirm within seconds, so they are
-/// probably offline, and the user may think that it has failed. An order for the whole of a
-/// one-time request is exempt, because the wallet pays that only once.
+/// probably offline, and the user may think that the earlier payment has failed. An order for all
+/// that a one-time payment link asks (`requested`) is exempt: the wallet pays that only once.
 Result<void> check_not_retyped(WalletBackend& wallet, const Payee& payee,
                                const PaymentFlags& flags) {
     constexpr std::size_t newest = 25;

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// The wallet's *file* has its keys, and its *database* has payments and records. The node's *store*
+// counts the issued addresses and the records (`text_count`), which reveals an old copy of either.
+// `scanner_->add({})` changes nothing, but writes the keys and all that is unsaved to the database.
 #include "node/wallet/node_wallet.hpp"
 
 #include <algorithm>
@@ -147,6 +150,7 @@ void NodeWallet::update() {
     if (locks_at_ && now >= *locks_at_) lock();
     if (system::stamp_of(path_) != file_stamp_) read_file();
     scanner_->update(now);
+    // The audit compares the wallet's coins with the ledger's. Only a new result is reported.
     if (std::exchange(told_audit_, scanner_->audit()) != scanner_->audit())
         if (const auto warning = audit_warning()) options_.warn(*warning);
     const WalletState present = state();
@@ -157,6 +161,7 @@ void NodeWallet::update() {
     if (present == WalletState::scanning) following_.begin();
 }
 
+/// Runs about once a second, for the work that no event triggers.
 void NodeWallet::watch() {
     // An idle signed chain makes no block that would trigger `tend_pool`.
     if (books().are_blocks_final() && !books().waiting().empty()) is_pool_due_ = true;

@@ -29,7 +29,8 @@ BackupSummary summary_of(const WalletContent& content) {
             content.records.orders.size(), content.records.requests.size()};
 }
 
-/// Imports the light file beside a wallet or a backup, if there is one.
+/// Imports the labels, idempotency keys and unconfirmed payments that an earlier release kept in
+/// the light wallet's file (`path` with ".light" added), if there is one.
 Result<void> add_light_records(const Path& path, const keys::WalletFile& file,
                                WalletDatabase& database) {
     if (!has_light_file(path)) return {};
@@ -194,8 +195,8 @@ Result<BackupSummary> recover_from_backup(const BackupPaths& paths) {
         path, path == database_beside(paths.wallet) ? paths.wallet : paths.node_folder);
     if (!database) return unexpected{database.error()};
     keys::Keyring keyring = file->keyring();
-    // The lost database may have had later requests. So one more address counts as issued: it has
-    // no record, and that makes the next request skip ahead (UserWallet::next_index).
+    // Payment requests made after the backup may use further addresses. So one more counts as
+    // issued: it has no record, and that makes the next request skip some (UserWallet::next_index).
     if (!had_database)
         keyring.note_issued(std::max(file->keys.front().used, file->keys.front().issued) + 1);
     if (const auto changed = change_wallet(paths.wallet, &*database, keyring); !changed)

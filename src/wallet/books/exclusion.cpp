@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// A failed (lost or abandoned) payment may still be confirmed, so its repeat must conflict with it.
+// This file finds a coin for the repeat to spend: one that the failed payment needs, or one that
+// descends from a double spend (a rival) of such a coin.
 #include "wallet/books/exclusion.hpp"
 
 #include <algorithm>
@@ -66,6 +69,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     std::uint32_t depth = 0;
     for (const OutPoint& coin : coins)
         if (!books.exists(coin)) depth = std::max(depth, blocks_without(coin, failed, books));
+    // No coin is needed if the chain has long ruled the payment out. Cheap blocks count for less.
     if (books.weighed(depth) >= final_confirmations) return {{}, depth};
     // Search breadth first: the needed coins, the outputs of the rivals that spend them, and so on.
     std::set<const PaymentFacts*> followed;

@@ -6,17 +6,18 @@
 namespace bezant {
 
 /// The state of a payment as a screen shows it. Only a final payment is called paid or refunded,
-/// counts in a total, or gets a check mark. All but a failed one may still become final, so the
-/// user must not be led to pay cash in their place.
+/// counts in a total, or gets a check mark. Any payment that has not failed may still become final,
+/// so a screen must not lead the user to pay cash in its place.
 enum class PaymentState : std::uint8_t {
-    not_sent,    ///< no server says that it has it. One that does not answer may have it
-    on_its_way,  ///< a mempool holds it, or its blocks took too little work to count
-    final,       ///< its blocks count as a confirmation. With miners, it may still be undone
-    failed,      ///< it or an ancestor lost its coin or order id to a rival, or is a stale reward
+    not_sent,    ///< no server reports it, though a server that does not answer may have it
+    on_its_way,  ///< a mempool holds it, or its confirmations took too little work to count
+    final,       ///< it has a confirmation that counts. With miners, it may still be undone
+    failed,      ///< it or an ancestor lost to a conflicting payment, or is a stale coinbase
     abandoned,   ///< the wallet no longer offers it, but a server that has it can still confirm it
 };
 
-/// The payment must be in the graph of the books.
+/// The payment must be in `books.graph()`. `weighed` discounts confirmations whose blocks took
+/// unusually little work, because those are cheap to undo.
 [[nodiscard]] inline PaymentState payment_state(const WalletBooks& books,
                                                 const PaymentFacts& payment) {
     if (const Sighting* const block = books.on_chain(&payment)) {

@@ -27,7 +27,8 @@ std::string_view to_text(PaymentStatus status) {
     return names.at(static_cast<std::size_t>(status));
 }
 
-// This undoes Address::key, which replaces the second half of the owner's hash by the topic.
+// Records keep an own address under its owner's hash, with the second half replaced by the topic,
+// if any. This undoes that. Only the wallet's first key (the lasting key) has topics.
 Address address_of_record(const PublicKeyHash& key, const keys::Keyring& keyring) {
     const Address with_topic{public_key_hash(lasting_key_of(keyring)),
                              PaymentTopic::from(key.view().last<PaymentTopic::size_bytes>())};
@@ -42,6 +43,7 @@ bool concerns(const Transaction& transaction, std::span<const Output> spent,
            std::ranges::any_of(transaction.outputs, ours);
 }
 
+// Detects possible spam. A coinbase with one output is exempt, because a reward may be tiny.
 bool gives_only_crumbs(const PaymentFacts& payment, const keys::Keyring& keyring) {
     return !is_plain_reward(payment.transaction) && !concerns({}, payment.spent, keyring) &&
            std::ranges::none_of(payment.transaction.outputs, [&](const Output& output) {
@@ -75,7 +77,7 @@ WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
     }
     const bool pays = payment.sent > Amount{};
     for (const Output& other : pays ? outputs : spent) {
-        if (pays && other.amount == Amount{}) continue;
+        if (pays && other.amount == Amount{}) continue;  // such an output only carries data
         if (!keyring.path_of(other.owner) && payment.counterparts.size() < counterparts_max)
             payment.counterparts.push_back(other);
     }

@@ -141,8 +141,8 @@ Result<CoinChoice, ChoiceError> Chooser::choice_of(std::vector<SpentCoin> coins,
 
 /// Searches for coins that pay the order so nearly that change would cost more than their excess.
 /// Each coin counts with its amount less the fee of its input. These values must sum to at least
-/// `low`, the need of a payment without inputs, and to at most `high`. The coins before `first`
-/// exceed `high` on their own.
+/// `low`, which is the amount and the fee for all but the inputs, and to at most `high`. No fee is
+/// counted if the payees bear it. The coins before `first` exceed `high` on their own.
 std::optional<CoinChoice> Chooser::without_change() const {
     const std::uint64_t needed_each = prices_.needed_each();
     const std::uint64_t low = prices_.needed(0, 0).value;
@@ -211,8 +211,8 @@ bool is_in_range(const ChoiceOrder& order, std::size_t candidates) {
     return checked_add(order.amount, room).has_value();
 }
 
-/// Converts an order with `all` into one that spends the sum of all worthwhile coins. Crumbs that
-/// do not fit are left out. Other coins are not, so that the order then fails as too large.
+/// Converts an order with `all` into one for the sum of all coins that are worth their fee. Crumbs
+/// that do not fit are left out. If a larger coin does not fit, the order will fail as too large.
 ChoiceOrder order_of_all(const CoinsByAmount& candidates, ChoiceOrder order) {
     order.amount = {};
     const Prices prices{order};

@@ -18,11 +18,12 @@ struct MempoolReports {
 
 /// Derives a light wallet's books from its stored payments, its headers and its servers' mempools,
 /// and answers the books' questions about the ledger. A payment is *held* if it is accepted as
-/// pending: a mempool has it, or a block that does not confirm yet.
+/// pending: it is in a mempool, or in a block that does not confirm yet. That is an overdue block
+/// with an eased target until a usual one follows, or any block of a chain with too little work.
 ///
-/// It follows one chain while that grows; a fork needs a new object. After `update` it equals a new
-/// one that got the same arguments. An update costs what was noted, and a pass over the unconfirmed
-/// payments, which it removes and judges anew: what servers said before leaves no trace.
+/// An object follows one growing chain; a fork needs a new one. After `update` it equals a new one
+/// that got the same arguments. An update normally visits only the payments given to `note` and the
+/// unconfirmed ones. It judges these anew, so what servers said before leaves no trace.
 class LightLedger final : public LedgerView {
 public:
     /// Both arguments must outlive it, and no stored payment may be erased. Call `update` first.
@@ -39,8 +40,9 @@ public:
     void update(const MempoolReports& reports, bool is_behind, Time now);
 
     [[nodiscard]] WalletBooks& books() { return *books_; }
-    /// Whether a pending payment may spend crumbs that the wallet ignores, so that it cannot check
-    /// the signatures. Another device with its keys may have made it. The books lack it.
+    /// Whether a pending payment may spend crumbs that the wallet has not stored, because it had
+    /// too many. Without their amounts the signatures cannot be checked, so the books lack the
+    /// payment. Another device with the same keys may have made it.
     [[nodiscard]] bool is_unverified(const TransactionId& payment) const {
         return unverified_.contains(payment);
     }
@@ -81,7 +83,7 @@ public:
         const TransactionId& payment) const override;
 
 private:
-    /// A transaction, or its excerpt, from a mempool or from a block that does not confirm yet.
+    /// A payment of a mempool, or of a block that does not confirm yet. A long one may lack parts.
     struct Pending {
         TransactionId id;
         const Transaction* transaction = nullptr;

@@ -30,6 +30,8 @@ PublicKeyHash voucher_owner(const Voucher::Secret& secret) {
     return public_key_hash(voucher_key(secret).public_key());
 }
 
+// Without a currency, a voucher's coin is worth `amount` plus `voucher_reserve`, which always goes
+// to the fee. Any further fee comes out of `amount`, and takes at most a hundredth of it.
 Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
                           std::uint64_t fee_rate, const BlockHash& genesis, const OrderId& id) {
     const SigningKey key = voucher_key(voucher.secret);
