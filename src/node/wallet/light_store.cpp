@@ -14,9 +14,9 @@ namespace {
 // `concerns` asks here about one side of a payment: with `{}` as the transaction, whether it spends
 // the wallet's coins; with `{}` as the spent coins, whether it pays the wallet.
 
-/// Whether this is another person's payment to the wallet, was in a block, and is no excerpt. Light
-/// file and database copy such payments from each other, because neither a server nor a node's
-/// chain has them once their block is undone.
+/// Whether this is another person's payment to the wallet, was in a block, and is stored whole. The
+/// light file and the database copy such payments from each other, because neither a server nor a
+/// node's chain has them once their block is undone.
 bool was_received(const PaymentFacts& payment, const keys::Keyring& keyring) {
     return !payment.sightings.empty() && !payment.transaction.is_coinbase() &&
            !payment.is_excerpt() && !concerns({}, payment.spent, keyring) &&
@@ -101,8 +101,9 @@ Result<void> LightStore::open_database(keys::Keyring& keyring) {
     return database_->commit();
 }
 
-// Builds the wallet from the light file and the database, which a node may have changed. A light
-// file that is no cache still has its own records, and these move to the database first.
+// Builds the wallet from the light file and the database, which a node may have changed. Unless
+// `is_cache` is set, the light file still has the owner's records, such as labels and idempotency
+// keys, and these move to the database first.
 Result<void> LightStore::load(light::StoredState stored) {
     keys::Keyring keyring = file_.keyring();
     Result<WalletContent> content;
@@ -133,6 +134,7 @@ Result<void> LightStore::load(light::StoredState stored) {
                 kept.transaction = payment.transaction;
             kept.spent = payment.spent;
         }
+        // A *found* payment spends the wallet's coins, but its idempotency key may be unknown here.
         if (!content->found.contains(payment.id)) made.insert(payment.id);
     }
     stored.records = std::move(content->records);
@@ -144,7 +146,8 @@ Result<void> LightStore::load(light::StoredState stored) {
     return {};
 }
 
-// Writes one decision to the database, in one durable transaction.
+// Writes a ChangeSet to the database, in one durable transaction. `copy_decision` and `overrule`
+// replace what the owner decides about a payment, such as whether it is abandoned.
 Result<void> LightStore::store(const ChangeSet& changes) {
     if (!changes.made && changes.payments.empty() && changes.records == WalletRecords{}) return {};
     keys::Keyring keyring = wallet_->keyring();

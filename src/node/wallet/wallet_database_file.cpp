@@ -36,7 +36,8 @@ CREATE TABLE progress (one INTEGER PRIMARY KEY, tip BLOB NOT NULL, reach INTEGER
 )";
 
 /// Any database that lacks these tables gets them. Early releases ignore them, so they need no new
-/// version. `marks` has the members of WalletProgress that `progress` lacks.
+/// version. `marks` has the members of WalletProgress that `progress` lacks. `found` lists the
+/// payments that spend the wallet's coins, but whose idempotency keys may be unknown here.
 constexpr std::string_view later_tables = R"(
 CREATE TABLE IF NOT EXISTS marks (one INTEGER PRIMARY KEY, work BLOB NOT NULL,
     reported_tip BLOB NOT NULL);
@@ -174,6 +175,7 @@ Result<void> WalletDatabase::copy_to(const std::filesystem::path& path) {
     return {};
 }
 
+/// Turns a copy of the database into a backup: a single file that also holds the wallet's file.
 Result<void> WalletDatabase::put_wallet_file(ByteView file) {
     guard_.reset();  // only the last connection can end the log
     has_log_ = false;

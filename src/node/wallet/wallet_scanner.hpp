@@ -36,8 +36,8 @@ public:
     WalletScanner(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
                   Driver& driver, const WalletLimits& limits, OnNotice on_notice);
 
-    /// Handles a notice of the participant. Returns true if the pool has accepted a payment that
-    /// the wallet keeps.
+    /// Handles the participant's report of an event, such as a new tip or a double spend. Returns
+    /// true if the pool has accepted a payment that the wallet keeps.
     bool noticed(const Notice& notice, Time now);
     /// Reads a portion of the blocks that the wallet lacks, and stores what it has learned.
     void read_blocks(Time now);
@@ -69,8 +69,8 @@ public:
     /// Adds facts that are stored with the next write.
     void learn(PaymentFacts facts);
 
-    /// Returns the waiting payments that the pool should have, parents first. Their size becomes
-    /// the count that WalletLimits::waiting_bytes bounds.
+    /// Returns the waiting payments that the pool should have, parents first. It also resets the
+    /// bytes counted against WalletLimits::waiting_bytes to the size of these payments.
     [[nodiscard]] std::vector<WalletBooks::Payment> offered(Time now);
 
 private:

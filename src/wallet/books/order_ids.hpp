@@ -51,8 +51,8 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 /// Returns the *board* of a club: an owner without a key, whom the register's entries pay.
 [[nodiscard]] PublicKeyHash board_of(const BlockHash& genesis);
 
-/// Returns the first id of the register's next entry. `head` is the transaction id of the last
-/// entry, or the genesis hash if there is none.
+/// Returns the id in the first reference of the register's next entry, which chains it to `head`:
+/// the transaction id of the last entry, or the genesis hash if there is none.
 [[nodiscard]] OrderId id_of_entry_after(const Hash256& head);
 
 /// Returns the id that takes back a coin which was sent to a voucher's key by mistake. The all-zero
@@ -65,7 +65,8 @@ using MemberId = FixedBytes<struct MemberIdTag, 8>;
 [[nodiscard]] std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
                                                const std::set<OrderId>& taken = {});
 
-/// Returns whether an id is that of a row in this run. Names of runs are compared by `likeness_of`.
+/// Returns whether an id is that of a row in this run. Names of runs that differ only in spaces,
+/// the case of A to Z, or one accented Latin letter for another, are equal (`likeness_of`).
 [[nodiscard]] bool is_of_run(const OrderId& id, const std::string& run);
 
 /// The first byte of a topic.

@@ -102,10 +102,11 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
                                                                  : note_of_topic(address.topic);
         if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);
     }
+    // These rows have no output: the wallet's part of a joint payment, and a payment to itself.
     if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
     if (rows.empty()) add_row(Amount{}, false);
     if (is_outgoing && common.is_counted && !books.ledger().parameters().currency)
-        rows.front().fee = item.payment.fee;
+        rows.front().fee = item.payment.fee;  // a network with a currency has no fees
     return rows;
 }
 

@@ -46,8 +46,9 @@ Result<ChangeSet, SendError> UserWallet::signed_changes(const keys::CoinChoice& 
     return changes;
 }
 
-/// Signs two payments. The first moves the chosen coins to the lasting key, and the second pays the
-/// order from there. If only the first is confirmed, the wallet has lost nothing.
+/// The ledger keeps order ids apart by the key of the first input, so that must be the lasting key.
+/// When that key owns no chosen coin, this signs two payments: a *sweep* moves the coins to it,
+/// and the second pays the order. If only the sweep is confirmed, the wallet has lost nothing.
 Result<ChangeSet, SendError> UserWallet::swept_changes(keys::CoinChoice choice,
                                                        const SendOrder& order) const {
     auto changes = signed_changes({choice.coins, {}, {}, choice.sum()}, {});
@@ -65,6 +66,7 @@ Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::prepare(
     const SendOrder& order) const {
     const auto plan = quote(order);
     if (!plan) return unexpected{plan.error()};
+    // Only one payment can be prepared, so if a sweep is needed, the order must be that sweep.
     if (once_->needs_sweep(*plan) && order.payee_at(0) != address_for({}))
         return unexpected{SendError::needs_sweep};
     return draw_up(*plan, order);
@@ -76,7 +78,7 @@ Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::draw_up(
     if (!outputs) return unexpected{outputs.error()};
     auto payment = keys::prepare_payment(choice.coins, std::move(outputs->value), keyring_,
                                          books_.ledger().parameters().genesis_hash);
-    // Without change it could be the same transaction as one that was abandoned.
+    // A payment without change could equal an abandoned one. Another lock height gives it a new id.
     while (books_.graph().find(transaction_id(payment.transaction)) != nullptr)
         ++payment.transaction.lock_height.value;
     return Decided<keys::UnsignedPayment>{std::move(payment), std::move(outputs->changes)};

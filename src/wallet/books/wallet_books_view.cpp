@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletBooks that answers questions: balance, coins and history.
+// A *verdict* is the state of a payment that is not on the chain. A waiting payment *counts* as
+// money if a mempool holds it, or if it spends the wallet's coins and no double spend contests it.
 #include <algorithm>
 
 #include <ranges>
@@ -66,6 +68,7 @@ std::span<const Income> WalletBooks::incomes_of(const Address& address) const {
     return incomes_->of(address);
 }
 
+// Blocks with unusually little work are cheap to undo, so each *weighs* less than one confirmation.
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
     if (are_blocks_final()) return blocks_for(confirmations) * signed_confirmations;
     return weighed_confirmations(confirmations, ledger_.work_of_newest(confirmations),
@@ -79,6 +82,7 @@ std::uint32_t WalletBooks::confirmations_to_weigh(std::uint32_t weight) const {
     return weight + static_cast<std::uint32_t>(first - counts.begin());
 }
 
+// Looks for a payment from others, not a coinbase, that is not safe yet and has such cheap blocks.
 bool WalletBooks::has_cheap_confirmations() const {
     const std::uint32_t end = next_height().value + 1;
     const Height first{end - std::min(end, confirmations_to_weigh(safe_confirmations))};

@@ -17,8 +17,8 @@ namespace {
 constexpr std::string_view pin_digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 constexpr std::size_t pin_length = 8;
 
-/// Argon2id's passes and KiB. A card's link does not state them, so no forged link can change them,
-/// and printed cards open only as long as they stay.
+/// Argon2id's passes and KiB. A card's link does not state them, so no forged link can change them.
+/// They must never change, or the cards that are already printed would no longer open.
 constexpr SealCost pin_cost{3, 65'536};
 
 template <class Fixed>

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// The chain keeps few headers: it has a *checkpoint*, from which checking can resume, every
+// thousand blocks. Its *weights* serve to discount confirmations by blocks of little work: they are
+// the average work of a block (`usual_work_`), and that of each recent block (`newest_work_`).
 #include "wallet/light/header_chain.hpp"
 
 #include <algorithm>
@@ -82,6 +85,7 @@ Result<void, Rejection> HeaderChain::add(const BlockHeader& header, Time now,
     if (auto due = check_header_clock(header, now, parameters); !due) return due;
 
     const Height height = next(parent.height);
+    // An overdue block with an eased target is cheap, so `firm_`, the last confirming block, stays.
     const bool is_overdue = parameters.schedule == TargetSchedule::realtime &&
                             std::int64_t{header.time} - parent.time >= overdue_gap(parameters);
     if (!is_overdue || header.target == next_target(parent, parameters)) firm_ = height;

@@ -2,6 +2,8 @@
 // The driver's side of a Synchronizer: it makes requests, takes replies, and keeps proved payments.
 // Each server has a Session with at most one open request. A *waiting* request is a long poll, and
 // a *rest* is the pause before the next request, which doubles with each failure, up to 32 s.
+// A *lead* is an untrusted server from a link. While no known server answers, it is asked where the
+// signers serve wallets. The *trimmer* cuts down other people's long payments, and drops spam.
 #include "wallet/light/synchronizer.hpp"
 
 #include <algorithm>
@@ -213,7 +215,8 @@ void Synchronizer::change_records() {
     is_ledger_old_ = true;
 }
 
-/// Passes a new or changed payment to the caches: the ledger, `recent` and each `told_below`.
+/// Passes a new or changed payment to the ledger's cache and to the list of `recent` changes. It
+/// lowers each `told_below`, the height below which a server has proved all stored payments.
 void Synchronizer::note(const PaymentFacts& stored) {
     is_ledger_old_ = true;
     if (ledger_) ledger_->note(stored);
@@ -249,9 +252,9 @@ const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
     return &known;
 }
 
-/// If a payment is in a confirming block, marks the keys that it pays as used, and returns true. An
-/// overdue block does not confirm, so it cannot move the gap limit. Marking a key may derive
-/// further keys, which the same payment may pay, so the loop repeats.
+/// If a payment is in a confirming block, marks the keys that it pays as used, and returns true. A
+/// block above `firm_height` may have cost nearly no work, so it must not move the gap limit.
+/// Marking a key may derive further keys, which the same payment may pay, so the loop repeats.
 bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     const auto counts = [&](const Sighting& seen) {
         return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});

@@ -111,13 +111,14 @@ public:
     [[nodiscard]] virtual Result<ListedRequest> request(const RequestTerms& terms) = 0;
     /// Withdraws the request with this address (UserWallet::withdraw).
     [[nodiscard]] virtual Result<void> withdraw(const std::string& address) = 0;
-    /// Gives an address without a topic a name or a mark; see WalletRecords::changes_for.
+    /// Gives an address without a topic a name or a *mark*, such as "a member's former address".
+    /// See WalletRecords::changes_for.
     [[nodiscard]] virtual Result<void> set_entry(const std::string& address,
                                                  const AddressEntry& entry) = 0;
     /// Replaces the comment of a payment that the wallet knows.
     [[nodiscard]] virtual Result<void> comment(const TransactionId& id,
                                                const std::string& text) = 0;
-    /// Gives up a payment that is stuck (UserWallet::abandon).
+    /// Gives up a stuck payment: one that waits, but that no mempool holds (UserWallet::abandon).
     [[nodiscard]] virtual Result<void> abandon(const TransactionId& id) = 0;
 
     // What only a ClubDriver asks.

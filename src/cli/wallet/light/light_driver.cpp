@@ -74,7 +74,8 @@ private:
     std::optional<double> advanced_at_;  ///< the time of the last progress, in `seconds()`
 };
 
-/// Returns the wallet's stored state or, on first use, a new one. It may add a server to `links`.
+/// Returns the wallet's stored state or, on first use, a new one. If a fallback server of an
+/// invitation has answered in place of those in `links`, it is added to them.
 Result<light::StoredState> state_for(const LightFlags& flags, const keys::WalletFile& file,
                                      std::vector<light::Link>& links,
                                      std::optional<light::StoredState> first) {
@@ -112,6 +113,7 @@ Result<std::vector<system::FileLock>> locks_for(const std::string& wallet, Light
     return locks;
 }
 
+/// An *offer* submits a pending payment to a server. `Offers` says whether a sync sends them.
 bool is_offer(const light::Outgoing& request) {
     return std::holds_alternative<light::Submit>(
         light::request_from_bytes(request.body).value().question);
@@ -216,6 +218,7 @@ Result<void> LightDriver::sync(Offers offers, std::chrono::steady_clock::time_po
     return save();
 }
 
+/// Tells the owner, once, which further servers she could add. No payments are involved.
 void LightDriver::tell_offers() {
     if (!std::exchange(has_told_offers_, true))
         explain_offers(wallet_.source().offered_servers(named_servers_));
@@ -236,8 +239,8 @@ Result<void> LightDriver::forget_wrong_servers() {
     return unexpected{*failure};
 }
 
-// Keys run out, or have an old gap limit, until the password unlocks the wallet. Only missing keys
-// are worth a prompt; the gap limit is raised only with a password file.
+// Deriving more keys needs the password, and so does raising an old gap limit. Missing keys are
+// worth a prompt; for the gap limit alone, the wallet is unlocked only with a password file.
 Result<void> LightDriver::refresh(Offers offers) {
     if (auto synced = sync(offers); !synced) return synced;
     if (auto right = forget_wrong_servers(); !right) return right;
