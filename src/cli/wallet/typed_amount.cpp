@@ -17,7 +17,7 @@ Result<Amount> written_amount(const std::string& text, const std::optional<Curre
                                     json_text(json::value(text)), currency ? "two" : "eight"),
                         "write it as 2.50 or 2,50")};
     }
-    // Only three digits after a mark can be thousands, so two or four decimals have one reading.
+    // In "1.000" the point may mark decimals or thousands. "1.00" and "1.0000" are unambiguous.
     return unexpected{input_error(
         fmt::format("{} may mean {} or {}", text, to_text(readings[0]), to_text(readings[1])),
         fmt::format("write it without a mark for thousands, or with {} decimals",

@@ -23,12 +23,12 @@ CLI::Option* add_wallet_file(CLI::App& app, std::string& path,
 void add_password_file(CLI::App& app, std::string& password_file);
 
 /// Decrypts the secret of a wallet file. The password comes from the first line of `password_file`
-/// or, if that is empty, from the terminal. A line that is not plain UTF-8 is tried in two
-/// encodings. On success, `right_password` (unless null) holds only the one that worked.
+/// or, if that path is empty, from the terminal. A line that is not plain UTF-8 is tried both
+/// converted and unchanged. On success, `right_password` (unless null) holds the form that worked.
 [[nodiscard]] Result<keys::WalletSecret> secret_of(
     const keys::WalletFile& file, const std::string& password_file,
     std::vector<SecretBuffer>* right_password = nullptr);
-/// Unlocks the keys of a wallet file in the same way, and derives those that are missing.
+/// Unlocks the keys of a wallet file in the same way, and derives more to fill the gap limit.
 [[nodiscard]] Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
                                                    const std::string& password_file);
 /// Builds a wallet file in memory from these keys, with the secret encrypted by the password.

@@ -47,7 +47,8 @@ std::string remark_of(const std::string& text) {
 
 void print_for_people(const ListedPayment& listed, const std::string& unit) {
     const std::string gain = gain_text(listed, {});
-    // A coinbase pays a signer's fees, a miner's reward or, at height 0, the initial money.
+    // A coinbase pays fees in a signed (`final`) block, a mining reward in any other, and the
+    // initial money at height 0.
     const char* const earned = listed.final ? "fees, " : "mined, ";
     const char* const source = listed.blockheight.value_or(1) == 0 ? "as a first owner, " : earned;
     std::string text = fmt::format(

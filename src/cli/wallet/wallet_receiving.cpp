@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet address`, `request` and `requests`.
+// `bezant wallet address`, `request`, `requests` and `withdraw`.
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
@@ -61,7 +61,8 @@ Result<void> check_server_of_links(const ReceivingFlags& flags, WalletBackend& w
     const auto invitation = wallet.invitation();
     if (!invitation && invitation.error().kind == ErrorKind::environment)
         return unexpected{invitation.error()};
-    // For a light wallet without a server, prefer its own error to the advice for a node.
+    // An invitation is a link to the wallet's network. If it names no server, this may be a light
+    // wallet that has none. Its own error then helps more than the advice below, to start a node.
     if (invitation && invitation->server.empty()) {
         if (auto complete = wallet.check_complete("so it makes no request"); !complete)
             return complete;

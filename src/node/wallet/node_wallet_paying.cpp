@@ -7,6 +7,8 @@
 
 namespace bezant::node {
 
+/// Returns the UserWallet for this moment. `found` are the payments of the wallet's coins that were
+/// made on another device or before a restore, so that their idempotency keys are unknown.
 UserWallet NodeWallet::decider() {
     const Mempool& pool = driver_.participant().mempool();
     const auto is_on_its_way = [this, &pool](const PaymentFacts& payment) {
@@ -53,7 +55,8 @@ NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
     const auto& [receipt, changes] = *decided;
     if (!changes.made) return receipt;
     has_new_changes_ = true;
-    // A new ancestor only sweeps coins to the wallet's own first key, so it is safe to send first.
+    // The only ancestor that can be new is a sweep of the chosen coins to the wallet's first key,
+    // which order ids need as their payer. It pays nobody else, so it is safe to send first.
     for (const PaymentFacts& ancestor : changes.payments) {
         if (scanner_->graph().find(ancestor.id) != nullptr) continue;
         if (auto swept = submit(ancestor.transaction); !swept) return unexpected{swept.error()};

@@ -81,7 +81,8 @@ std::optional<std::string> warning_of(const WalletNotice& notice, const Paramete
             notice.obstacle.kind == Obstacle::Kind::expired ? "PAYMENT EXPIRED" : "PAYMENT STUCK",
             advice_on(item.payment.id, notice.obstacle));
     }
-    if (notice.lost_rewards == 0) return std::nullopt;  // the first lost reward warns for all
+    // Of coinbases lost together, the first has their count and the rest 0. Other notices have 1.
+    if (notice.lost_rewards == 0) return std::nullopt;
     if (notice.lost_rewards > 1)
         return warning("PAYMENT LOST",
                        fmt::format("it is one of {} rewards whose blocks have left the chain",

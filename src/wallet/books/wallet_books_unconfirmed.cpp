@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletBooks for payments that are not on the chain. To *judge* one is to decide
 // whether it waits, is lost or is abandoned. A waiting one then reserves the coins that it spends.
+// A payment's *claims* are those coins and its order ids, and *rivals* share a claim. A payment has
+// *failed* if it is lost or abandoned. `is_held` means that a mempool has it.
 #include <algorithm>
 
 #include <tuple>
@@ -31,8 +33,8 @@ void WalletBooks::judge_all() {
     }
 }
 
-/// Judges a new payment if that changes no other verdict, and returns whether it did. So a payment
-/// costs the same however many wait.
+/// Judges a new payment if that changes no other verdict, and returns whether it did. This spares
+/// `judge_all`, so the time for a new payment does not grow with the number that wait.
 bool WalletBooks::judge_alone(Payment payment) {
     const auto has_rival = [&](const OutPoint& claim) { return graph_.spenders(claim).size() > 1; };
     if (graph_.has_child(payment->id) ||
@@ -72,8 +74,8 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
 }
 
 /// Makes the verdict `lost` if the payment that creates this coin has failed. A coin that is merely
-/// missing proves nothing: its creator may only be undone, as when a node is restored from a
-/// backup.
+/// missing proves nothing: the chain may have lost its creator only for a while, as when a node is
+/// restored from a backup.
 void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) const {
     const Payment parent = graph_.find(coin.transaction);
     const Verdict* const of_parent = verdict_of(parent);
@@ -91,7 +93,8 @@ void WalletBooks::apply_verdict(Payment payment) {
 }
 
 /// Completes the verdict of a waiting payment, reserves its coins and notes its change. This must
-/// have been done for its waiting parents.
+/// have been done for its waiting parents. It is *trusted* if it and its waiting ancestors spend
+/// only the wallet's coins, and *contested* if one of them has a waiting rival.
 void WalletBooks::reserve_coins(Payment payment) {
     Verdict& verdict = verdicts_.at(payment);
     if (payment->is_abandoned && is_held(payment)) revived_.push_back(payment);
@@ -167,8 +170,9 @@ Wide WalletBooks::worth_at(const OutPoint& coin, Time now) const {
 }
 
 bool WalletBooks::has_held_payment(Time now) const {
-    // A node needs about 12 s to notice that a signer sleeps. Until then, a payment that waits for
-    // that signer looks like a held one.
+    // In a flood of free payments, signers hold back those whose coins have too little value times
+    // age (`worth`). A node needs about 12 s to notice that a signer sleeps. Until then, a payment
+    // that waits for that signer looks as if it were held back.
     constexpr Duration usual_wait = seconds(20);
     if (!ledger_.parameters().currency) return false;
     return std::ranges::any_of(waiting(), [&](Payment payment) {

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// The map `labels` has the user's texts, and two kinds of the wallet's own metadata. A *fact* is a
+// text such as the run of a payment. A *mark* gives an address's role, such as a member's former
+// address (`replaced`), or the wallet's own address to which vouchers are redeemed (`redeems`).
 #include "wallet/books/wallet_records.hpp"
 
 #include <algorithm>
@@ -87,8 +90,8 @@ void WalletRecords::describe(const OutPoint& output, const std::string& note,
         set_fact(FactKind::voucher_name, subject.second, voucher_name);
 }
 
-// A name hides each mark but `redeems`: an old backup may have brought back a mark that the name
-// had replaced.
+// An address with a name (its label) counts as unmarked, because an old backup may have brought
+// back a mark that the name had replaced. Only `redeems` can stand beside a name.
 AddressMark WalletRecords::mark_of(const PublicKeyHash& key) const {
     const AddressMark mark =
         address_mark_from_text(label(subject_of_mark(key))).value_or(AddressMark::none);
@@ -123,8 +126,8 @@ WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
     return changes;
 }
 
-// A label that becomes a payee's mark is emptied, not erased, or an old backup would bring her name
-// back.
+// Converts the texts of releases up to 0.4.0 into marks and facts. A payee's label that becomes a
+// mark stays as an empty text. If it were erased, an old backup would bring her name back.
 void WalletRecords::migrate_released_labels() {
     using enum AddressMark;
     WalletRecords changes;

@@ -15,7 +15,7 @@ namespace bezant::keys {
 
 // Coin selection: chooses which coins a payment spends at a given fee rate. It keeps fees low over
 // time, and reveals little about which output is change. Simulated participants do not use it
-// (core/participant/wallet.hpp), because their runs must not change.
+// (core/participant/wallet.hpp), because a seed must keep giving the same simulation.
 
 /// The highest fee rate that is accepted: 10 BZT a byte.
 inline constexpr std::uint64_t units_per_byte_max = 10 * units_per_bezant;
@@ -45,7 +45,7 @@ struct ChoiceOrder {
     std::size_t transaction_bytes_max = 0;  ///< of the network
     Amount fee_max = fee_max_default;
     AmountMeaning meaning = AmountMeaning::paid;
-    /// Coins that must be spent, whether they are candidates or not. The largest others follow.
+    /// Coins that must be spent, candidates or not. If these fall short, the largest are added.
     std::vector<SpentCoin> required{};
 };
 
@@ -81,21 +81,21 @@ enum class ChoiceError : Byte {
 [[nodiscard]] Amount cost_of_change(std::uint64_t units_per_byte);
 
 /// Chooses coins that cover the amount and the exact fee of the resulting transaction:
-/// - without change, if a search finds coins that exceed this by no more than change would cost. It
+/// - without change, if a search finds coins that exceed that sum by at most the cost of change. It
 ///   returns those with the smallest excess (branch and bound: Erhardt, "An Evaluation of Coin
 ///   Selection Strategies", 2016, section 3.2; as in Bitcoin Core, at most 100,000 steps);
 /// - otherwise random coins until the change is not dust (Bitcoin Core's "single random draw"), so
 ///   that the coins do not reveal which output is the change;
 /// - otherwise, if those would be too long or too expensive, or have more than 20 crumbs, the
 ///   largest coins.
-/// Coins that are worth less than their own fee are never spent. The fee is exactly that of the
-/// rate. Without change it may be higher by at most cost_of_change(), and by the fee of two bytes
-/// where 252 outputs would become 253. The same candidates, order and state of `random` lead to the
-/// same choice.
+/// Coins that are worth less than their own fee are spent only if `required`. The fee is exactly
+/// that of the rate. Without change it may be higher by at most cost_of_change(), and by the fee of
+/// two bytes where a 253rd output would lengthen the encoded count. The same candidates, order and
+/// state of `random` lead to the same choice.
 ///
-/// The search uses at most searched_coins_max coins: the largest of those that are not too large.
-/// So the cost depends on the number of candidates only logarithmically, unless the order is
-/// refused.
+/// The search skips coins that alone exceed the sum by more than the cost of change, and uses the
+/// largest searched_coins_max of the rest. So the running time depends on the number of candidates
+/// only logarithmically, unless the order is refused.
 [[nodiscard]] Result<CoinChoice, ChoiceError> choose_coins(const CoinsByAmount& candidates,
                                                            const ChoiceOrder& order,
                                                            Random& random);

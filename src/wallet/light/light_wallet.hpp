@@ -9,8 +9,8 @@ namespace bezant::light {
 /// and this class applies the decisions to the state, which the caller (the driver) stores.
 class LightWallet {
 public:
-    /// `made` are the payments that are known to be made with these records, with or without an
-    /// idempotency key. Other payments of the wallet's coins may be from another device.
+    /// `made` are the payments made with this copy of the wallet, so `stored` has any idempotency
+    /// key of theirs. Other payments of its coins may be from another device, with unknown keys.
     LightWallet(StoredState stored, keys::Keyring keyring, std::set<TransactionId> made = {});
 
     [[nodiscard]] Synchronizer& source() { return source_; }
@@ -18,8 +18,8 @@ public:
     [[nodiscard]] const StoredState& stored() const { return stored_; }
     [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
     [[nodiscard]] WalletBooks& books() const { return source_.books(); }
-    /// Returns the UserWallet for this moment. Without a synced server, that neither pays nor makes
-    /// payment requests.
+    /// Returns the UserWallet for this moment. Unless a server is synced, it refuses to pay and to
+    /// make payment requests.
     [[nodiscard]] UserWallet at(Time now) const;
 
     /// An unlocked wallet signs, and derives keys as it needs them.
@@ -40,8 +40,8 @@ public:
         apply(std::move(decided->changes));
         return std::move(decided->value);
     }
-    /// With StoredState::is_cache, returns what was applied since the last call. The driver puts
-    /// that into the database first.
+    /// If a database keeps the wallet's records (StoredState::is_cache), returns the decisions that
+    /// were applied since the last call. The driver stores them there before it writes the state.
     [[nodiscard]] std::vector<ChangeSet> take_applied() { return std::exchange(applied_, {}); }
 
     // These call the method of UserWallet with the same name, and apply its decision.
@@ -54,7 +54,7 @@ public:
     }
     [[nodiscard]] Result<void> abandon(const TransactionId& payment, Time now);
     [[nodiscard]] Result<RequestReport> request(const RequestTerms& terms, Time now);
-    /// Keeps and offers a payment of the wallet's coins that was signed elsewhere.
+    /// Keeps a payment of the wallet's coins that was signed elsewhere, to be sent to the servers.
     [[nodiscard]] Result<void> submit(const Transaction& payment, Time now);
 
 private:

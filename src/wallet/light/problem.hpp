@@ -20,41 +20,41 @@ enum class ProblemKind : std::uint8_t {
     malformed,
     other_network,
     other_rules,
-    lacks_checkpoint,
-    early_block,  ///< its chain is ahead of this device's clock
-    withholds,    ///< it does not deliver the chain that it claims
-    other_signers,
-    other_chain,
+    lacks_checkpoint,  ///< it lacks the block that the wallet's invitation link names
+    early_block,       ///< its chain is ahead of this device's clock
+    withholds,         ///< it does not deliver the chain that it claims
+    other_signers,     ///< it follows signers that the wallet has not accepted
+    other_chain,       ///< it lacks signed blocks that the wallet knows
     // A server has sent something that no honest server sends, and is no longer believed.
     too_little_work,
     invalid_header,
-    false_certificate,
+    false_certificate,  ///< a block that the signers have not signed
     false_proof,
     forged_payment,
-    stale_proof,
+    stale_proof,  ///< a payment from a block that is not on the chain
     // A server's answers differ from what the wallet knows, or report trouble.
     lags,
     weaker_chain,
-    leaves_out,
+    leaves_out,  ///< it has omitted a payment of a block
     refuses_payment,
-    unverified_payment,
+    unverified_payment,  ///< it reports a payment of the wallet's coins that cannot be checked
     waits_for_signers,
-    disputed,
+    disputed,  ///< it says that a peer follows other signers
     // These concern the wallet as a whole, and keep it from being up to date.
     no_server,
-    conflict,
-    weak_chain,  ///< the best chain has less work than the invitation's
+    conflict,    ///< signers have signed two different chains
+    weak_chain,  ///< the best chain has less work than the invitation names or the wallet has seen
     old_tip,
-    cheap_blocks,
-    lacks_keys,
+    cheap_blocks,  ///< the newest blocks were overdue and took little work
+    lacks_keys,    ///< the derived keys are used up, and more need the password
     // The wallet can be up to date with these.
-    old_conflict,
-    old_gap_limit,
-    cheap_confirmations,
-    undone,
+    old_conflict,   ///< a `conflict` of signers who can no longer decide alone
+    old_gap_limit,  ///< an older release made the wallet, which may miss another device's income
+    cheap_confirmations,  ///< the blocks of an incoming payment took much less work than usual
+    undone,               ///< an incoming payment has left the chain, and a server refuses it now
     ignores_crumbs,
-    held,
-    expired,
+    held,     ///< signers seem to hold a payment back during a flood of free payments
+    expired,  ///< a payment has waited for two weeks, and is no longer sent to servers
 };
 
 /// Returns the name for programs, such as "false_proof".

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// `Use` says how much a command needs, in rising order: the register (`board`), paid dues
+// (`glance`), balances (`report`), names (`list`), and books without a pending entry (`decide`).
 #include "cli/wallet/club/club_driver.hpp"
 
 #include <fmt/format.h>
@@ -118,7 +120,8 @@ void ClubDriver::forget_chain() {
     save();
 }
 
-/// Updates the cached payments to the wallet's tip. A treasurer always fetches every member's.
+/// Updates the cached payments to the wallet's tip. The scope `board` gives the register, `office`
+/// also the dues, and `everybody` also the balances. A treasurer always fetches all of them.
 Result<void> ClubDriver::follow(const DeviceRecords& device) {
     const auto now = wallet_.chain();
     if (!now) return unexpected{now.error()};
@@ -170,7 +173,8 @@ Result<void> ClubDriver::read() {
                                       treasury().name_of(row.member)));
     }
     if (!followed || use_ <= Use::report) return followed;
-    // A long statement is slow to get, so it is read only if a voucher of this wallet has no name.
+    // The statement (the wallet's payments, row by row) names the holders of its vouchers. It can
+    // be slow to get, so it is read only if such a voucher has no name and has not come back.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);
         return each.issuer == club_.own && !each.is_back &&
@@ -188,6 +192,7 @@ Result<void> ClubDriver::read() {
     return {};
 }
 
+/// Reads the books again until no entry of this wallet is pending.
 Result<void> ClubDriver::settle() {
     for (const auto end = std::chrono::steady_clock::now() + entry_wait_max;
          std::chrono::steady_clock::now() < end;) {
@@ -322,7 +327,8 @@ Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking
         if (!step) return unexpected{step.error()};
         outcome.single = step->single;
         if (step->kind == OrderStep::Kind::done) break;
-        // The user agrees once. `head` then stops the order from writing after another's entry.
+        // The user agrees once, before the first step; the change `first` is written then, too.
+        // Once `head` is set, the order writes no entry after one by another device.
         if (!order.head) {
             std::string lines = first.description;
             for (const Phrase& each : step->says) lines += to_text(each) + '\n';

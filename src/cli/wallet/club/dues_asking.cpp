@@ -16,9 +16,9 @@ void warn_of_draft() {
         "only this device knows that, until you run 'bezant wallet register' with the password");
 }
 
-/// Gives each row its member's present name, and enters members whom the register lacks if it can.
-/// It refuses an unknown name, unless the wallet knows no member, as after a restore without a
-/// register.
+/// Gives each row its member's present name. If this wallet can write entries now, it also adds the
+/// members whom only this device knows to the register. It refuses an unknown name, unless the
+/// wallet knows no member, as after a restore without a register.
 Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
     const bool can_enter = club.can_enter();
     if (can_enter)
@@ -45,7 +45,8 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
                      : Result<void>{};
 }
 
-/// Reuses or makes each row's request. `is_second_look` marks the one retry, which asks nothing.
+/// Returns a payment request for each row, and reuses those of an earlier command for the same dues
+/// (`kept`). `is_second_look` marks the one retry, which asks the user nothing.
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
                                                  ClubDriver* club, const Doubts& doubts,
                                                  bool is_second_look) {
@@ -165,6 +166,7 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
     const auto opened = ClubDriver::open(wallet, location, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
     ClubDriver& club = **opened;
+    // The register lists dues as `charges`, and requests for many payments as `signs`.
     const Register& book = club.treasury().club_register();
     if (!club.treasury().is_treasurer() ||
         (!book.charges.contains(request->topic) && !book.signs.contains(*request)))

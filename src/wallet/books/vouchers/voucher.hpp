@@ -22,8 +22,8 @@ struct Voucher {
     friend bool operator==(const Voucher&, const Voucher&) = default;
 };
 
-/// A voucher's coin has so much more than its amount, for the fee of redeeming it. A network
-/// with a currency has no fees, and no such reserve.
+/// A voucher's coin holds the voucher's amount plus this reserve for the fee of redeeming it. A
+/// network with a currency has no fees, and no such reserve.
 inline constexpr Amount voucher_reserve{1'000};
 
 /// On a network without a currency, a payment that funds vouchers also pays this amount to a random
@@ -46,9 +46,9 @@ inline constexpr const char* voucher_label = "Voucher";
 [[nodiscard]] PublicKeyHash voucher_owner(const Voucher::Secret& secret);
 
 /// Signs a voucher's coin over to a payee. A fee above the reserve comes out of the amount, but
-/// takes at most a hundredth of it. On a network with a currency the payee must have a topic, and
-/// gets exactly the amount. `id` is all zeros for the voucher's own coin, and `id_of_misdirected`
-/// for another coin that was sent to its key.
+/// takes at most 1% of it. On a network with a currency the payee must have a topic, and gets
+/// exactly the amount. The ledger accepts an order id once per payer, so `id` is all zeros for the
+/// voucher's own coin, and `id_of_misdirected(coin)` for a coin sent to its key by mistake.
 [[nodiscard]] Transaction redemption_of(const Voucher& voucher, Amount amount, const Address& payee,
                                         std::uint64_t fee_rate, const BlockHash& genesis,
                                         const OrderId& id = {});

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Recognises the addresses of vouchers. No wallet watches them, so a payment there reaches nobody.
 #include "wallet/books/vouchers/voucher_addresses.hpp"
 
 #include <algorithm>
@@ -41,7 +42,7 @@ std::vector<Address> redeeming_addresses(const WalletBooks& books, const keys::K
 }
 
 /// Adds the owners of the vouchers that were redeemed to the address `own`. A redemption spends one
-/// coin. It has the all-zero id if there is a currency, and otherwise a single output.
+/// coin. With a currency its order id is all zeros; without one it has a single output.
 void add_redeemed(std::set<PublicKeyHash>& owners, const Address& own, const WalletBooks& books) {
     for (const Income& income : books.incomes_of(own)) {
         const Transaction& payment = income.payment->transaction;
@@ -64,7 +65,7 @@ bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
         if (owners.contains(order.outputs[i].owner)) return true;
         if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
         const std::optional<OrderId> id = order.purpose_at(i).id;
-        // Only an order that makes a new voucher has the id of a member.
+        // Funding a new voucher is allowed. Only such an order has an id that names a member.
         if (!id || !member_in(*id)) return true;
     }
     return false;
