@@ -112,7 +112,8 @@ std::uint64_t quantity_of(Amount amount, Amount price) {
 }
 
 /// Sets a history entry's name, note and purpose from the register, so that a restored wallet shows
-/// the same. `is_office` means a present or former treasurer, and a sign is a drink's payment code.
+/// the same. `named` is the entry's payment or, for a refund, the purchase. `is_office` means a
+/// present or former treasurer. A *sign* is a drink's payment code, and a *card* a member's wallet.
 void name_by_register(const Call& call, const PaymentFacts& named, json::object& entry) {
     const Register& book = call.club->treasury().club_register();
     const Address paid = address_paid_by(named.transaction, 0);
@@ -133,7 +134,7 @@ void name_by_register(const Call& call, const PaymentFacts& named, json::object&
     } else if (book.is_office(paid.owner) && is_kind(paid.topic, TopicKind::cash_out)) {
         entry["purpose"] = "cashOut";
     } else if (is_own && is_kind(paid.topic, TopicKind::refund)) {
-        // The purchase was made with an earlier card.
+        // This wallet lacks the purchase, because the member made it with an earlier card.
         entry["isRefund"] = book.is_bar(payer) || book.is_office(payer);
     } else if (is_own && book.is_office(payer) && !book.is_office(paid.owner)) {
         entry["purpose"] = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
@@ -227,8 +228,8 @@ bool is_made_good(const WalletBooks& books, const Transaction& payment) {
     return has_id;
 }
 
-/// Returns the wallet's own lost payments whose payees are still unpaid, except for the request's
-/// `seenFailures`. The owner knows of those that she has abandoned.
+/// Returns the wallet's own lost payments whose payees are still unpaid. It leaves out those that
+/// the owner knows of: the page lists them in `seenFailures`, or she has abandoned them.
 json::array failures_json(const Call& call) {
     const WalletBooks& books = call.light().books();
     const auto seen = items_of(member_of(call.request, "seenFailures"));

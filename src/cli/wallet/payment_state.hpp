@@ -8,8 +8,8 @@
 
 namespace bezant::cli {
 
-/// Returns "pending", "final", "3 confirmations" or the like for an item of the history. It adds
-/// "counted as 2" if the blocks took unusually little work, until they count as six.
+/// Returns "pending", "final", "3 confirmations" or the like. Blocks with unusually little work
+/// count as fewer confirmations. While that count is below six, the text adds "counted as N".
 [[nodiscard]] std::string state_text(const rpc::PaymentProgress& item);
 
 /// Merges the wallet's coins, by payments to itself, until at most 500 confirmed ones are left, so

@@ -91,7 +91,8 @@ Result<Home> home_of(const MakingFlags& flags) {
 }
 
 /// Creates the wallet's light file, unless one is left from the same seed phrase, and reads the
-/// chain. `age` is `used` for a restored wallet, which must search the whole chain.
+/// chain. `age` is `used` for a restored wallet, which must search the whole chain, and skips
+/// addresses that it may have handed out before (`changes_of_restoring`).
 Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewWallet& made,
                           light::KeyAge age) {
     LightFlags light_flags{.wallet = flags.path};
@@ -122,7 +123,8 @@ Result<void> create(const MakingFlags& flags) {
     const NewWallet wallet =
         wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, home->network);
     std::string remark;
-    // Restoring with the default is sure to find all coins only for that limit, or one up to 20.
+    // The default gap limit searches 400 receiving keys ahead, but only 20 change keys. Any other
+    // limit applies to both, so above 20 a restore with the default could miss coins.
     if (flags.gap_limit > keys::gap_limit_of_bip44 && flags.gap_limit != keys::gap_limit_default)
         remark =
             fmt::format("Write down the gap limit, {}, with the seed phrase: restoring needs it.",

@@ -71,8 +71,8 @@ public:
     [[nodiscard]] WalletState state() const;
     /// Says why the wallet is not up to date, and what to do.
     [[nodiscard]] std::optional<std::string> sync_warning() const;
-    /// Returns whether it knows which of its addresses were paid: it is up to date, or it was so
-    /// (with a peer, or as the only node) and has heard of no missing block since.
+    /// Whether the wallet knows which of its addresses were paid. It does if it is up to date, or
+    /// was so (with a peer, or as the only node) and has heard of no missing block since.
     [[nodiscard]] bool knows_its_addresses() const;
     /// Whether the signers are active, but seem to delay a payment of the wallet as flood control.
     [[nodiscard]] bool has_held_payment() const;
@@ -92,7 +92,7 @@ public:
     /// The wallet's file as it is on the disk: its password may have been changed.
     [[nodiscard]] const keys::WalletFile& file() const { return file_; }
     [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-    /// Unlocks the wallet for `length`, and derives missing keys. See `unsealed_seed` for `seed`.
+    /// Unlocks the wallet for `length` with the file's decrypted seed, and derives missing keys.
     [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Duration length);
     /// Tells the node's listeners.
     void report_wrong_password();
@@ -114,7 +114,7 @@ public:
     /// Returns the first address of the wallet that has this label.
     [[nodiscard]] std::optional<Address> address_with(std::string_view label) const;
     [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
-    /// Gives an address a name or a mark; see WalletRecords::changes_for.
+    /// Gives an address a name, or a mark such as "a member's former address" (AddressMark).
     [[nodiscard]] Result<void> set_entry(const PublicKeyHash& key, const AddressEntry& entry);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the
@@ -122,7 +122,7 @@ public:
     // sent, and never will be.
 
     using Paid = Result<Receipt, PaymentError>;
-    /// Returns what makes the decisions. The functions below carry out those of the same name.
+    /// Each function below carries out what the function of the same name in `decider()` decides.
     [[nodiscard]] UserWallet decider();
     [[nodiscard]] Paid pay(const SendOrder& order) { return carry_out(decider().pay(order)); }
     [[nodiscard]] Paid bump(const TransactionId& payment, const FeeOrder& fee);
@@ -178,13 +178,13 @@ private:
     WalletScanner::Audit told_audit_{};
     bool has_told_of_lock_ = false;
     bool has_new_changes_ = false;  ///< since the last call of `watch`
-    bool is_pool_due_ = true;       ///< `tend_pool` must run
+    bool is_pool_due_ = true;       ///< `tend_pool`, which resubmits waiting payments, must run
     // The stuck payments, and the state and the peers' fee floors at the last `tend_pool`.
     Stuck stuck_;
     WalletState tended_state_{};
     std::vector<Amount> tended_floors_;
-    std::vector<std::size_t>
-        shared_counts_;  ///< of keys and used keys, when the file last got them
+    /// Each branch's numbers of keys and of used keys, when `share_keys` last updated the file.
+    std::vector<std::size_t> shared_counts_;
     std::optional<Time> locks_at_;
     PortionedWork following_;
     boost::asio::steady_timer locking_;

@@ -21,7 +21,7 @@ namespace bezant::node {
 [[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);
 
 /// Returns the database's path in a node's folder, which is the spare place for a wallet whose own
-/// folder is not writable. The file must have a key.
+/// folder is not writable. The name comes from the file's first key, which must exist.
 [[nodiscard]] std::filesystem::path spare_database(const keys::WalletFile& file,
                                                    const std::filesystem::path& spare_folder);
 
@@ -31,7 +31,8 @@ namespace bezant::node {
                                                   const keys::WalletFile& file,
                                                   const std::filesystem::path& spare_folder);
 
-/// Changes the counts or the secret of a file. The keyring gets new counts only after the write.
+/// Changes a file's encrypted secret, or its *counts*: how many keys were used, and handed out.
+/// `change_wallet` passes new counts on to the keyring only after it has written them.
 using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
 
 /// Merges the keys and counts of the file and the database into `keyring`, applies `change`, and
@@ -45,7 +46,7 @@ using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
 
 using AddressChoice = std::function<Result<keys::KeyPath, keys::KeyringError>()>;
 /// Hands out a new receiving address through `change_wallet`, and returns its key hash. `choose`
-/// picks the key after the merge. Without it, as without a chain, the keyring's next key is used.
+/// picks the key after the merge. If `choose` is empty, the keyring's next key is used.
 [[nodiscard]] Result<PublicKeyHash> issue_address(const std::filesystem::path& path,
                                                   WalletDatabase* database, keys::Keyring& keyring,
                                                   const AddressChoice& choose = {});

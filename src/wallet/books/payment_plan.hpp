@@ -23,7 +23,8 @@ struct FeeOrder {
     return per_kilobyte.value / 1'000 + (per_kilobyte.value % 1'000 == 0 ? 0 : 1);
 }
 
-/// Peers cannot raise a fee by more than this factor, unless the payer agrees.
+/// A wallet does not adopt a fee rate from a peer or a server that is more than this many times
+/// its node's lowest rate, or the lowest that its servers advise. The payer can still choose it.
 inline constexpr std::uint64_t peers_factor_max = 50;
 
 /// A club's `send all` and `hand-over` first merge coins until at most so many are left.
@@ -36,7 +37,8 @@ inline constexpr std::string_view random_key_prefix = "random-";
 struct Purpose {
     PaymentTopic topic{};
     std::optional<OrderId> id{};  ///< its order id, in place of one from the idempotency key
-    /// The payee asks for one payment, so the order is refused if this wallet has paid her address.
+    /// The payee's link is a one-time request, so the order is refused if this wallet has paid
+    /// her address before. With `SendOrder::requested` instead, a request can be paid in parts.
     bool is_single_request = false;
     std::uint32_t instalment = 0;  ///< numbers the payments to one request; set by UserWallet
     std::string voucher_name{};    ///< of the member whose voucher this output funds
@@ -110,19 +112,20 @@ enum class SendError : std::uint8_t {
     fee_is_enough,     ///< it pays the fee rate already
     nothing_to_merge,  ///< fewer than two coins qualify for PaymentPlanner::merge
     not_relayed,       ///< peers refuse the payment to speed up, whatever its child pays
-    cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two conflict
-    lost_key,          ///< the payment of its idempotency key is lost, and not abandoned
+    cannot_exclude,    ///< it repeats a failed payment, and both could be confirmed
+    lost_key,          ///< the idempotency key's payment is lost; the owner must abandon it
     paid_by_rival,     ///< the key's payment has failed, but a conflicting one pays the same
     above_request,     ///< with earlier payments, it gives a request more than that asks for
-    may_be_paid,       ///< a similar payment has an unknown key (UserWallet::may_have_paid)
+    may_be_paid,       ///< a similar payment exists whose idempotency key is unknown
     database_locked,
     dust,
     voucher_address,  ///< it pays a voucher's key, which no wallet watches
     // The rest occur only on a network with a currency.
     fractional_amount,  ///< an amount has more than two decimals
     request_is_paid,    ///< the wallet has paid this request by a different order
-    needs_sweep,        ///< a payment to sign elsewhere lacks a coin of the wallet's first key
-    no_fees,            ///< the network has no fees, so nothing can be sped up
+    /// A payment to sign elsewhere has no coin of the wallet's first key, which its order ids need.
+    needs_sweep,
+    no_fees,  ///< the network has no fees, so nothing can be sped up
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 

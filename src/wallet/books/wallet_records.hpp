@@ -39,23 +39,24 @@ using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 [[nodiscard]] LabelSubject subject_of(const OutPoint& output);
 
 /// The kinds of fact: texts that the wallet records, and that no label, note or comment can change.
-/// The numbers are hashed into stored subjects, so they must stay, also the 100 of earlier
-/// releases.
+/// The numbers are hashed into stored subjects, so none may change; earlier releases wrote the 100.
+/// Each comment first says by what the fact is looked up, and then what its text is.
 enum class FactKind : std::uint8_t {
-    run_of_payment,      ///< by the payment's id; the name of its run, such as "June"
-    run_of_request,      ///< by the key of the request's address (Address::key)
-    debtor,              ///< by the same key; the member who is to pay the request
-    withdrawn,           ///< by the same key; it is not empty while the request is withdrawn
-    voucher_name,        ///< by `subject_of` an output; the member whose voucher it funds
-    further_name = 100,  ///< by the payment's id; the name in the paid link, if not the label
+    run_of_payment,  ///< by the payment's id; the name of its run, such as "June"
+    run_of_request,  ///< by the key of the request's address (Address::key)
+    debtor,          ///< by the same key; the member who is to pay the request
+    withdrawn,       ///< by the same key; it is not empty while the request is withdrawn
+    voucher_name,    ///< by `subject_of` an output; the member whose voucher it funds
+    /// By the payment's id; the name that the payee's link claimed, unless it is her label.
+    further_name = 100,
 };
 
 /// What a treasurer's wallet has learnt about an address that has no member's name. An address that
-/// redeems a member's voucher usually gets her name. Any wallet may have the last mark.
+/// redeems a member's voucher usually gets her name. Other wallets use `redeems`, too.
 enum class AddressMark : std::uint8_t {
     none,
     replaced,      ///< it is a member's former address, so her name must not lead to it
-    used_voucher,  ///< it is a voucher's own; that voucher names its redeemer only once
+    used_voucher,  ///< it is a redeemed voucher's; its redeemer gets a name from it only once
     two_vouchers,  ///< it has redeemed vouchers of two members, so it gets no name
     redeems,       ///< it is the wallet's own, and vouchers are redeemed to it
 };
@@ -137,8 +138,9 @@ struct WalletRecords {
 
 /// All that one decision changes. It must be stored as a whole before anything is sent or shown.
 struct ChangeSet {
-    std::optional<PaymentFacts> made{};    ///< a payment that was signed or submitted here
-    std::vector<PaymentFacts> payments{};  ///< further payments, for PaymentGraph::overrule
+    std::optional<PaymentFacts> made{};  ///< a payment that was signed or submitted here
+    /// Further payments. Their owner's decisions, such as `is_abandoned`, replace the stored ones.
+    std::vector<PaymentFacts> payments{};
     WalletRecords records{};
     std::optional<keys::KeyPath> issued{};  ///< a key that is handed out
 };

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Keeps strangers from bloating a light wallet's file. Of their large transactions it stores only
+// an *excerpt*, and after `crumbs_max` crumbs it ignores most further ones.
 #include "wallet/light/excerpt.hpp"
 
 #include <algorithm>
@@ -36,9 +38,9 @@ PaymentTrimmer::PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring
     }
 }
 
-// Counts the stored crumbs, and trims the payments that are on the chain. An undone payment stays
-// whole, so that it can be submitted again. If the wallet ignores crumbs already, the stored ones
-// have passed `admits`, and all stay. Otherwise the oldest stay, as in a scan.
+// Counts the stored crumbs, and trims the payments that are on the chain. It cuts no others, so
+// that they can be submitted again. If the wallet ignores crumbs already, the stored ones have
+// passed `admits`, and all stay. Otherwise the oldest stay, as they do when the chain is scanned.
 void PaymentTrimmer::trim_stored() {
     const bool were_admitted = stored_.ignores_crumbs;
     const auto is_on_chain = [&](const Sighting& seen) {
@@ -114,7 +116,8 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
     return true;
 }
 
-/// Counts a crumb, and returns whether it is kept.
+/// Counts a crumb, and returns whether it is kept. Beyond `crumbs_max`, only the first few of each
+/// address are kept, so that a payment request sees them, and those that an own payment spends.
 bool PaymentTrimmer::admits(const OutPoint& coin, const PublicKeyHash& owner) {
     if (++crumbs_ > crumbs_max) stored_.ignores_crumbs = true;
     if (++crumbs_by_owner_[owner] <= crumbs_of_address_min || !stored_.ignores_crumbs) return true;
@@ -128,7 +131,8 @@ bool PaymentTrimmer::admits(const OutPoint& coin, const PublicKeyHash& owner) {
     return spent_->contains(coin);
 }
 
-// Whether a payment always stays whole. A coinbase of height 0 is the genesis transaction.
+// A payment always stays whole if it spends the wallet's coins, is a coinbase with one output, or
+// is the genesis transaction (the coinbase of height 0).
 bool PaymentTrimmer::is_exempt(const PaymentFacts& payment) const {
     return concerns({}, payment.spent, keyring_) || is_plain_reward(payment.transaction) ||
            (payment.transaction.is_coinbase() && payment.transaction.lock_height == Height{0});

@@ -14,8 +14,9 @@ namespace bezant::light {
 
 /// One chain of checked headers, of which little is kept: the tip, a checkpoint every thousand
 /// blocks, and the hashes of blocks with payments. So half a million blocks take 100 kB. A fork is
-/// followed from the checkpoint before it, and an old block is proved by the headers up to the next
-/// known hash. The hashes of headers that this object has checked stay in memory.
+/// followed from the checkpoint before it, which has all that is needed to check later headers. An
+/// old block is proved by the headers up to the next known hash. The hashes of headers that this
+/// object has checked stay in memory.
 class HeaderChain {
 public:
     static constexpr std::uint32_t checkpoint_interval = 1'000;
@@ -26,8 +27,8 @@ public:
     [[nodiscard]] const Checkpoint& tip() const { return tip_; }
     /// The height from which the headers were checked: that of the trusted checkpoint, or 0.
     [[nodiscard]] Height start() const { return start_; }
-    /// The height of the last block that may confirm payments. With the schedule `realtime` an
-    /// overdue block may cost nearly nothing, so it counts only once a usual block follows.
+    /// The height of the last block that may confirm payments. With the difficulty rule `realtime`
+    /// a late block may cost nearly no work, so it counts only once a usual block follows it.
     [[nodiscard]] Height firm_height() const { return firm_; }
     /// The recent average work of a block, in hashes, against which confirmations are weighed.
     [[nodiscard]] double usual_work() const { return usual_work_.back(); }

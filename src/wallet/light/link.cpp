@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Reads and writes links: a server's URL with `#name=value&...`. An *invitation* names a network by
+// *fingerprints* (first bytes of hashes). Other links add a payment request, a voucher or a card.
 #include "wallet/light/link.hpp"
 
 #include <algorithm>
@@ -69,8 +71,9 @@ std::optional<Link::Block> block_in(std::string_view text) {
     return checkpoint ? std::optional{Link::Block{height, *checkpoint}} : std::nullopt;
 }
 
-// A locked card and a bare secret share the field `card`, so a page of 0.4.0 refuses a locked card.
-// That page would skip a new field, and show the phone's old wallet in place of the card's.
+// A card is a paper wallet. Its secret is locked with a PIN, or bare if release 0.4.0 printed it.
+// Both forms share the field `card`, so that the web wallet of 0.4.0 refuses a locked card. It
+// would skip a new field, and show the phone's old wallet in place of the card's.
 std::optional<Link::Card> card_in(std::string_view text) {
     if (const auto locked = fixed_from_hex<keys::LockedCard>(text)) return *locked;
     if (const auto secret = fixed_from_hex<keys::CardSecret>(text)) return *secret;
@@ -207,7 +210,7 @@ Link link_to(const RequestReport& report, Link invitation, std::string_view addr
     std::string note = report.note;
     if (!report.member.empty())
         note = title_of_dues(report) + (report.run.empty() ? "" : ", ") + report.run;
-    // A node's owner may have set any label since.
+    // The note is a label, which a node's owner may have changed to a text that no link allows.
     if (check_note(note)) invitation.note = std::move(note);
     invitation.kind = report.request.is_standing ? Link::Kind::standing : Link::Kind::once;
     return with_few_servers(std::move(invitation));

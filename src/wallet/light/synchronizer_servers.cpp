@@ -104,7 +104,8 @@ void Synchronizer::acknowledge_servers() {
     }
 }
 
-// A wallet that has not reached its invitation's epoch does not ask: its signers may be retired.
+// Whether to ask a server for its list of servers. The wallet does not ask until it has reached the
+// epoch that its invitation names, because the signers of earlier epochs may have retired.
 bool Synchronizer::is_list_due(const Session& session, Time now) const {
     const std::optional<Finality>& own = stored_.finality;
     if (!own || !own->invited.empty() || !is_synced(session, now)) return false;
@@ -170,7 +171,8 @@ bool Synchronizer::may_add_unasked(const ServerNotice& notice) const {
             !std::ranges::all_of(stored_.servers, has_tls, &KnownServer::url));
 }
 
-/// Whether a URL can lead to a server that the wallet lacks, and that the owner has not removed.
+/// Whether a URL can lead to a server that the wallet lacks, and that the owner has not removed. A
+/// loopback URL would lead to this device, so it counts only if the wallet already has such a URL.
 bool Synchronizer::is_new_url(const std::string& url) const {
     return is_server_url(url) && !stored_.club.removed_urls.contains(url) &&
            std::ranges::count(stored_.servers, url, &KnownServer::url) == 0 &&

@@ -24,9 +24,10 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
     return (*club)->check_payees({payee.member});
 }
 
-/// Only the books know whether a request was paid in cash or by another wallet, or withdrawn. So
-/// paying it without them is a doubt. The payer can accept that, so no server can stop a payment.
-/// A request that this wallet has paid is not paid again, so it has no doubt.
+/// Raises the doubt that the club's books cannot be read. Only they show whether a payment request
+/// was withdrawn, or paid in cash or by another wallet. The payer can accept the doubt, so no
+/// server can stop a payment. A request that this wallet has paid in full is not paid again, so it
+/// raises no doubt.
 Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const Doubts& doubts,
                                 const Error& why) {
     const Address address =
@@ -43,8 +44,8 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
         "Pay anyway?");
 }
 
-/// Only the register knows whether the payee's card is lost. A wallet that is not up to date says
-/// that in place of the doubt, because it is the likely cause.
+/// Raises that doubt for the register, which alone shows whether the payee's card (paper wallet) is
+/// lost. If the wallet is not up to date, that is the likely cause, and is reported instead.
 Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, const Error& why) {
     if (const auto known = wallet.statement(); !known && !doubts.accepts(Doubt::unread_books))
         return unexpected{known.error()};
@@ -55,7 +56,8 @@ Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, 
         "Pay anyway?");
 }
 
-/// Pays no more of dues than the books say is left.
+/// Refuses to pay more than is still owed, if others have paid a part of these dues. Otherwise it
+/// sets `payee.requested` to what this wallet has to pay in all, with its earlier payments.
 Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                         const Address& address) {
     const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::glance);
@@ -78,7 +80,8 @@ Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, P
     return {};
 }
 
-/// Adds what the books know to what the wallet checks itself.
+/// Makes the checks that need the club's books. `key` is the idempotency key. A *sign* is a printed
+/// request that anybody can pay many times, also while the register cannot be fetched.
 Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                               const std::string& key) {
     const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
@@ -132,7 +135,8 @@ Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee
         if (auto fits = check_network(payee.network, *genesis); !fits)
             return unexpected{fits.error()};
     }
-    // A repeat pays nothing, so nothing about it is in doubt.
+    // An order whose idempotency key has paid already pays nothing. So its doubts are accepted, and
+    // `check_with_books` only updates `payee.requested`, but cannot refuse it.
     const bool is_repeat = currency && !idempotency_key.empty() &&
                            used_ids((*wallet)->statement().value_or(WalletStatement{}))
                                .contains(id_of_key(idempotency_key, 0));

@@ -5,8 +5,8 @@
 
 namespace bezant::cli {
 
-/// Returns the wallet's requests, newest first. The treasurer's include the register's charges.
-/// `club` is null without a currency.
+/// Returns the wallet's payment requests, newest first. For the treasurer they include the
+/// *charges*: the dues that the register records. `club` is null on a network without a currency.
 [[nodiscard]] Result<std::vector<ListedRequest>> requests_of(WalletBackend& wallet,
                                                              ClubDriver* club);
 
