@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the phone of a member or of the bar (the wallet that sells drinks) learns from its club's
 // register. A card is a paper wallet; the treasurer can replace it, or report it lost.
+// `too_early()`, an `interrupted` error, makes the worker repeat a call after a server's reply.
 #include "wasm/wallet.hpp"
 #include "web/api/json_members.hpp"
 
@@ -33,7 +34,8 @@ void open_club(const Call& call, ByteView books_file) {
     call.club.emplace(club, BooksCache::from_bytes(books_file, club).chain);
 }
 
-// After each call the worker sends the reader's next request, so a synced server is worth a wait.
+// Succeeds once the register or, with `whole`, all books that this wallet follows are read up to
+// its tip. An idle reader with a synced server is worth a wait: it will ask after this call.
 Result<void> await_club(const Call& call, bool whole) {
     const light::ClubReader& reader = *call.club;
     if (whole ? reader.is_at(call.tip()) : reader.has_register_at(call.tip())) return {};

@@ -39,6 +39,7 @@ std::string state_text(const rpc::PaymentProgress& item) {
     if (item.status == PaymentStatus::abandoned) return "abandoned";
     if (item.final) return "final";
     const std::int64_t count = item.confirmations;
+    // Weighed confirmations count a block with unusually little work as less than one.
     const std::uint32_t weighed = item.weighed_confirmations;
     return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
                        weighed < count && weighed < safe_confirmations
@@ -59,6 +60,7 @@ std::optional<rpc::PaymentProgress> await_block(WalletBackend& wallet, const Tra
     return item;
 }
 
+// Merges coins by payments to the wallet itself, until one payment can spend all confirmed ones.
 Result<void> gather_coins(WalletBackend& wallet) {
     while (wallet.coin_count() > coins_of_payment_max) {
         TransactionId id;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletScanner that reports changed payments to the owner, and writes the database.
+// Here a *notice* is such a message to the owner, and a *report* the status and block last told.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -10,7 +11,7 @@ namespace bezant::node {
 
 namespace {
 
-/// Gives the first lost mining reward the number of all, and the others 0, so that only one warns.
+/// Counts the lost mining rewards in the first one's notice. The others get 0, and so do not warn.
 void count_lost_rewards(std::vector<WalletNotice>& notices) {
     WalletNotice* first = nullptr;
     for (WalletNotice& notice : notices) {
@@ -50,6 +51,7 @@ void WalletScanner::report_changes() {
         const Reported state{item->status, item->block ? item->block->block : BlockHash{}};
         const std::optional<Reported> before = last_report(payment);
         if (!item->block) reported_.emplace(payment, state);
+        // After a restart, the payments confirmed above `reported_tip` are checked for news again.
         if (item->block || before != state) content_.progress.reported_tip = content_.progress.tip;
         if (before == state) continue;
         notices.push_back({WalletNotice::Kind::changed, *std::move(item),

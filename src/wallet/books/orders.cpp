@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A *failed* (lost or abandoned) payment may still be confirmed. So its repeat *excludes* it: the
-// repeat spends a coin with which no chain can have both, unless a shared order id ensures that.
+// A *failed* (lost or abandoned) payment may still be confirmed. So its repeat must *exclude* it:
+// no chain may be able to have both. A shared order id ensures that. Otherwise the repeat spends an
+// input of the failed payment or of a failed ancestor, or a coin that descends from a double spend
+// of one of them. `of_key` are the earlier payments with the order's idempotency key or order ids.
 #include "wallet/books/orders.hpp"
 
 #include <algorithm>
@@ -60,8 +62,8 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
 }
 
 /// On a signed network, a forced handover can undo a block. The fees in its coinbase then vanish,
-/// with each payment that has spent them. So a plan that spends such a coin is made again, from the
-/// largest other coins and waiting change. If that fails, the plan stays.
+/// with each payment that has spent them. So a plan that spends such a coin is made again, from
+/// pending change and the coins above the largest such coin. If that fails, the plan stays.
 keys::CoinChoice without_needless_fees(keys::CoinChoice plan, const SendOrder& order,
                                        WalletBooks& books, Random& random) {
     const auto is_fee = [&](const keys::SpentCoin& each) {
@@ -124,8 +126,8 @@ PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books, cons
         // An order that names its ids skips these checks: equal rows of two runs are two orders.
         if (!of_key.contains(failed->id) || order.purpose_at(0).id) continue;
         if (has_rival_for(order, *failed, books)) return unexpected{SendError::paid_by_rival};
-        // A program retries a key blindly. So unless an id excludes the lost payment, the owner
-        // must abandon it first.
+        // A program retries an idempotency key blindly. So unless an order id excludes the lost
+        // payment, the owner must abandon that payment first.
         if (!failed->is_abandoned && !rule.is_excluded(*failed, true))
             return unexpected{SendError::lost_key};
     }

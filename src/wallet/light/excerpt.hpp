@@ -14,23 +14,23 @@ inline constexpr std::size_t crumbs_max = 20'000;
 /// Even then it keeps the first few of each address, so that a payment request sees them.
 inline constexpr std::size_t crumbs_of_address_min = 10;
 /// A payment of others is kept whole if it has at most this many bytes, or gives the wallet at
-/// least `units_per_kept_byte` for each byte. The wallet can offer only whole payments again.
+/// least `units_per_kept_byte` for each byte. Only a whole payment can be broadcast again.
 inline constexpr std::size_t whole_bytes_max = 1'000;
 inline constexpr std::uint64_t units_per_kept_byte = 1'000;
 
 /// Decides how much a light wallet keeps of a proved payment, so that others cannot bloat its
-/// file: beyond `crumbs_max`, that grows only with own payments and with the money received.
+/// file. Beyond `crumbs_max`, the file grows only with own payments and with the money received.
 ///
-/// - A payment that spends a coin of the wallet, a reward with one output, and the genesis
+/// - A payment that spends a coin of the wallet, a coinbase with one output, and the genesis
 ///   transaction stay whole.
 /// - Of a payment that is too long, it keeps an excerpt: the id, the first input, which names the
-///   payer, and the wallet's outputs with their references (PaymentFacts::output_indexes).
+///   payer, and the wallet's outputs with their topics and ids (PaymentFacts::output_indexes).
 /// - After `crumbs_max` it sets StoredState::ignores_crumbs for good. It then keeps a crumb only if
-///   that is among the first of its address, or an own payment from a node's database spends it.
-///   Other crumbs stay on the chain, where the wallet of a node finds them.
+///   it is among the first of its address, or an own payment, taken from a node's database, spends
+///   it. Other crumbs stay on the chain, where the wallet of a node finds them.
 ///
-/// The wallet's keys must be marked as used first, because that may bring further keys. Outputs to
-/// keys that come later return when the servers are asked for those keys.
+/// The caller must first mark the paid keys as used, because that may derive further keys. Outputs
+/// to keys that are derived later may be cut, but return when the servers are asked for those keys.
 class PaymentTrimmer {
 public:
     /// Both arguments must outlive it. It first trims the stored payments that are on the chain,

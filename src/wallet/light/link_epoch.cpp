@@ -13,6 +13,8 @@ std::optional<Error> epoch_warning(const Link& link, const Epochs& known) {
         phrase("ask your club for its newest invitation, and open it"));
 }
 
+// Until it has caught up with a server, the wallet may still learn of the link's epoch by an
+// ordinary handover. It does not pay until then, so it gives no warning.
 std::optional<Error> epoch_warning(const Link& link, const LightWallet& wallet, Time now) {
     const auto& finality = wallet.stored().finality;
     if (!finality || wallet.source().synced_servers(now).empty()) return std::nullopt;

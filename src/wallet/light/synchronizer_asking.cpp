@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a light wallet asks a server next: its status, then headers, then the payments of the
 // wallet's keys (a *scan*). Then the wallet submits pending payments, and at last long-polls. An
-// *owner* is the hash of a public key. `session.open` is the server's unanswered request.
+// *owner* is the hash of a public key. `session.open` is the server's unanswered request. No
+// block up to the height `born`, except genesis, pays the wallet. A chain with less work than
+// `least_work` confirms nothing, so it is not scanned.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -13,7 +15,7 @@ namespace {
 
 /// A server that claims more work than a synced server has must deliver it within this time.
 constexpr Duration claim_time_max = seconds(30);
-/// The time that a server has used of that budget shrinks this many times more slowly than it grew.
+/// While a server makes no such claim, it regains that time, but this many times more slowly.
 constexpr std::int64_t claim_forgetting_factor = 20;
 /// A wallet expects a payment for this long after another payment, or after a payment request.
 constexpr Duration expectation_span = seconds(600);
@@ -89,7 +91,7 @@ std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now
 std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
     Session& session = server.session;
     if (!std::exchange(session.leaving, {}).empty()) is_ledger_old_ = true;
-    // The mempool may have payments of the keys that the scan has brought.
+    // The scan may have added keys that the last status did not cover. The mempool may pay them.
     if (session.status_keys != watched_in_mempool() && !is_synced(session, now))
         return status_question(session, false);
     if (!session.open && has_forged(session)) {
@@ -113,8 +115,8 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
     return status_question(session, now - session.status_at <= age_max);
 }
 
-// A request names at most `owners_max` keys: the newest of each of the two branches. Older
-// addresses of standing payment requests replace up to a twentieth of them.
+// A request names at most `owners_max` keys: the newest of the receiving and of the change branch.
+// Older addresses of standing (reusable) payment requests replace up to a twentieth of them.
 GetStatus Synchronizer::status_question(const Session& session, bool waits) const {
     const KeyCounts end = watched_in_mempool();
     KeyCounts first{};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a light wallet checks the replies of its servers. A failed Verdict blames the server. A
 // *stall* is a reply that brings the wallet no further. An *ancestry* is the run of headers from an
-// old block to a hash that the wallet keeps; it proves that the block is on the chain.
+// old block to a hash that the wallet keeps; it proves that the block is on the chain. A *scan*
+// fetches the payments of the wallet's keys. A *branch* is a server's fork, not yet followed.
 #include <algorithm>
 
 #include "core/rules/transaction_format.hpp"
@@ -143,8 +144,8 @@ Synchronizer::Verdict Synchronizer::stall(Server server) {
 
 // A status is only a claim: the server's tip, its work and its mempool. After a new block, the
 // wallet may offer its payments again. What the mempool held stays pending (`leaving`) until the
-// wallet has read that block, so that no payment vanishes in between. A server that has `claimed`
-// more work than it delivers is blamed later.
+// wallet has read that block, so that no payment vanishes in between. `claimed` keeps the most work
+// that the server has claimed, so that it can be blamed later if it delivers less.
 Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& question,
                                                 Status status) {
     Session& session = server.session;
@@ -175,8 +176,8 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
 
 /// News has a status, headers and payments, which are taken like three separate replies. Headers
 /// and payments count only if the wallet would now ask exactly the question that they answer. So a
-/// scan advances only for the owners that the request has named. Otherwise they are dropped without
-/// blame, because the wallet's keys or chain may have changed while the request waited.
+/// scan advances only for the keys that the request has named. A part that does not count is
+/// dropped without blame: the wallet's keys or chain may have changed while the request waited.
 Synchronizer::Verdict Synchronizer::take_news(Server server, const GetStatus& question, News news,
                                               Time now) {
     const Session& session = server.session;
@@ -233,7 +234,7 @@ Synchronizer::Verdict Synchronizer::take_old_headers(Server server, const BlockN
     if (!server.session.scan) return {};
     if (!stored_.chain.link(block, reply.headers)) return fail_ancestry(server);
     server.session.failed_ancestries = 0;
-    // A fork that takes over later must know these hashes, too, if they are below it.
+    // A branch may replace the chain later, so it needs these hashes, too, if it has their blocks.
     for (Session& session : sessions_) {
         if (session.branch) (void)session.branch->link(block, reply.headers);
     }
@@ -283,7 +284,8 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
             {payment.height, payment.proof.position, *hash, payment.header.time});
         const TransactionId id = facts.id;
         const PaymentFacts* const kept = learn(std::move(facts));
-        // Forget the inputs that were not stored. They cannot slow the books, but fill memory.
+        // `learn` may store only a part of a stranger's payment, or nothing. Double spends of the
+        // dropped inputs cannot slow the books, so forget those inputs to save memory.
         const std::span inputs{payment.transaction.inputs};
         for (const Input& input :
              inputs.subspan(kept == nullptr ? 0 : kept->transaction.inputs.size()))
@@ -292,8 +294,8 @@ Synchronizer::Verdict Synchronizer::check_page(Server server) {
             scan.seen.erase(id);
             continue;
         }
-        // The next sale may follow at once. Only a new proof ends a rest, so no server can make the
-        // wallet spin.
+        // On a signed network the next payment may follow at once, so end the pause between
+        // requests. Only a new proof does that, so no server can make the wallet spin.
         if (server.known.told.insert(id).second && stored_.finality) {
             server.session.resting_until = {};
             server.session.payment_at = now_;

@@ -2,6 +2,8 @@
 // How a light wallet follows a signed network (docs/design/signed.md, "Light wallets"). A header
 // counts only if a certificate, a quorum of the signers' votes, covers it or a descendant. The
 // wallet follows ordinary handovers by itself, and a forced one only with its owner's consent.
+// A server's *branch* is its chain while the wallet does not follow it. `invited` names the epoch
+// of the wallet's invitation until the wallet has reached it. `stall` counts a useless reply.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -34,7 +36,7 @@ Certified check_certified(const Headers& reply, BlockName last, const Epochs& ep
 
 }  // namespace
 
-// Returns the certificates to show a server. Three places are kept for the tip and a conflict.
+// Returns the certificates to show a server: the newest handovers, the tip's, and a conflict's two.
 GetStatus::Shown Synchronizer::shown() const {
     const Finality& own = stored_.finality.value();
     const std::span all{own.epochs.handovers()};
@@ -64,7 +66,8 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     look_for_conflict(question.shown.value().certificates, status.signing->evidence);
     look_for_conflict(question.shown.value().certificates, theirs->handovers());
     const auto objection = objection_to(*theirs, question, status);
-    // The server's copy of the epoch that was given to `consider`, if that is still to be fetched.
+    // The server's copy of the epoch that the owner has asked to `consider`, if its chain is still
+    // to be fetched. The wallet checks that chain despite an objection, to offer it for consent.
     const Epoch* const named =
         offer_ || own.named(considered_) != nullptr ? nullptr : theirs->named(considered_);
     session.needs_consent = objection && named != nullptr && !theirs->is_forced_from(named->first);
@@ -75,8 +78,10 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     return {};
 }
 
-/// Stores two valid certificates that contradict each other, if there are any. A stored conflict is
-/// replaced only by one that halts the wallet.
+/// Stores a *conflict*, two valid certificates that contradict each other, if there is one. It
+/// *halts* the wallet if more present signers have signed both than BFT tolerates, and no forced
+/// handover has settled it. Only such a conflict replaces a stored one. An `invited` wallet stores
+/// none, because it knows only the first signers, whose keys may be retired.
 void Synchronizer::look_for_conflict(std::vector<Certificate> known,
                                      std::span<const Certificate> given) {
     Finality& own = stored_.finality.value();
@@ -99,8 +104,9 @@ void Synchronizer::look_for_conflict(std::vector<Certificate> known,
     }
 }
 
-/// Says why the wallet does not follow a server unasked. One that is merely behind is no danger.
-/// `common` is the wallet's epoch, or its invitation's, if the server has that epoch.
+/// Says why the wallet must not follow a server without consent. A server that is merely behind is
+/// no danger. `common` is the wallet's epoch, or its invitation's, if the server has that epoch.
+/// `status.shared` is above 0 if the server lacks the wallet's tip, the first block of the locator.
 std::optional<ProblemKind> Synchronizer::objection_to(const Epochs& theirs,
                                                       const GetStatus& question,
                                                       const Status& status) const {

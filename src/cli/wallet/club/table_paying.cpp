@@ -33,7 +33,7 @@ Result<void> find_members(std::vector<ListedRow>& rows, ClubDriver& club) {
     return {};
 }
 
-/// Checks only the members of unpaid rows, so that a doubt about a paid row stops no repeat.
+/// Checks only the payees of unpaid rows, so that a doubt about a paid row cannot stop a retry.
 Result<void> confirm_members(const std::vector<ListedRow>& rows, const TablePlan& plan,
                              ClubDriver& club) {
     std::vector<std::string> names;
@@ -92,9 +92,10 @@ Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& w
 }
 
 /// Returns how many rows go into the next payment. A row with an order id needs up to three times
-/// the space, so fewer fit. One payee's rows then stay in one payment if they fit: their ids are
-/// numbered in sequence, so a part of them must not be confirmed beside an undone payment of an
-/// earlier version of the table.
+/// the space, so fewer fit. One payee's rows then stay in one payment if they fit. Their ids are
+/// numbered by rising amount, so an edit of the table can give a row another id. If the rows were
+/// split, one part could share no id with an undone payment of the earlier table, and the ledger
+/// could confirm both.
 std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     const std::size_t most = rest.front().id ? payees_max / 2 : payees_max;
     if (rest.size() <= most || !rest.front().id) return std::min(most, rest.size());

@@ -97,8 +97,8 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
 }
 
 /// Fills `issuer.orders` from the rows; in a club, with each member's present name and id. Unless
-/// `may_repeat` (--again), it refuses a member's former name, and a new name that resembles
-/// another.
+/// `may_repeat` (--again), it refuses a member's former name, and a new name with the *outline* of
+/// another: the same letters apart from case, accents, umlauts as ae/oe/ue, punctuation and spaces.
 Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
     std::set<MemberId> ids;
     std::map<std::string, std::string> outlines;
@@ -324,7 +324,7 @@ Result<void> take_vouchers_back(VoucherFlags& flags) {
     const auto taking = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
         return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis, id);
     };
-    // A used voucher is no error. A successor lacks the keys of those used before her term.
+    // A used voucher is no error. A treasurer lacks the secrets of those used before her term.
     for (const IssuedVoucher& each : *chosen) {
         if (!each.has_secret()) continue;
         if (const auto outcome = server.redeem(taking(each.voucher, each.amount, {})); !outcome)

@@ -23,12 +23,13 @@ inline constexpr WebClient::Patience patience_with_only_server{std::chrono::seco
 inline constexpr WebClient::Patience patience_with_further_server{std::chrono::seconds{2},
                                                                   std::chrono::seconds{20}};
 
-/// Refuses a word without scheme and port, which would otherwise be looked up as a host.
+/// Refuses a --server with neither scheme nor port, which would otherwise be looked up as a host.
 [[nodiscard]] ValueCheck allow_server();
 
 CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help);
 
-/// Reads the values of --server. Invitations among them must be to one network.
+/// Reads the values of --server: URLs, or *invitations*, which also name a network, and may name a
+/// checkpoint and *further servers*. All invitations must be to one network.
 [[nodiscard]] Result<std::vector<light::Link>> links_of(const std::vector<std::string>& servers);
 
 /// Asks the links' servers for their network, and returns the first answer that fits the
@@ -38,11 +39,11 @@ CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, c
                                                         const std::optional<BlockHash>& genesis,
                                                         std::uint32_t wait_seconds);
 
-/// If a further server has told the network, adds it to `links`: the wallet needs one that runs.
+/// If `network` came from a further server, adds that server to `links`, so that one of them runs.
 void add_stand_in(std::vector<light::Link>& links, const light::Network& network);
 
-/// Returns the first stored state of a wallet. With used keys the wallet checks all headers, and
-/// the checkpoint only sets the least work of the chain. It does so only if an invitation names it.
+/// Returns a wallet's first stored state. If its keys may have been used, it checks all headers.
+/// The network's checkpoint then only sets the minimum chain work, and only if a link names one.
 [[nodiscard]] light::StoredState first_state(light::Network network,
                                              std::span<const light::Link> links,
                                              const keys::Keyring& keyring, light::KeyAge age);

@@ -24,7 +24,8 @@ struct LightFlags {
     std::string link{};  ///< the link to pay or redeem; its servers help if the wallet's are down
 };
 
-/// Waits until no other command uses a wallet's light file, for at most ten minutes.
+/// Locks a wallet's *light file*, which stores its chain, payments and servers. It waits for at
+/// most ten minutes while another command uses that file.
 [[nodiscard]] Result<system::FileLock> lock_light_file(const std::string& wallet);
 
 /// Runs a light wallet for one command. It locks and stores the wallet's files, and carries the
@@ -57,10 +58,10 @@ public:
     [[nodiscard]] Result<void> sync(
         Offers offers = Offers::send,
         std::chrono::steady_clock::time_point end = std::chrono::steady_clock::time_point::max());
-    /// Syncs. If the keys run out, it unlocks the wallet, provided that it can get the password.
+    /// Syncs. If the derived keys run out, it unlocks to derive more, if it can get the password.
     [[nodiscard]] Result<void> refresh(Offers offers = Offers::send);
-    /// Takes the password from its file or the terminal, unless the wallet is unlocked. That may
-    /// take long and add keys, so it syncs again.
+    /// Unlocks a locked wallet, with the password from its file or the terminal. That may take long
+    /// and add keys, so it syncs again.
     [[nodiscard]] Result<void> unlock(Offers offers = Offers::send);
     /// Unlocks, and returns the seed. It asks for the password at most once in a command.
     [[nodiscard]] Result<SecretBytes<64>> unlock_for_seed();
@@ -71,7 +72,8 @@ public:
     void warn();
     /// Returns an error unless the wallet is up to date. `consequence` ends the error's sentence.
     [[nodiscard]] Result<void> check_up_to_date(std::string_view consequence);
-    /// Returns the same error, but only if no server is synced.
+    /// Returns the same error, but only if no server is *synced*. A server is synced if the wallet
+    /// lately had its tip, and all the wallet's payments there.
     [[nodiscard]] Result<void> check_synced(std::string_view consequence);
 
 private:
