@@ -83,12 +83,12 @@ struct Route {
 
 [[nodiscard]] Answer read_link(const Call& call);
 [[nodiscard]] Answer read_network(const Call& call);
-[[nodiscard]] Answer ask_after_voucher(const Call& call);
+[[nodiscard]] Answer ask_after_voucher(const Call& call);  ///< a step in learning if it is spent
 [[nodiscard]] Answer create(const Call& call);
 /// Opens the wallet of a seed phrase, unlocked. If a wallet is open already, the phrase must be its
 /// own, and only its password changes.
 [[nodiscard]] Answer restore(const Call& call);
-/// Returns the secret of the locked card in the request's link, given its `pin`.
+/// Decrypts the card's secret in the request's link with the `pin`, and returns it.
 [[nodiscard]] Answer unlock_card(const Call& call);
 /// Opens the wallet of the secret in the request's `card`. Its wallet file stores no secret.
 [[nodiscard]] Answer open_card(const Call& call);
@@ -103,8 +103,8 @@ struct Route {
 /// Returns four such parts: wallet file, state, a new base, and the base's checksum. The new base
 /// is empty if the stored one, whose checksum is the request's `base`, still serves.
 [[nodiscard]] Bytes save(const Call& call);
-/// Returns the request's `seed` if it has no `password`. Failing that, it derives the seed from the
-/// request's `card`, or else decrypts it with the `password`.
+/// Returns the wallet's seed: the request's `seed`, unless a `password` is given too; else the seed
+/// of the request's `card`; else the wallet file's, decrypted with the `password`.
 [[nodiscard]] Result<SecretBytes<64>> seed_of(const Call& call);
 [[nodiscard]] Answer unlock(const Call& call);
 [[nodiscard]] Answer show_words(const Call& call);
@@ -133,11 +133,11 @@ struct Route {
 /// Pays back what is not yet refunded of the sale in `id` and `output`, so a repeat pays nothing.
 /// It also pays nothing if its answer has `needsPassword` set.
 [[nodiscard]] Answer refund(const Call& call);
-[[nodiscard]] Answer withdraw(const Call& call);
+[[nodiscard]] Answer withdraw(const Call& call);  ///< withdraws a request for money
 [[nodiscard]] Answer abandon(const Call& call);
 [[nodiscard]] Answer read_amount(const Call& call);
-[[nodiscard]] Answer payable(const Call& call);
-[[nodiscard]] Answer picture(const Call& call);
+[[nodiscard]] Answer payable(const Call& call);  ///< the most that one payment can pay now
+[[nodiscard]] Answer picture(const Call& call);  ///< an address's identicon
 [[nodiscard]] Answer redeem(const Call& call);
 [[nodiscard]] Answer read_redeemed(const Call& call);
 
@@ -157,7 +157,7 @@ void open_club(const Call& call, ByteView books_file);
 [[nodiscard]] TimeZone zone_of(const Call& call);
 /// Returns a `Club`; null on a network without a currency.
 [[nodiscard]] json::value club_json(const Call& call);
-/// Does the same once the register is read, or no server will tell it now.
+/// Returns `club_json`, but waits (`too_early`) until the register is read or no server delivers.
 [[nodiscard]] Answer read_club(const Call& call);
 /// Tells how the card in `link` relates to the open wallet (`OtherCard`). `card` is its secret.
 [[nodiscard]] Answer read_other_card(const Call& call);

@@ -17,7 +17,8 @@ bool is_amount(std::string_view text) {
     return amount_from_text(text).value_or(Amount{}) > Amount{};
 }
 
-/// Reads the payment link in `flags.address`. A typed `amount` overrides that of the link.
+/// Reads the payment link in `flags.address`. A typed `amount` overrides that of the link. A link
+/// to be paid once sets `requested`, a total towards which the wallet's earlier payments count.
 Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount) {
     const auto link = light::link_from_text(flags.address);
     if (!link) return unexpected{link.error()};
@@ -28,7 +29,7 @@ Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount
     Payee payee{link->address, amount, link->note, link->network, {}, link->epoch};
     if (!link->amount) {
         // The payer chooses the amount. Only a topic in the address then shows which payments are
-        // for this request. The typed amount counts as the requested one; for "all", 0.01 does.
+        // for this request. The typed amount becomes `requested`; "all" is taken as 0.01.
         const auto address = address_from_text(link->address, prefix_of_address(link->address));
         if (link->kind == light::Link::Kind::once && address && address->has_topic())
             payee.requested = amount_from_text(payee.amount).value_or(hundredth);

@@ -82,6 +82,7 @@ Result<keys::WalletSecret> secret_of(const keys::WalletFile& file, const std::st
         return unexpected{input_error("this is a watch-only wallet: it has no secret",
                                       "name the wallet file that it was exported from")};
     }
+    // A password file may give two candidates: its line converted to UTF-8, and its raw bytes.
     const auto passwords = passwords_from(password_file);
     if (!passwords) return unexpected{passwords.error()};
     auto secret = keys::open_secret(file, as_text(passwords->front()));

@@ -38,7 +38,8 @@ std::filesystem::path spare_database(const keys::WalletFile& file,
     return spare_folder / ("wallet-" + to_hex(id.view().first(8)) + ".db");
 }
 
-/// A database that exists stays in use when the rights of the wallet's folder change.
+/// The node's `spare_folder` takes the database if the wallet's folder is not writable. A database
+/// that exists stays in use when those permissions change.
 std::filesystem::path find_database(const std::filesystem::path& path, const keys::WalletFile& file,
                                     const std::filesystem::path& spare_folder) {
     std::filesystem::path beside = database_beside(path);
@@ -49,6 +50,7 @@ std::filesystem::path find_database(const std::filesystem::path& path, const key
     return system::is_taken(spare) || !is_writable ? spare : beside;
 }
 
+// File and database are merged first, so that an old copy of either issues no address again.
 Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, WalletDatabase* database,
                                        keys::Keyring& keyring, const WalletChange& change) {
     const auto lock = system::FileLock::to_change(path);

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// A node's store counts each wallet's issued addresses and its *texts* (idempotency keys, labels
+// and requests). A wallet whose file or database has fewer is an old copy.
 #include "node/wallet/store_records.hpp"
 
 #include <algorithm>
@@ -9,7 +11,7 @@ namespace {
 
 using store::Family;
 
-/// Early releases read the keys that begin with `wallet`. This one does not, so they skip it.
+/// Early releases read the keys that begin with the wallet's hash. The prefix hides this one.
 Bytes counts_key(const PublicKeyHash& wallet) {
     Bytes key;
     Encoder out{key};

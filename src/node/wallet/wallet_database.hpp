@@ -22,12 +22,12 @@ inline constexpr std::int64_t wallet_database_version = 1;
 /// How far a wallet has read the chain.
 struct WalletProgress {
     BlockHash tip;  ///< the last block that was read; zero if none was
-    Height reach;   ///< the height of the block with `work`; early releases know only this
+    Height reach;   ///< the height at which `work` was reached; early releases stored no work
     /// The number of keys of each branch whose coins up to `tip` are all known.
     std::array<std::size_t, keys::key_branches.size()> watched{};
     std::uint32_t gap_limit = 0;  ///< the one with which the blocks were read
     BlockHash genesis{};          ///< of the network; zero if no block was read
-    Uint256 work{};  ///< the most of any chain that was read; zero if an early release read it
+    Uint256 work{};            ///< the highest chain work that was read; zero from an early release
     BlockHash reported_tip{};  ///< the owner was told of all payments that are confirmed up to here
 
     friend bool operator==(const WalletProgress&, const WalletProgress&) = default;
@@ -62,7 +62,7 @@ public:
     [[nodiscard]] static Result<bool> is_damaged(const std::filesystem::path& path);
     /// Fills an empty file with a copy of the database as it is at one moment.
     [[nodiscard]] Result<void> copy_to(const std::filesystem::path& path);
-    /// Turns a copy into a backup: stores the wallet's file in it, and ends its log.
+    /// Turns a copy into a backup: stores the wallet's file in it, and ends write-ahead logging.
     [[nodiscard]] Result<void> put_wallet_file(ByteView file);
     /// Returns the wallet's file of a backup; it is empty for any other database.
     [[nodiscard]] Bytes wallet_file();
@@ -83,7 +83,7 @@ public:
 
     /// Begins a transaction. A durable one survives a loss of power; any survives a kill.
     /// Fails if another program has a lock. Only a durable one waits for the lock, at most two
-    /// seconds. After a wait in vain, no call waits until one has succeeded.
+    /// seconds. After such a timeout, no `begin` waits again until one has succeeded.
     [[nodiscard]] Result<void> begin(bool is_durable);
     /// Returns whether the last `begin` has failed.
     [[nodiscard]] bool is_locked() const { return is_locked_; }

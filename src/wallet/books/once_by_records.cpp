@@ -35,13 +35,15 @@ public:
         if (status_of(*best) != PaymentStatus::abandoned && (*best)->order != digest_of(order))
             return unexpected{SendError::key_of_another};
         if (!has_failed(status_of(*best))) return (*best)->receipt;
+        // The blocks that the wallet lacks may confirm the payment that seems to have failed.
         if (source.lacks_seen_blocks) return unexpected{SendError::scanning};
         return std::nullopt;
     }
 
-    // Only the newest similar payment among `source.found` counts, and only while it has no record
-    // and no comment: the owner acknowledges it with a comment. The search also runs for a recorded
-    // key, because another device may have repeated that key's failed payment.
+    // `source.found` has own payments whose idempotency keys are unknown, as after a restore. Only
+    // the newest that resembles the order counts, and only while it has no record and no comment:
+    // the owner acknowledges it with a comment. The search also runs for a recorded key, because
+    // another device may have repeated that key's failed payment.
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const override {
         if (!order.has_named_key()) return nullptr;
         const PaymentFacts* newest = nullptr;
@@ -110,9 +112,9 @@ private:
             .finish();
     }
 
-    /// Returns the records of the order's idempotency key, under both of its hashes
-    /// (IdempotencyRecord::key). There are several if earlier payments have failed, or if the
-    /// stores of earlier releases were merged.
+    /// Returns the records of the order's idempotency key, under `key_of` and under the plain hash
+    /// that earlier light wallets used. There are several if earlier payments have failed, or if
+    /// the stores of earlier releases were merged.
     [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const {
         std::vector<const IdempotencyRecord*> all;
         if (order.idempotency_key.empty()) return all;

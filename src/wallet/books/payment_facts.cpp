@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// An *excerpt* is a transaction of which only some outputs are kept. A *reference* is an output of
+// amount 0 with an order id. A *claim* is a spent coin or a used id; a chain has each only once.
 #include "wallet/books/payment_facts.hpp"
 
 #include <algorithm>
@@ -60,7 +62,7 @@ std::vector<OutPoint> claims_of(const Transaction& transaction) {
     if (transaction.is_coinbase()) return claims;
     claims.reserve(transaction.inputs.size());
     for (const Input& input : transaction.inputs) claims.push_back(input.previous);
-    // The coin of a reference does not depend on the transaction's id, so none is passed.
+    // A used order id is a pseudo-coin, made of payer and id, so no transaction id is passed.
     for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i)
         if (is_reference(transaction, i)) claims.push_back(coin_created_by(transaction, {}, i));
     return claims;

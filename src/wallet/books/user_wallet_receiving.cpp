@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which address a payer gets, and what has become of requests.
+// Which address a payer gets, and what has become of requests for money. A *single* request is to
+// be paid once, and a *standing* one many times. With a currency, topics tell requests apart.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,7 +16,7 @@ namespace bezant {
 
 namespace {
 
-/// `smallest` is the smallest of the payments that were received.
+/// A request is paid more than once if it would be paid even without its `smallest` payment.
 RequestState state_of(const RequestReport& report, Amount smallest) {
     const std::uint64_t wanted = std::max<std::uint64_t>(report.request.amount.value, 1);
     if (report.received == Amount{}) return RequestState::open;
@@ -24,7 +25,8 @@ RequestState state_of(const RequestReport& report, Amount smallest) {
                                                            : RequestState::paid_more_than_once;
 }
 
-/// Adds the outputs of waiting payments that count or are undone, newest first.
+/// Adds the unconfirmed payments, newest first: those that count as money, and the *undone* ones,
+/// whose block has left the chain and which no mempool holds.
 void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) {
     std::map<PublicKeyHash, RequestReport*> by_key;
     for (RequestReport& report : reports) by_key[report.address().key()] = &report;
@@ -68,7 +70,7 @@ void add_confirmed(RequestReport& report, const WalletBooks& books,
     report.state = state_of(report, smallest);
 }
 
-/// Returns a known request, and takes its withdrawal back.
+/// Returns a known request, and reopens it if it was withdrawn.
 Decided<RequestReport> in_force(RequestReport report) {
     ChangeSet changes;
     if (report.state == RequestState::withdrawn) {
@@ -95,15 +97,15 @@ PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
     return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
 }
 
-/// The words of an older wallet are restored with the present default.
+/// An older wallet's requests may exceed its gap limit, because a restore uses the larger default.
 std::uint32_t UserWallet::gap_for(AddressUse use) const {
     const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
     return is_older ? keys::gap_limit_default : keyring_.gap_limit();
 }
 
-// If the records know nothing of the last address, another device or a forgotten past has handed
-// it out, and perhaps the next ones. A server can invent waiting payments, so only the very
-// addresses that they pay are skipped.
+// If the last address has no request and no label, another device, or this one before a restore,
+// may have handed out both it and the next ones, so a request skips ahead. A server can invent
+// waiting payments, so an address that one pays is skipped, but not all addresses below it.
 std::uint32_t UserWallet::next_index(AddressUse use) const {
     const keys::BranchKeys& known = keyring_.keys().front();
     std::set<PublicKeyHash> paid;
@@ -156,6 +158,7 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
         return unexpected{
             input_error(phrase(to_text(SendError::dust)),
                         phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
+    // Reuse an equal standing request or, if allowed, the newest single one while it is unpaid.
     const bool is_named = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
     if (terms.is_standing || (terms.may_repeat_last && !is_named)) {
         for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
@@ -220,6 +223,7 @@ std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash>
     }
     if (reports.empty()) return reports;
     add_waiting(reports, books_);
+    // Blocks with unusually little work count for less, so one confirmation may take several.
     const std::uint32_t confirmations_min = books_.confirmations_to_weigh(1);
     for (RequestReport& report : reports) {
         add_confirmed(report, books_, confirmations_min);
@@ -243,8 +247,8 @@ Result<ChangeSet> UserWallet::withdraw(const Address& request) const {
     return changes;
 }
 
-// Addresses are handed out in order. Topics have none, so there the time decides, and then the
-// note.
+// Newest first: by key index, because addresses are handed out in order. With a currency, requests
+// have no key of their own, so they are sorted by time, and then by note.
 std::vector<RequestReport> UserWallet::requests(std::size_t single_max) const {
     std::vector<std::tuple<std::uint32_t, std::string, PublicKeyHash, bool>> listed;
     for (const auto& [key, request] : records_.requests) {
@@ -265,6 +269,7 @@ std::string note_of_dues(std::string_view title, std::string_view run, std::stri
     return fmt::format("{}{}{}: {}", title, run.empty() ? "" : ", ", run, member);
 }
 
+// The title may become public. An edited note could have a name anywhere, so it yields "Dues".
 std::string title_of_dues(const RequestReport& request) {
     constexpr std::size_t public_bytes_max = 200;
     const std::string ending = note_of_dues({}, request.run, request.member);

@@ -49,7 +49,7 @@ struct GetNetwork {
 struct Network {
     Parameters parameters;
     Checkpoint checkpoint;
-    std::string invited_epoch{};  ///< from the link; a server does not send it
+    std::string invited_epoch{};  ///< from the user's invitation link; not on the wire
     std::string server{};         ///< the URL that gave this reply; not sent either
 };
 
@@ -59,7 +59,7 @@ struct GetStatus {
     /// What a wallet knows of an earlier Status.
     struct Seen {
         BlockHash tip;
-        Hash256 waiting;  ///< digest_of its payments
+        Hash256 waiting;  ///< `digest_of` the ids of its waiting payments
 
         friend bool operator==(const Seen&, const Seen&) = default;
     };
@@ -74,7 +74,7 @@ struct GetStatus {
         std::vector<Certificate> certificates;  ///< its newest, for the server to compare
     };
     std::optional<Shown> shown{};
-    /// The owners for which the wallet would ask in new blocks. With any, the reply may be News.
+    /// The owners whose payments in new blocks are wanted too. If not empty, the reply may be News.
     std::vector<PublicKeyHash> scanned{};
 };
 struct Status {
@@ -86,9 +86,9 @@ struct Status {
 
     /// The reply to GetStatus::shown.
     struct Signing {
-        std::optional<std::vector<Certificate>> handovers{};  ///< all; none if the epochs agree
+        std::optional<std::vector<Certificate>> handovers{};  ///< all, if the epochs differ
         std::vector<Certificate> evidence{};  ///< which the wallet searches for a conflict
-        std::optional<Signers> awaited{};  ///< the signers for whom payments have waited too long
+        std::optional<Signers> awaited{};  ///< if payments stall: whose vote or proposal is missing
         bool is_disputed = false;          ///< the server has seen signs of a second chain
     };
     std::optional<Signing> signing{};
@@ -160,14 +160,14 @@ struct Refusal {
 
 using Question = std::variant<GetNetwork, GetStatus, GetHeaders, GetPayments, Submit, GetServers>;
 struct Request {
-    BlockHash genesis;  ///< in GetNetwork, any but zeros says that the wallet knows signed networks
+    BlockHash genesis;  ///< ignored in GetNetwork, but servers of 0.4.0 may refuse zeros there
     Question question;
 };
 /// The index of an alternative is its *kind*, the byte that names it on the wire. Keep the order.
 using Reply = std::variant<Network, Status, Headers, Payments, Accepted, Refusal, Servers, News>;
 
-/// Returns the kind of a question, which its reply has too, unless that is a refusal, or a
-/// Status in place of News.
+/// Returns the kind of a question, which is that of the reply that it asks for. A server may send a
+/// Refusal instead, or a Status in place of News.
 [[nodiscard]] std::uint8_t kind_of(const Question& question);
 
 /// These return the two questions that News answers: for the headers and payments of the blocks

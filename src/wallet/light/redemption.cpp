@@ -14,7 +14,8 @@ Result<Redeemed> redeemed_in(ByteView reply, const std::string& server) {
         return unexpected{environment_error(server + " does not answer", "try again")};
     if (refusal->why != Refusal::Why::payment)
         return unexpected{environment_error(problem_of(problem_with(*refusal), server).text)};
-    // These rules of the mempool say that the coin is spent or unknown, or that its id is used.
+    // The refused payment spends a voucher's coin. These rules say that the coin is spent or
+    // unknown, or that the voucher's key has already paid under the same order id.
     for (const std::string_view rule :
          {"conflict", "missing_parents", "unknown_coin", "coin_already_spent", "id_already_used"})
         if (refusal->rule == rule) return Redeemed::coin_is_gone;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The codec of the light wallet file. `light_file` and `read_file` give the order of the parts;
 // later versions append parts. A large wallet has two files: a whole one, the *base*, and one with
-// the changes since then. The strings name fields in error messages.
+// the changes since then. The strings name fields in error messages. `told` has the payments that a
+// server has proved, and `born` is the height up to which no block but genesis pays the wallet.
 #include "wallet/light/stored_state.hpp"
 
 #include <algorithm>
@@ -69,6 +70,7 @@ PaymentFacts read_payment(Decoder& in) {
     return payment;
 }
 
+/// An *excerpt* keeps only some outputs of another's long payment, so its hash is not its id.
 void write_excerpt(Encoder& out, const PaymentFacts& excerpt) {
     write_payment(out, excerpt);
     out.raw(excerpt.id.view());
@@ -169,6 +171,7 @@ void read_requests(Decoder& in, WalletRecords& records) {
     }
 }
 
+/// Writes each server's origin and silence, the signers' notices, and what the user has removed.
 void write_club(Encoder& out, const StoredState& stored) {
     for (const KnownServer& server : stored.servers) {
         out.fields(static_cast<std::uint8_t>(server.source),
@@ -216,7 +219,8 @@ std::size_t room_for(const StoredState& stored, std::size_t heights) {
     return bytes + bytes / 32 + other_bytes;
 }
 
-/// Returns a whole light file, or one with `only` what has changed since a base.
+/// Returns a whole light file or, given `only`, one with the changes since a base. With `is_cache`
+/// it omits the records, because the wallet's database has them.
 Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     Listed whole;
     Listed excerpts;
@@ -304,7 +308,7 @@ Hash256 checksum_of(ByteView file) {
     return Decoder{file.last(Hash256::size_bytes)}.fixed<Hash256>("checksum");
 }
 
-/// Merges the base into `stored`, which has only the changes since that base, and overrides it.
+/// Merges the base into `stored`, which has only the changes since then. The changes prevail.
 void add_base(StoredState& stored, StoredState base) {
     RecentChanges& recent = stored.recent.value();
     for (auto& [id, payment] : stored.payments) {

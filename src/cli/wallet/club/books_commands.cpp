@@ -27,7 +27,7 @@ Result<std::pair<OpenClub, Period>> open_period(const BooksFlags& flags) {
     auto opened = open_club(flags.location, WalletUse::read, ClubDriver::Use::report);
     if (!opened) return unexpected{opened.error()};
     const Treasury& treasury = opened->club->treasury();
-    // Even without a statement, `check` fails if the books show that a server omitted a payment.
+    // Even with no wallet history to compare, `check` fails if the books show an omitted payment.
     if (const auto whole = treasury.check({}); !whole) return unexpected{whole.error()};
     const std::string name = flags.zone.empty() ? treasury.club_register().zone : flags.zone;
     auto zone = zone_named(name.empty() ? "UTC" : name);

@@ -110,7 +110,8 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
     const KnownMember* const holder = club.treasury().members().at(given->owner);
-    // --not says that this address has redeemed a member's voucher, but is not hers.
+    // Redeeming a member's voucher *proposes* an address as hers, and --not NAME denies that. So
+    // the address must now be NAME's or, as after an earlier run, have the new name.
     const bool is_misused = !flags.other.empty();
     if (is_misused &&
         (holder == nullptr || holder != club.treasury().members().called(flags.other)) &&
@@ -228,7 +229,7 @@ Result<void> name_bar(const MemberFlags& flags) {
 }
 
 /// Enters the drafts: names, addresses, dues, signs and notes that only this device has. --cash
-/// books the difference from the books' cash box as its opening sum, which is possible only once.
+/// books the counted cash, less the booked cash, as the opening sum. That is possible only once.
 Result<void> enter_drafts(const MemberFlags& flags) {
     const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
@@ -250,7 +251,7 @@ Result<void> enter_drafts(const MemberFlags& flags) {
         return unexpected{
             input_error("the register has an opening sum",
                         "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
-    // A register begins with its first entry. An empty `ZoneRecord` ensures that there is one.
+    // `!may_enter()` means that there is no register yet. An empty `ZoneRecord` then starts it.
     if (missing != 0 || !club.treasury().may_enter()) {
         change->add(missing != 0 ? club.treasury().booking(opening, opening_cash_key)
                                  : RegisterChange{{ZoneRecord{}}});

@@ -110,7 +110,7 @@ Result<light::Network> network_of_servers(std::span<const light::Link> links,
     }
     std::vector<light::Link> asked;
     for (const light::Link& link : links) asked.emplace_back(vouched).server = link.server;
-    // Without the network's fingerprint, a further server could show any network.
+    // Use a link's fallback servers only if it names the network; else they could show any.
     for (const light::Link& link : links) {
         for (const std::string& url : link.further_servers) {
             if (!link.network.empty() && std::ranges::count(asked, url, &light::Link::server) == 0)
@@ -135,6 +135,8 @@ void add_stand_in(std::vector<light::Link>& links, const light::Network& network
     links.push_back({.server = network.server});
 }
 
+// With used keys the checkpoint only sets the least work that a chain must have. If no invitation
+// names it, it is only a server's claim, so genesis replaces it.
 light::StoredState first_state(light::Network network, std::span<const light::Link> links,
                                const keys::Keyring& keyring, light::KeyAge age) {
     const bool is_vouched =
