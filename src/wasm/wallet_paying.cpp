@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the wallet on a phone requests and makes payments.
+// How the wallet on a phone requests and makes payments. A `Call` is one request of the page.
+// A *card* is a member's paper wallet, and the *bar* is the wallet that sells a club's drinks.
+// A *standing request*, or *sign*, is a link that anybody can pay many times, such as for a drink.
 #include <algorithm>
 
 #include "core/base/text_encoding.hpp"
@@ -87,7 +89,7 @@ Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
 
-/// Returns a `Paid`. `by` says what has paid: this "call", this "order" earlier, or an "other" one.
+/// Reports a payment. `by` says what made it: this "call", this "order" before, or an "other" one.
 json::value paid_json(const Call& call, const Receipt& receipt, std::string_view by) {
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
@@ -394,6 +396,7 @@ Answer quote(const Call& call) {
     const auto plan = call.decider().quote(order);
     if (!plan) return unexpected{error_of(plan.error(), call, order)};
     if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
+    // The page shows the last payment to this payee. Its amount must match, unless a price is set.
     const auto same =
         call.decider()
             .paid_to(order.payee_at(0),

@@ -70,8 +70,9 @@ void WalletScanner::rescan() {
     audit_ = Audit::due;
 }
 
-/// Adds a hash of each coin in the books, and subtracts one of each of the wallet's coins in the
-/// ledger. Two different sets give 0 only by a chance of 2^-64.
+/// The *audit* checks that books and ledger agree on the wallet's coins. After a first mismatch the
+/// chain is read again (`mending`). The check adds a hash of each coin in the books, and subtracts
+/// one of each own coin in the ledger. Two different sets give 0 only by a chance of 2^-64.
 void WalletScanner::compare_with_ledger() {
     std::size_t difference = 0;
     const auto mark_of = [](const OutPoint& coin) {
@@ -97,9 +98,9 @@ Height WalletScanner::scanned_height() const {
     return blocks.height_of(blocks.find(content_.progress.tip).value_or(genesis_index));
 }
 
-/// Returns whether blocks that were read may have coins of keys that were unknown then. Addresses
-/// beyond the gap limit were not issued that early, so this matters only once the limit passes the
-/// watched keys, or is raised.
+/// Returns whether blocks that were read may have coins of keys that were not watched then. No
+/// address is handed out beyond the gap limit, so new keys matter only if that limit is raised, or
+/// if the gap after the last used key reaches past the watched keys.
 bool WalletScanner::must_read_again() const {
     if (keyring_.gap_limit() > content_.progress.gap_limit) return true;
     for (std::size_t i = 0; i < keyring_.keys().size(); ++i) {
@@ -142,7 +143,8 @@ void WalletScanner::read_blocks(Time now) {
 
 /// Steps from a block that has left the chain to its parent. It keeps those of its transactions on
 /// which known payments depend, as they now wait again or are lost. Going backwards finds children
-/// first. The wallet's own are new only after an import from an early release.
+/// first. It also keeps those that concern the wallet. These are known already, unless the wallet's
+/// data were imported from an early release.
 void WalletScanner::step_back(BlockIndex block, Time now) {
     const BlockNode& stale = driver_.archive().blocks()[block];
     const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
@@ -178,8 +180,8 @@ std::size_t WalletScanner::step_forward(Height height, Time now) {
     content_.progress.tip = stored.hash;
     const BlockNode& block =
         driver_.archive().blocks()[driver_.archive().blocks().ancestor(ledger_.tip(), height)];
-    // Remember the most work. The block of the last forced handover may lower it, because that
-    // handover gives up the blocks that were lost with a store.
+    // Remember the most work; with less, the wallet is unsure. The last forced handover's block may
+    // lower it, because that handover can give up blocks, such as those lost with a node's disk.
     const SignedChain* const signing = driver_.participant().signed_chain();
     if (block.work >= content_.progress.work ||
         (signing != nullptr && signing->epochs().is_forced_from(height) &&
@@ -209,7 +211,8 @@ bool WalletScanner::is_known_or_rival(const Transaction& transaction) const {
 }
 
 /// Adds a payment from a block or the pool. One that is seen again keeps its `offered_at` unless it
-/// has expired. A new one that spends the wallet's coins is `found`, unless it was submitted here.
+/// has expired. A new one that spends the wallet's coins, and was not submitted to this node, is
+/// listed in `found`: it may have an idempotency key that this wallet does not know.
 void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
@@ -227,11 +230,11 @@ void WalletScanner::learn(PaymentFacts facts) {
         books_.note(changed != nullptr ? changed : known, known == nullptr);
 }
 
-// The pool.
+// The pool. A `Notice` here is the participant's report of an event, not a server's URL.
 
 bool WalletScanner::noticed(const Notice& notice, Time now) {
-    // A payment from no peer was submitted here. But until the audit has run, it counts as one that
-    // the node has loaded from its saved pool.
+    // A payment from no peer counts as submitted to this node. But while the audit is due, as at
+    // start-up, it does not, because the node may have loaded it from its saved pool.
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
         return take_waiting(accepted->payment, now, !accepted->from && audit_ != Audit::due);
     if (const auto* moved = std::get_if<TipMoved>(&notice))

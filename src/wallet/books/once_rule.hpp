@@ -54,8 +54,8 @@ public:
     /// Returns the newest payment that may have been made for this order, although nothing proves
     /// that; null if there is none.
     [[nodiscard]] virtual const PaymentFacts* may_have_paid(const SendOrder& order) const = 0;
-    /// Returns all payments that were made for this order, whatever their status. It fails if the
-    /// order cannot be paid beside one of them.
+    /// Returns all payments that were made for this order, whatever their status. It fails if one
+    /// of the order's ids is in use for something else.
     [[nodiscard]] virtual Result<std::set<TransactionId>, SendError> attempts_at(
         const SendOrder& order) const = 0;
     /// Whether all payments to this address are for one request.
@@ -70,7 +70,7 @@ public:
     /// Adds to the coins that an order's payment must spend.
     virtual void add_coins(const SendOrder& order, std::vector<keys::SpentCoin>& coins) const = 0;
     /// Whether a payment to the wallet's first key (`lasting_key_of`) must gather these coins
-    /// before they can pay an order.
+    /// before they can pay an order. An order id protects only if that key owns the first input.
     [[nodiscard]] virtual bool needs_sweep(const keys::CoinChoice& choice) const = 0;
     /// Returns the outputs of an order's payment, with its change, and sorts its coins.
     [[nodiscard]] virtual Result<Decided<std::vector<Output>>, SendError> lay_out(

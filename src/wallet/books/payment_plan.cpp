@@ -191,6 +191,7 @@ std::string_view text_of_currency(SendError error) {
 
 }  // namespace
 
+// A reference is an output of amount 0 with a topic and an order id. A request adds a second id.
 std::vector<Reference> references_of(const SendOrder& order, std::size_t output) {
     const Purpose purpose = order.purpose_at(output);
     const OrderId of_key = id_of_key(order.idempotency_key, static_cast<std::uint32_t>(output));
@@ -289,8 +290,8 @@ PaymentPlanner::Plan PaymentPlanner::choose(const SendOrder& order, Random& rand
 }
 
 /// Tries the most valuable change first, so that usually one coin is enough. If that fails, tries
-/// the change that depends on the fewest payments, of which most can be spent together. `without`
-/// is the error to return if the wallet has no unconfirmed change.
+/// the change with the fewest ancestors first, so that more coins fit the pool's limits on chains.
+/// `without` is the error to return if the wallet has no unconfirmed change.
 PaymentPlanner::Plan PaymentPlanner::choose_with_change(const keys::ChoiceOrder& order,
                                                         SendError without, Random& random) {
     const keys::CoinsByAmount& change = books_.free_change();

@@ -21,13 +21,13 @@ std::vector<WalletBooks::Payment> payments_to_offer(const WalletBooks& books, Ti
     return books.with_ancestors(std::move(payments));
 }
 
-/// Whether the order is for a request, and all payments to its address count for that.
+/// Whether the order pays a payee's one-time request, and all payments to its address count for it.
 bool UserWallet::counts_earlier_payments(const SendOrder& order) const {
     return order.requested > Amount{} && once_->serves_one_request(order.payee_at(0));
 }
 
-/// While a request is not paid in full, its order gets the first number whose id is free. Two
-/// devices that pay at once get the same number, so the ledger confirms one of them.
+/// Until a request is paid in full, its order gets the first instalment number whose order id is
+/// unused. Two devices that pay at once get the same id, so the ledger confirms only one payment.
 SendOrder UserWallet::as_next_instalment(SendOrder order) const {
     if (order.requested == Amount{} || !order.payee_at(0).has_topic() ||
         paid_to(order.payee_at(0)).sum >= order.requested)
@@ -37,6 +37,9 @@ SendOrder UserWallet::as_next_instalment(SendOrder order) const {
     return order;
 }
 
+// If OnceRule finds no payment, but the order's request is paid in full, the newest payment to the
+// request is returned. If a different order has used the request's id (`request_is_paid`), that
+// happens only if this order's amount equals that payment, or the sum of all payments.
 Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
     auto known = once_->made_before(as_next_instalment(order));
     if (known ? known->has_value() : known.error() != SendError::request_is_paid) return known;
@@ -177,7 +180,8 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
         if (paid >= order.requested) return unexpected{SendError::above_request};
         if (paid > Amount{}) rest = Amount{order.requested.value - paid.value};
     }
-    // The owner was told that she may pay it again, but a mempool holds it after all.
+    // Refuse to repeat an abandoned payment that a mempool holds again (`revived`): both could be
+    // confirmed. An order that names its id is exempt, as the ledger confirms that id only once.
     const auto is_repeated = [&](const PaymentFacts* payment) {
         return concerns({}, payment->spent, keyring_) && repeats(order, *payment);
     };
@@ -200,7 +204,7 @@ UserWallet::Payment UserWallet::pay(const SendOrder& order) const {
     return sign(quote(order), order);
 }
 
-// An ancestor may be of another device. One that was abandoned and waits again is now needed.
+// Also stores the waiting ancestors, which another device may have made. None stays abandoned.
 ChangeSet UserWallet::keep(const Transaction& payment, std::vector<Output> spent) const {
     std::vector<WalletBooks::Payment> parents;
     for (const Input& input : payment.inputs) {
@@ -231,7 +235,8 @@ Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
             "the payment waits for a block in a mempool, so it cannot be abandoned for two weeks; "
             "speed it up with 'bezant wallet bump' or bumppayment"));
     }
-    // Nothing tells since when a missing coin is gone, so exclusion_of must count from now.
+    // A repeat of this payment need not conflict with it once one of its coins has long been gone
+    // (exclusion_of). Nothing tells since when a coin is missing, so that time counts from now.
     const bool lacks_coin =
         status == PaymentStatus::waiting &&
         !std::ranges::all_of(first->transaction.inputs,

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletBooks that follows the chain: confirmed payments, their coins and their sums.
+// To *file* a payment is to update all that depends on its block. To *judge* an unconfirmed one is
+// to cache its status, the *verdict*. A coin is *reserved* while a waiting payment spends it.
 #include "wallet/books/wallet_books.hpp"
 
 #include <algorithm>
@@ -90,6 +92,7 @@ void WalletBooks::update(bool is_behind) {
         mark_changed({});
     }
     const bool was_behind = std::exchange(is_behind_, is_behind);
+    // `revived_` has the abandoned payments that wait again, but only while a mempool holds them.
     const bool are_revived_held =
         std::ranges::all_of(revived_, [&](Payment payment) { return is_held(payment); });
     if (are_verdicts_stale_ || was_behind != is_behind || !are_revived_held) judge_all();
@@ -172,8 +175,8 @@ void WalletBooks::file(Payment payment) {
         if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin(payment->coin_at(i));
 }
 
-/// Remembers a payment's foreign owners. If it spends the wallet's coins, adds it to the sets of
-/// own payments.
+/// Remembers a payment's foreign owners. If it spends the wallet's coins, lists it as an own one,
+/// and notes if it may be an entry, or fund vouchers (a topic or a fixed amount marks those).
 void WalletBooks::note_owners(Payment payment) {
     for (const auto* outputs : {&payment->spent, &payment->transaction.outputs}) {
         for (const Output& output : *outputs) {

@@ -186,6 +186,7 @@ bool Keyring::derives_known_keys(const Secret& secret) const {
     return true;
 }
 
+// Adds a reserve for use while locked: by default a second gap, as one payment may use up a gap.
 void Keyring::derive_ahead(KeyBranch branch, std::size_t count_min) {
     if (!secret_) return;
     BranchKeys& known = of(branch);

@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// A payment is *held* if it counts as pending: a mempool has it, or a block that does not confirm
+// yet. A chain below `least_work` confirms nothing. An *overdue* block, whose late time may make it
+// nearly free to mine, confirms only once a block with the usual target follows (`firm_height`).
 #include "wallet/light/light_ledger.hpp"
 
 #include <algorithm>
@@ -103,6 +106,8 @@ void LightLedger::add_pending(std::vector<Pending> pending, Time now) {
     };
     for (std::size_t pass = 0; pass < pool_chain_max && std::erase_if(pending, add) > 0; ++pass) {
     }
+    // A payment that may spend an ignored crumb of the wallet cannot be verified, but another
+    // device may have made it. So the wallet notes its payees, and does not pay them meanwhile.
     const auto may_be_crumb = [&](const Input& input) {
         return stored_.ignores_crumbs && is_own(input) && output_of(input.previous) == nullptr;
     };

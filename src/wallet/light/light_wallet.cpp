@@ -7,7 +7,8 @@ LightWallet::LightWallet(StoredState stored, keys::Keyring keyring, std::set<Tra
     : stored_(std::move(stored)), keyring_(std::move(keyring)), made_(std::move(made)) {}
 
 // No server tells its dust limit. That limit follows from a fee rate, and a server advises at least
-// that rate, so the wallet derives the limit from the advice.
+// that rate, so the wallet derives the limit from the advice. Without a synced server there is no
+// advice, and the state `catching_up` keeps the wallet from paying.
 UserWallet LightWallet::at(Time now) const {
     const auto rate = source_.fee_rate(now);
     return {books(),
@@ -63,6 +64,7 @@ void LightWallet::apply(ChangeSet changes) {
         keyring_.note_issued(changes.issued->index + 1, changes.issued->branch);
         if (changes.issued->branch == keys::KeyBranch::receiving) source_.follow_keys();
     }
+    // In a terminal (`is_cache`) the driver takes these changes, and stores them in a database.
     if (stored_.is_cache) applied_.push_back(std::move(changes));
 }
 

@@ -78,11 +78,11 @@ public:
     void change();
     /// Call this form after an element of StoredState::payments was added or changed.
     void change(const PaymentFacts& stored);
-    /// Call this after records or keys have changed. With StoredState::is_cache the light file has
-    /// neither records nor keys, so only the books become out of date.
+    /// Call this after records (labels, requests, orders) or keys have changed. If a database has
+    /// them (StoredState::is_cache), the state need not be stored, and only the books go stale.
     void change_records();
     /// Call this after keys were added or handed out, so that servers are asked for their payments.
-    /// If the wallet `has_lacked` keys, no server counts as synced until it has been asked.
+    /// If keys within the gap limit were missing (`has_lacked`), no server is synced until asked.
     void follow_keys(bool has_lacked = false);
 
     // Servers (synchronizer_servers.cpp). The wallet adds and removes signers' servers by itself.
@@ -133,8 +133,8 @@ public:
 
     // Signed networks (synchronizer_signing.cpp).
 
-    /// Fetches the chain of the epoch that the owner has named. If following that chain needs her
-    /// consent, the wallet only checks it, for `handover`. An empty name cancels this.
+    /// Fetches the chain of the epoch that the owner has named. If it needs her consent, as after a
+    /// forced handover, the wallet only checks it, for `handover`. An empty name cancels this.
     void consider(const std::string& epoch);
     /// Returns the terms; nothing until that chain is checked, or if it needs no consent.
     [[nodiscard]] std::optional<HandoverTerms> handover() const;

@@ -29,7 +29,8 @@ void Synchronizer::note_leads(const Link& link) {
 }
 
 // Leads are asked only while no server has a fresh status, and each has failed or is slow. They are
-// not asked before the wallet has reached its invitation's epoch: its signers may be retired ones.
+// not asked until the wallet has reached the epoch named in the link by which it joined
+// (`invited`), because the signers that it knows before then may be retired ones.
 void Synchronizer::ask_leads(std::vector<Outgoing>& requests, Time now) {
     leads_due_at_.reset();
     for (Lead& lead : leads_)
@@ -77,7 +78,7 @@ void Synchronizer::take_from_lead(std::uint64_t request, ByteView reply) {
 }
 
 /// Returns the signers that a lead's handovers reach from the wallet's epoch, or nothing if one of
-/// these handovers is forced. Anybody can make one, and the signers before it may be thieves.
+/// them is forced: anybody can make a forced handover, and the keys before it may be stolen.
 std::optional<Signers> Synchronizer::signers_shown_in(const Status& status) const {
     const Epochs& own = stored_.finality.value().epochs;
     if (!status.signing) return std::nullopt;

@@ -66,8 +66,8 @@ Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_js
     return {};
 }
 
-/// Returns the confirmed incoming output of the payment `flags.subject`. If it has several,
-/// --output must choose one. For the treasurer, payments to former treasurers count, too.
+/// Returns the *sale* (confirmed incoming output) in the payment `flags.subject`. If it has
+/// several, --output must choose one. For the treasurer, payments to former treasurers count, too.
 Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
     const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
     std::vector<OutPoint> sales;
@@ -135,7 +135,7 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
     if (!outcome) return unexpected{outcome.error()};
     const ClubBooks& books = club.treasury().books();
     const JournalRow& row = *books.row_of(*payment);
-    // If `undone` has shrunk, this entry restores a cash-out that a forced handover had undone.
+    // If fewer rows are undone now, this entry restores a cash-out that a forced handover undid.
     const bool is_repeated = !outcome->has_entered || books.undone.size() < undone;
     std::string text =
         fmt::format("The books have it. Now give her {} in cash.\n", cents_text(row.amount));
@@ -165,6 +165,7 @@ Result<void> cash_out(const CashFlags& flags) {
         const auto paid = pay_cash_for(sale_in(club, flags), club, flags);
         return paid ? Result<void>{} : unexpected{paid.error()};
     }
+    // `prepare_entry` gets the keys to book the payments, and refuses anyone but the treasurer.
     auto ready = waits || !club.treasury().is_treasurer() ? club.prepare_entry() : Result<void>{};
     if (ready && waits) ready = club.ask_for_zone();
     if (!ready) return ready;
