@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the treasurer's page shows: `Desk`, `CashOut` and `Report` of
 // page/src/wallet/desk/protocol.ts. A booking is a journal row that moves no coins, such as cash
-// spent. `is_office` means a present or former treasurer.
+// spent. `is_office` means a present or former treasurer. A card is a paper wallet, the bar is the
+// wallet that sells drinks, and a member's "stranded" money is in her former wallets.
 #include <algorithm>
 #include <ranges>
 
@@ -165,8 +166,8 @@ json::object row_json(const Call& call, const Treasury& treasury, const JournalR
 }
 
 /// Returns the newest `entries` rows that concern the request's `member` or, without one, the
-/// treasurers' wallets and the bookings. `sign` says whether her cards, or those wallets, gain or
-/// lose. For a booking it refers to the cash box or bank account; between those two it is empty.
+/// treasurers' wallets and the bookings. `sign` is plus or minus for her wallets, or for the
+/// treasurers'. For a booking it is that of the cash box or bank account, and empty if both move.
 json::array rows_json(const Call& call, const Treasury& treasury) {
     const auto count = number_in(call.request, "entries").value_or(0);
     const KnownMember* const member = treasury.members().with_id(
@@ -216,6 +217,8 @@ Result<std::pair<Treasury, Period>> books_for_period(const Call& call) {
                      Period{time("since", 0), time("until", UINT32_MAX), zone_of(call)}};
 }
 
+/// An "unregistered" treasurer has members who are not in the register yet. An "unfit" wallet
+/// cannot succeed her, because it is or was a member's or the bar's.
 std::string_view role_of(const Treasury& treasury) {
     if (treasury.is_treasurer()) return treasury.may_enter() ? "treasurer" : "unregistered";
     if (treasury.has_handed_over()) return "former";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says whether a node's wallet is up to date, what it warns of, and why a payment is stuck (its
 // Obstacle). `scanner_` reads the node's chain into the wallet. WalletState is ordered from best to
-// worst, so `max` takes the worse of the wallet's and the node's.
+// worst, so `max` takes the worse of the wallet's and the node's. `concerns({}, spent, keyring_)`
+// asks whether a payment spends the wallet's coins.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -23,7 +24,9 @@ WalletState NodeWallet::state() const {
         return std::max(scanner_->state(), WalletState::catching_up);
     const NodeStatus node = node_status();
     const SignedChain* const signing = driver_.participant().signed_chain();
-    // A payment made now could take the coins of a final one that this node does not have.
+    // A payment made now could take the coins of a final one that this node lacks: if signers have
+    // signed two chains, if the only signer's vote record may be old, or if a signer still waits
+    // after its start to hear of later blocks. A wait that only lacks a peer is judged below.
     if (node.stop == SigningStop::conflict ||
         (signing != nullptr && signing->voter().signs_alone() && signing->voter().is_suspended()) ||
         (signing != nullptr && signing->recovery().start() != StartWait::over &&
@@ -55,6 +58,7 @@ std::optional<std::string> NodeWallet::sync_warning() const {
            "downloaded it or, if that chain no longer exists, run 'bezant wallet rescan'";
 }
 
+/// Whether signers seem to delay a payment as flood control, and not because some are absent.
 bool NodeWallet::has_held_payment() const {
     return books().has_held_payment(options_.clock()) &&
            !driver_.participant().signed_chain()->awaits_signers(system::time_of_day());
@@ -170,6 +174,7 @@ bool NodeWallet::is_reasonable(std::uint64_t fee_rate) const {
                                2, fee_rate_to_reach(driver_.participant().mempool().fee_floor()));
 }
 
+/// Returns the highest reasonable fee rate that a stuck payment lacked, if a peer still demands it.
 std::uint64_t NodeWallet::missed_fee_rate() const {
     std::uint64_t missed = 0;
     for (const auto& [id, obstacle] : stuck_)

@@ -38,9 +38,9 @@ bool has_payees_of(const SendOrder& order, const Transaction& payment) {
                               is_reference(payment, payment.outputs.size() - 1));
 }
 
-/// Visits the ids of an order. The flag is true for the id of a request, and false for one that the
-/// order names or derives from its idempotency key. An order with neither gets a key only in
-/// `lay_out`, so it has no id of the second sort yet.
+/// Visits the ids of an order. A payee has the order's own id (flag false), which the order names
+/// or derives from its idempotency key. Paying a one-time request adds that request's id (flag
+/// true). An order that names no id and has no key gets its own ids only in `lay_out`.
 void each_id(const SendOrder& order, const std::function<void(const OrderId&, bool)>& visit) {
     for (std::size_t i = 0; i < order.outputs.size(); ++i) {
         const std::vector<Reference> references = references_of(order, i);
@@ -89,8 +89,8 @@ public:
         return order.requested == Amount{} && (order.has_named_key() || order.purpose_at(0).id);
     }
 
-    // An attempt shares an id with the order. Any other failed payment is excluded once a confirmed
-    // payment uses one of its ids.
+    // Whether the ledger cannot confirm both `failed` and the order's new payment. An earlier
+    // *attempt* shares an id with the order. Otherwise an id of `failed` must be confirmed.
     [[nodiscard]] bool is_excluded(const PaymentFacts& failed, bool is_attempt) const override {
         return is_attempt ||
                std::ranges::any_of(claims_of(failed.transaction), [&](const OutPoint& claim) {
@@ -107,8 +107,8 @@ public:
         add_aged_coins(order.outputs.size(), coins);
     }
 
-    // The ledger keeps ids apart by the key of the first input. With another key there, an id would
-    // protect nothing.
+    // Without a coin of the lasting key, the coins must first be swept to that key. The ledger
+    // keeps ids apart by the key of the first input, so with another key an id protects nothing.
     [[nodiscard]] bool needs_sweep(const keys::CoinChoice& choice) const override {
         const PublicKeyHash lasting = first_owner();
         return std::ranges::none_of(choice.coins, [&](const keys::SpentCoin& coin) {
@@ -151,10 +151,10 @@ private:
         return books_.graph().spenders(id_coin_of(lasting_key_of(keyring_), id));
     }
 
-    /// Finds the payment of an order from the chain and the mempool alone. It returns null if none
-    /// of its ids is in use: then it may be paid, because the ledger confirms either the new
-    /// payment or an earlier one that has failed or is unknown here. It fails if an id is in use
-    /// for something else.
+    /// Finds the payment of an order from the chain and the mempool alone. Returns null if none of
+    /// the order's ids is in use. Paying is then safe: if an earlier payment has failed or is
+    /// unknown here, the ledger confirms only one of the two. Fails if an id is in use for
+    /// something else.
     [[nodiscard]] Result<const PaymentFacts*, SendError> payment_of(const SendOrder& order) const {
         const PaymentFacts* of_key = nullptr;
         const PaymentFacts* of_request = nullptr;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Derives order ids and topics, 16 bytes each. Chains store them, so no derivation may change.
 #include "wallet/books/order_ids.hpp"
 
 #include <algorithm>
@@ -17,7 +18,7 @@ namespace {
 /// The number of bytes that a row's id takes from its run's hash. The rest are the row's own.
 constexpr std::size_t run_bytes = 8;
 
-/// The number of bytes after the first in which a standing topic has its price.
+/// After its kind's byte, the topic of a standing (reusable) request has the price in these bytes.
 constexpr std::size_t price_bytes = 6;
 
 template <class Short>
@@ -94,10 +95,12 @@ OrderId id_of_entry_after(const Hash256& head) {
     return short_hash<OrderId>("bezant/id/entry", head.view());
 }
 
+// Release 0.3.0 gave vouchers this id. It serves only to recognise them.
 OrderId released_id_of_voucher(std::string_view member, std::uint32_t number) {
     return numbered_id("bezant/id/voucher", number, member);
 }
 
+// This id takes back a coin that was sent to a voucher's key by mistake.
 OrderId id_of_misdirected(const OutPoint& coin) {
     return numbered_id("bezant/id/misdirected", coin.index, to_hex(coin.transaction.view()));
 }
@@ -109,6 +112,7 @@ OrderId id_of_request(const Address& request, std::uint32_t instalment) {
     return short_hash<OrderId>("bezant/id/request", bytes);
 }
 
+// Each payee's rows are numbered by rising amount, so the order of the table does not matter.
 std::vector<OrderId> ids_of_rows(const std::string& run, std::span<const Output> rows,
                                  const std::set<OrderId>& taken) {
     std::vector<std::size_t> by_amount(rows.size());
@@ -143,6 +147,7 @@ std::optional<Amount> price_in(const PaymentTopic& topic) {
     return Amount{std::min(hundredths, UINT64_MAX / hundredth.value) * hundredth.value};
 }
 
+// Finds a sale's first unpaid refund. A voucher's redemption (all-zero id) and a refund have none.
 std::optional<Refund> refund_of(const PublicKeyHash& payer, const Reference& sale,
                                 const PaidUnder& paid_under) {
     if (sale.id == OrderId{} || is_kind(sale.topic, TopicKind::refund)) return std::nullopt;

@@ -25,7 +25,8 @@ std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id, bo
     return Amount{};
 }
 
-// A reference is an output that carries a topic or an order id. A sale's follows its own output.
+// For the seller: returns the next refund of an output. The sale's topic and order id are in the
+// output after it, a *reference* of amount 0. Without one, the sale cannot be refunded.
 std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                  const WalletBooks& books, bool only_final) {
     const Transaction& sale = payment.transaction;
@@ -36,7 +37,7 @@ std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output
                      [&](const OrderId& id) { return paid_under(books, id, only_final); });
 }
 
-// A refund's topic is the purchase's id with another first byte, so all 256 values are tried.
+// A refund's topic is the purchase's order id with another first byte, so all 256 values are tried.
 const PaymentFacts* purchase_refunded_by(const PaymentFacts& payment, std::size_t output,
                                          const WalletBooks& books) {
     const PaymentTopic topic = address_paid_by(payment.transaction, output).topic;

@@ -8,7 +8,8 @@
 
 namespace bezant {
 
-/// What the owner asks for.
+/// The terms of a request for money. A *standing* request can be paid any number of times; a
+/// *single* one is for one payment, or its instalments.
 struct RequestTerms {
     Amount amount{};  ///< 0 if the payer chooses
     std::string note{};
@@ -17,9 +18,9 @@ struct RequestTerms {
     bool may_repeat_last = false;
     /// On a network with a currency, the topic of a single request follows from this text, so the
     /// same key gives the same request on each device. It must not be empty there: a caller who has
-    /// no name for the request draws one, and begins it with `random_key_prefix`.
+    /// no name for the request makes a random one that begins with `random_key_prefix`.
     std::string key{};
-    // Of dues on such a network.
+    // For dues on such a network: the name of their run, and the member who owes them.
     std::string run{};
     std::string member{};
 };
@@ -34,8 +35,8 @@ struct RequestReport {
     PaymentRequest request;
     std::string note;
     RequestState state{};
-    Amount received{};  ///< with a weighed confirmation; if single, less refunds
-    Amount waiting{};   ///< with none, also if it is undone
+    Amount received{};  ///< confirmed by a usual block's work; for a single request, less refunds
+    Amount waiting{};   ///< not confirmed that far, including payments whose block was undone
     std::vector<TransactionId> payments{};  ///< of both sums, newest first
     PaymentTopic topic{};
     std::string run{};
@@ -84,7 +85,7 @@ public:
     /// It is linear in the wallet's own payments.
     [[nodiscard]] PaidTo paid_to(const Address& payee, std::optional<Amount> only = {}) const;
 
-    /// Returns whether such a payment pays an owner, with any topic.
+    /// Returns whether an own payment that has not failed pays this key hash, with any topic.
     [[nodiscard]] bool has_paid(const PublicKeyHash& owner) const;
 
     struct EarlierPayment {
@@ -107,17 +108,18 @@ public:
     [[nodiscard]] Amount spent_after(std::int64_t time) const;
     /// Returns the coins that `pay` or `prepare` would choose.
     [[nodiscard]] PaymentPlanner::Plan quote(const SendOrder& order) const;
-    /// Signs a payment, unless one was made before: then nothing changes. If it repeats one that
-    /// is lost or abandoned, no chain can have both.
+    /// Signs a payment for an order, unless `made_before` finds one: then nothing changes. If the
+    /// new payment repeats one that is lost or abandoned, no chain can have both.
     [[nodiscard]] Payment pay(const SendOrder& order) const;
-    /// Signs what the planner has planned, such as a bump or a merge.
+    /// Signs what the planner has planned, such as a fee bump (CPFP) or a merge of coins.
     [[nodiscard]] Payment sign(const PaymentPlanner::Plan& plan, const SendOrder& order = {}) const;
     [[nodiscard]] Amount dust_limit() const { return source_.dust_limit; }
     [[nodiscard]] PaymentPlanner planner() const { return PaymentPlanner{books_}; }
     /// Makes a payment for another machine to sign. Its coins are not reserved.
     [[nodiscard]] Result<Decided<keys::UnsignedPayment>, SendError> prepare(
         const SendOrder& order) const;
-    /// Keeps a signed payment with its waiting ancestors. `spent` is as for facts_of.
+    /// Returns the changes that store a signed payment and its waiting ancestors. `spent` has the
+    /// coins of its inputs, in order, or is empty if they are unknown.
     [[nodiscard]] ChangeSet keep(const Transaction& payment, std::vector<Output> spent) const;
     /// Abandons a payment that is neither confirmed nor on its way, and all that depend on it. That
     /// frees their coins, but whoever has the payment can still have it confirmed.
@@ -125,11 +127,11 @@ public:
 
     // Receiving (user_wallet_receiving.cpp).
 
-    /// Whether a payment to an address must be that of one payer.
+    /// `one_payer` asks for an address that identifies its payer, so nobody else may have got it.
     enum class AddressUse : std::uint8_t { any, one_payer };
-    /// Returns an address that was neither paid nor handed out, and that the words would find.
+    /// Returns an address that was neither paid nor handed out, and is within the gap limit.
     [[nodiscard]] Result<keys::KeyPath, keys::KeyringError> next_address(AddressUse use) const;
-    /// Returns the lasting address with a topic. The network must have a currency.
+    /// Returns the wallet's first address with a topic. The network must have a currency.
     [[nodiscard]] Address address_for(const PaymentTopic& topic) const {
         return {address_at(0), topic};
     }
@@ -141,7 +143,7 @@ public:
     /// Makes a request. A standing one is made only once with the same terms.
     [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
     /// Withdraws a request: it no longer counts as owed. A payer who has its link can still pay it.
-    /// Making a standing request again takes that back.
+    /// Making a standing request again cancels its withdrawal.
     [[nodiscard]] Result<ChangeSet> withdraw(const Address& request) const;
 
     /// Returns all standing requests and the newest `single_max` single ones, newest first. The
@@ -173,7 +175,7 @@ private:
 };
 
 /// A wallet skips up to so many addresses that another device may have handed out. A light wallet
-/// asks for them for ever, so only a shop skips half of its gap.
+/// must watch them for ever, so it is a quarter of the default gap limit, and half of any other.
 [[nodiscard]] constexpr std::uint32_t addresses_to_skip(std::uint32_t gap_limit) {
     return gap_limit / (gap_limit == keys::gap_limit_default ? 4 : 2);
 }
@@ -184,6 +186,7 @@ private:
     return {.issued = keys::KeyPath{keys::KeyBranch::receiving, 0}};
 }
 
+/// Returns whether a payment was offered to mempools at least two weeks ago (`pool_time_max`).
 [[nodiscard]] bool has_expired(const PaymentFacts& payment, Time now);
 /// Returns the payments that mempools should have, parents first: all that wait and have not
 /// expired, also those of others, and their ancestors.

@@ -63,8 +63,9 @@ struct UnspentCoin {
 /// nothing depends on the order of events. The tests have a plain version without caches
 /// (tests/unit/node/wallet/naive_wallet.hpp).
 ///
-/// A payment *waits* if it is not confirmed, lost or abandoned. *Rivals* spend the same coin or use
-/// the same order id. A *reward* is a coinbase, and is lost if its block leaves the chain.
+/// *Rivals* spend the same coin or use the same order id. A payment has *failed* if its owner has
+/// abandoned it, or it is *lost*: it has a confirmed rival or a failed parent. It *waits* if it is
+/// neither confirmed nor failed. A *reward* is a coinbase, lost if its block leaves the chain.
 ///
 /// Call `update` after a change and before a question.
 class WalletBooks {
@@ -100,15 +101,15 @@ public:
                                      bool with_immature) const;
 
     /// Returns whether an output is change: the payment spends the wallet's coins, and the output
-    /// pays a key for change or, on a network with a currency, an own key without a reference.
+    /// pays a key for change or, on a network with a currency, an own key with no topic or id.
     [[nodiscard]] bool is_change(Payment payment, std::size_t output) const;
 
     /// Returns the wallet's address that an output pays, if that counts as its income. The change
     /// of a network with a currency does not, because it goes to an address that others pay, too.
     [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
 
-    /// Returns the payment of the lasting key that uses this order id and has not failed; null if
-    /// there is none. Of rivals, a confirmed one comes first, and then one in a mempool.
+    /// Returns the payment of the wallet's first key that uses this order id and has not failed;
+    /// or null. Of rivals, a confirmed one comes first, and then one in a mempool.
     [[nodiscard]] Payment payment_with(const OrderId& id) const;
 
     /// Returns whether signers seem to hold a payment of the wallet back during a flood of free
@@ -125,8 +126,8 @@ public:
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
     /// Nobody else can add to them.
     [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
-    /// Returns the own payments that may fund vouchers: they have that topic, or
-    /// `voucher_salt_amount`.
+    /// Returns the own payments that may fund vouchers: their first topic is of that kind, or they
+    /// pay `voucher_salt_amount`, which marks such a payment on a network without a currency.
     [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
 
     /// Returns the own payments that may be entries of a club's register.
@@ -171,7 +172,7 @@ public:
     [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
     /// Returns the payments that are news to a caller who knows the chain up to the height `known`,
     /// newest first: those confirmed above it, and the unconfirmed ones that were not lost by then.
-    /// A lost reward whose block was above the present tip is news only up to `known + ahead`.
+    /// A lost reward above the present tip is included only up to the height `known + ahead`.
     [[nodiscard]] std::vector<Payment> since(Height known, std::uint32_t ahead = 1) const;
     /// Returns the lost and the abandoned payments that spend the wallet's coins, oldest first.
     [[nodiscard]] std::vector<Payment> failed() const;
@@ -188,7 +189,7 @@ public:
 
     /// Visits the confirmed, unspent coins, in no order.
     void each_coin(const std::function<void(const OutPoint&)>& visit) const;
-    /// Returns the payment on the chain that spends a coin, or uses the id of one; or null.
+    /// Returns the payment on the chain that spends a coin or an order id's pseudo-coin; or null.
     [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
 
     /// Returns the block of a payment on the chain, or null.

@@ -23,6 +23,7 @@ Checkpoint decode_checkpoint(Decoder& in) {
 
 void encode_work(Encoder& out, const Uint256& work) { out.raw(work.to_little_endian()); }
 
+// No chain has 2^200 hashes of work. Refusing that much keeps sums of work from overflowing.
 Uint256 decode_work(Decoder& in) {
     const Uint256 work = Uint256::from_little_endian(in.fixed<Hash256>("work").bytes);
     if (work.bit_length() > 200) in.fail(DecodeReason::bad_value, "work");

@@ -33,9 +33,9 @@ struct Link {
         friend bool operator==(const Block&, const Block&) = default;
     };
 
-    /// How often a request is to be paid, or that the address is a card's. Old links do not say.
+    /// Whether the address is to be paid once or many times, or is a card's. Old links do not say.
     enum class Kind : std::uint8_t { unknown, once, standing, card };
-    /// Only a card that 0.4.0 has printed has its bare secret in the link.
+    /// The secret of a card (a paper wallet), encrypted with a PIN. Release 0.4.0 printed it bare.
     using Card = std::variant<keys::LockedCard, keys::CardSecret>;
 
     std::string server;     ///< without a final slash; empty if the text begins with `#`
@@ -51,7 +51,7 @@ struct Link {
     /// Other servers of the network, the most trusted first. Nothing verifies them.
     std::vector<std::string> further_servers{};
     std::optional<Card> card{};
-    std::string member{};  ///< who owes these dues; for paper, and never part of the text
+    std::string member{};  ///< who owes these dues; printed on paper, but never in the URL
 
     friend bool operator==(const Link&, const Link&) = default;
 };

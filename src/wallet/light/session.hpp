@@ -11,7 +11,8 @@
 
 namespace bezant::light {
 
-/// A status counts for this long after its request: two long polls, and a little more.
+/// A *status* is a server's report of its tip, and of the wallet's payments in its mempool. It
+/// counts for this long after its request: two long polls, and a little more.
 inline constexpr Duration status_age_max = seconds(60);
 
 /// A Scan for the wallet's keys, and what is left to check of it.
@@ -19,7 +20,7 @@ struct KeyScan {
     Scan pages;
     KeyCounts keys{};                  ///< the keys that the finished scan will have covered
     std::deque<ProvenPayment> page{};  ///< received, but not yet known to be on the chain
-    bool is_last_page = false;         ///< of the present batch of owners
+    bool is_last_page = false;         ///< of the present batch: the keys that one request names
     std::set<TransactionId> seen{};    ///< the payments of that batch so far
     std::set<OutPoint> spent{};        ///< the coins that the payments in `seen` spend
 };
@@ -34,7 +35,7 @@ struct Session {
         Time asked_at;
         KeyCounts keys{};  ///< that the wallet watched in the mempool then
     };
-    /// A status after which the wallet had the server's tip, and had asked for all payments.
+    /// A status at which the server was *synced*: the wallet had its tip, and had scanned up to it.
     struct Synced {
         Time asked_at;
         Height height;
@@ -42,18 +43,18 @@ struct Session {
 
     std::optional<Open> open;
     Time resting_until;                   ///< the end of the pause before the next request
-    std::optional<Problem> problem;       ///< a lie stays; all else goes once the server is synced
+    std::optional<Problem> problem;       ///< cleared once it is synced, unless it has lied
     std::uint32_t failures = 0;           ///< since it was last synced
     std::uint32_t stalls = 0;             ///< replies since then that brought the wallet no further
-    std::uint32_t failed_ancestries = 0;  ///< old blocks in a row that did not lead to the chain
+    std::uint32_t failed_ancestries = 0;  ///< proofs in a row whose block is not on the chain
     Uint256 claimed;                      ///< the most work that it has claimed for its chain
     bool is_ahead = false;  ///< it claims more work than a synced server has, and is not synced
-    Duration ahead_for;     ///< how long it has been ahead; shrinks while it is not
+    Duration ahead_for;     ///< shrinks while it is not ahead; too long counts as withholding
     Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
 
     /// When it last proved or accepted a payment of the wallet.
     std::optional<Time> payment_at;
-    bool lacks_news = false;  ///< it is too old a release to know the reply News
+    bool lacks_news = false;  ///< its release cannot add headers and payments to a status
 
     std::optional<Status> status;  ///< its last one; empty after a failure
     Time status_at;  ///< when the request was sent; the reply may have waited during a sleep
@@ -73,7 +74,7 @@ struct Session {
     /// It is known to have proved each stored payment of the chain below this height.
     mutable Height told_below;
 
-    /// Its last answer to GetServers.
+    /// Its last answer to the question which other servers it knows of (GetServers).
     struct Listed {
         Time at;
         EpochId epoch;  ///< of the wallet

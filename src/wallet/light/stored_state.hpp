@@ -23,9 +23,9 @@ using KeyCounts = std::array<std::uint32_t, keys::key_branches.size()>;
 
 /// A server of the wallet, and how far the wallet has scanned the chain there.
 struct KnownServer {
-    /// Why the wallet has it.
+    /// How the wallet has learned of the server.
     enum class Source : std::uint8_t {
-        owner,
+        owner,       ///< the wallet's owner has added it
         notice,      ///< a signer's notice names it
         new_notice,  ///< the same, and the owner has not been told yet
     };
@@ -52,15 +52,15 @@ struct ClubServers {
 /// What a wallet of a signed network keeps to know that its chain is final.
 struct Finality {
     Epochs epochs;
-    std::string invited{};  ///< the name of the invitation's epoch, until the wallet is in it
+    std::string invited{};  ///< the epoch that it must still reach, as links name it; or empty
     std::optional<Certificate> tip{};        ///< the signers' votes for the tip
     std::optional<Equivocation> conflict{};  ///< proof that signers have signed two chains
 
     [[nodiscard]] bool is_halted() const { return conflict && epochs.is_stopped_by(*conflict); }
 };
 
-/// What has changed since a whole light file, the base, was written. Servers, tip and certificates
-/// are short, so they are not listed here.
+/// A large wallet is saved as a *base*, which is a whole light file, and a short file of changes.
+/// This lists those changes, except servers, tip and certificates, which are always written.
 struct RecentChanges {
     Hash256 base;                        ///< the base's checksum
     std::set<TransactionId> payments{};  ///< that are new or changed, or that a server has proved
@@ -79,7 +79,7 @@ struct StoredState {
     std::vector<KnownServer> servers{};
     std::map<TransactionId, PaymentFacts> payments{};
     WalletRecords records{};
-    /// Whether the wallet's database has the records, as in a terminal. The file then omits them.
+    /// Whether a database keeps the records, as on the command line. This file then omits them.
     bool is_cache = false;
     std::optional<Finality> finality{};  ///< on a signed network
     ClubServers club{};                  ///< empty on a mined network

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Derives a light wallet's state, problems, fee rate and books from its stored facts and sessions.
 // A server is *synced* if the wallet lately had its tip and all its payments. Mempools have no
-// proofs, so they count only as MempoolReports. `ledger()` and `told_below` are caches.
+// proofs, so they count only as MempoolReports. `ledger()` is a cache.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint32_t spreading_blocks = 1;
 
 // Merges the servers' mempools. An abandoned payment counts only if all these servers hold it, and
-// no server that the owner added is `unheard`. Signers' servers may be unheard: one is often off.
+// none that the owner added is silent or behind (`unheard`). A signer's may be: one is often off.
 MempoolReports mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
                           const StoredState& stored) {
     MempoolReports all;
@@ -149,6 +149,7 @@ std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) 
 }
 
 /// Returns the height of the first payment that a server was asked for, and has not proved.
+/// `told_below` caches the height below which the server has proved all, to shorten later searches.
 std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
     const KnownServer& server = stored_.servers[index];
     const auto was_asked = [&](const Output& coin) {
@@ -212,7 +213,8 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
                                        has_expired(*payment, now);
                             }),
         ProblemKind::expired);
-    // The wallet cannot offer an excerpt, so no server has refused it.
+    // An undone payment of others will not return if a server refuses it, or if the wallet has kept
+    // only some of its outputs (an excerpt), and so cannot submit it again.
     const auto will_not_return = [&](const PaymentFacts* payment) {
         const auto refuses = [&](const Session& each) {
             return each.refused.contains(payment->id);
@@ -261,7 +263,8 @@ LightLedger& Synchronizer::ledger() const {
     return *ledger_;
 }
 
-// The highest advice wins, because with the lowest, one liar could have every payment refused.
+// Returns the highest fee rate that a synced server advises, of those up to `peers_factor_max`
+// times the lowest. If the lowest won, one liar could have every payment refused.
 std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
     // Nodes relay no lower fee rate by default, so a lower advice does not bound the others.
     constexpr std::uint64_t usual_min = 2;

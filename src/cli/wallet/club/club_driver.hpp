@@ -23,6 +23,7 @@ namespace bezant::cli {
 class ClubDriver {
 public:
     /// Says how much of the books a command needs. The code compares these values by their order.
+    /// Members' names are encrypted in the register; the wallet stores them as address labels.
     enum class Use : std::uint8_t {
         board,   ///< the register; asks for no password, and stores no address label
         glance,  ///< as `board`, plus the payments that show which dues are paid
@@ -48,12 +49,12 @@ public:
     [[nodiscard]] std::string money(Amount amount) const {
         return money_text(amount, wallet_.currency());
     }
-    /// Returns a request with its link.
+    /// Returns a payment request as commands list it, with the link that its payer opens.
     [[nodiscard]] ListedRequest listed(const RequestReport& request);
 
     /// Switches to `Use::decide` for all later reads.
     void use_to_decide() { use_ = Use::decide; }
-    /// Drops the cached payments, so all are fetched again. It keeps the rows of undone blocks.
+    /// Drops the cached payments, so all are fetched again. The journal rows of undone blocks stay.
     void forget_chain();
     /// Reads the statement and the books again, until no entry of this wallet is pending. It fails
     /// after 20 seconds, or if the books lack a confirmed payment by this wallet.
@@ -67,8 +68,8 @@ public:
     /// Gets the register's keys, and calls `settle`. It fails unless the wallet is the treasurer's.
     [[nodiscard]] Result<void> prepare_entry();
 
-    /// `at_terminal` prints a change, and asks if there is a terminal. `always` also fails without
-    /// one, and advises --yes. `told` (--yes) only prints. `never` neither prints nor asks.
+    /// `at_terminal` prints a change, and asks for consent if there is a terminal. `always` fails
+    /// without a terminal, and advises --yes. `told` (--yes) only prints. `never` does neither.
     enum class Asking : std::uint8_t { at_terminal, always, told, never };
     /// Describes a change, writes it in one or more entries, and returns when those are final. A
     /// failure can leave a part written; repeating the command writes the rest.
@@ -81,8 +82,8 @@ public:
         std::optional<MadePayment> paid{};
         std::optional<SinglePayout> single{};  ///< the plan of a top-up, expense or refund
     };
-    /// Describes an order, has the user accept its doubts, writes `first` to the register, and then
-    /// sends the order's entries and payment. Entries are final on return; the payment may be
+    /// Describes an order, has the user accept its doubts, enters the change `first` if given, and
+    /// then sends the order's entries and payment. Entries are final on return; the payment may be
     /// pending. A repeated order with the same idempotency key does only what is missing.
     [[nodiscard]] Result<Outcome> carry_out(ClubOrder order, Asking asking = Asking::at_terminal,
                                             const RegisterChange& first = {});
@@ -91,7 +92,7 @@ public:
     /// Asks at a terminal to confirm these members' proposed addresses, and enters them. Such an
     /// address comes from a label or a redeemed voucher, which a stranger may have used.
     [[nodiscard]] Result<void> confirm_addresses(const std::vector<std::string>& names);
-    /// Does the same, and fails unless all can be paid and the user accepts the remaining doubts.
+    /// Confirms likewise, and fails unless each can be paid and the user accepts all doubts left.
     [[nodiscard]] Result<void> check_payees(const std::vector<std::string>& names);
 
     ClubDriver(WalletBackend& wallet, const WalletLocation& location, Use use, ClubIdentity club);
