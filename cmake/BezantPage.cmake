@@ -11,7 +11,8 @@ file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/src/
 set(page_folder ${PROJECT_BINARY_DIR}/page)
 file(MAKE_DIRECTORY ${page_folder})
 set(page_bundler ${CMAKE_COMMAND} -E env NODE_PATH=${BEZANT_NODE_PATH} ${ESBUILD} --bundle --minify --target=es2022
-                 --jsx=automatic --charset=utf8 --log-level=warning "--define:process.env.NODE_ENV=\"production\"")
+                 --jsx=automatic --jsx-import-source=${PROJECT_SOURCE_DIR}/page/src/jsx --charset=utf8 --log-level=warning
+                 "--define:process.env.NODE_ENV=\"production\"")
 
 # Each translated page begins with its catalogue (docs/recipes.md).
 set(languages ${PROJECT_SOURCE_DIR}/page/languages)

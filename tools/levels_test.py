@@ -143,7 +143,8 @@ class Selection(unittest.TestCase):
         r"wallet\..*": ["bezant", "module/wallet.wasm", "module/desk.wasm", *(f"page/src/wallet/{name}" for name in (
             "main.tsx", "worker/worker.ts", "offline.ts", "wallet.webmanifest", "icon.svg"))],
         r"class\..*": ["module/phone.wasm", *(f"page/src/class/{name}/main.tsx" for name in ("phone", "wall", "rooms"))],
-        r"browser\.(actions|attack|languages)|truth\..*": ["bezant", "page/src/served.ts", "page/src/main.tsx"],
+        r"browser\.(actions|attack|languages)|truth\..*": ["bezant", *(f"page/src/{name}" for name in (
+            "served.ts", "main.tsx", "jsx/jsx-runtime.ts"))],
         r"main\.python|python\.(page|sweep|world)": ["python"],
         r"main\.site": ["module/bezant.wasm", "page/src/worker/worker.ts"],
         r"main\.run": ["bezant_simulate"],
