@@ -30,7 +30,7 @@ struct IdempotencyRecord {
 enum class LabelKind : std::uint8_t {
     address,  ///< an address's key; the text is its label
     payment,  ///< a payment's id, for its comment; or a derived key, for a note, a fact or a mark
-    payee,    ///< a payment's id; the text is the name of whom it pays
+    payee,    ///< a payment's id; the text is the payee's name
 };
 /// The key of a text in WalletRecords::labels.
 using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
