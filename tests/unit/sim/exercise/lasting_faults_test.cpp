@@ -149,8 +149,9 @@ bool is_carried_out(Scenario scenario, const Action& action) {
     ActionResults result;
     World world{scenario, four_linked().topology.graph};
     world.add_observer(result);
-    while (world.elapsed() <= action.at + milliseconds(100) && world.step()) {
-    }
+    world.hold(World::Hold::run);
+    // This ends before the next fault, which could stop a search that has begun.
+    EXPECT_TRUE(world.run_for(action.at + milliseconds(100)));
     // An order to mine has no result as long as the search lasts.
     return result.refusals.empty() ? action.kind == ActionKind::mine : !result.refusals.front();
 }
