@@ -103,6 +103,12 @@ bool is_fee_max_unused(const Situation& at) {
     return is_amount_min_unused(at) && payments_of_attack(at) != AttackPayments::fee_max;
 }
 
+/// Whether nothing asks an honest wallet to pay. An attack does so only with the workload's amount.
+bool are_wallets_idle(const Situation& at) {
+    return is_amount_min_unused(at) && at.runner != Runner::program &&
+           std::ranges::count(at.scenario.actions, ActionKind::pay, &Action::kind) == 0;
+}
+
 bool has_no_compact_blocks(const Situation& at) { return at.scenario.relay.compact_share == 0; }
 
 /// Keys that do not count where `is_idle` holds. A name that ends with a point or an underscore
@@ -337,7 +343,8 @@ constexpr std::array rules{
     Rule{"workload.payment_bytes",
          [](const Situation& at) { return has_rounds(at) && !are_rounds_replaced(at); },
          only_stream},
-    Rule{"workload.payment_bytes", has_no_payments, no_workload},
+    Rule{"workload.payment_bytes", is_relay, only_ledger},
+    Rule{"workload.payment_bytes", are_wallets_idle, no_workload},
     Rule{"workload.warm_up", is_relay, only_ledger},
     Rule{"workload.warm_up", has_no_payment_at_all, no_payments},
     Rule{"workload.hops_max", has_no_payments, no_workload},

@@ -188,7 +188,8 @@ TEST(EveryKey, ChangesEveryBuiltInScenarioOrGivesAWarning) {
 }
 
 /// Some attacks take the amount or the fee of their own payments from the workload's keys.
-TEST(EveryKey, OfAmountsAndFeesIsJudgedRightlyWhereTheWorkloadMakesNoPayment) {
+/// Actions and the victim of `censor` also take the size.
+TEST(EveryKey, OfPaymentsIsJudgedRightlyWhereTheWorkloadMakesNone) {
     std::set<std::string> names{"classroom", "crashed-proposers"};  // the second has actions
     for (const AttackHelp& attack : attack_help()) names.emplace(attack.name);
     for (const std::string& name : names) {
@@ -200,7 +201,8 @@ TEST(EveryKey, OfAmountsAndFeesIsJudgedRightlyWhereTheWorkloadMakesNoPayment) {
         const FirstRun first{scenario, base};
         SCOPED_TRACE(name);
         for (const ScenarioKey& key : scenario_keys()) {
-            if (key.path.starts_with("workload.amount_") || key.path.starts_with("workload.fee_"))
+            if (key.path.starts_with("workload.amount_") || key.path.starts_with("workload.fee_") ||
+                key.path == "workload.payment_bytes")
                 try_key(scenario, base, first, key, true);
         }
     }
