@@ -166,7 +166,8 @@ double cost_of_attacks_payment(const Scenario& scenario) {
         attack_help(attack).payments != AttackPayments::amount_min_and_fee_max)
         return 0;
     return static_cast<double>(scenario.workload.amount_min.value) +
-           static_cast<double>(scenario.workload.fee_max.value);
+           static_cast<double>(scenario.workload.fee_max.value) +
+           static_cast<double>(change_min_of(scenario).value);
 }
 
 }  // namespace

@@ -122,6 +122,15 @@ TEST(PaymentPropagation, CountsPaymentsThatComeInABlock) {
     EXPECT_GT(summary.transactions.confirmed, 0U);
 }
 
+std::vector<std::size_t> payment_sizes_in(const World& world) {
+    std::vector<std::size_t> sizes;
+    world.archive().transactions().for_each_known(
+        [&](TransactionIndex, const TransactionFact& fact) {
+            if (!fact.transaction.is_coinbase()) sizes.push_back(encoded_size(fact.transaction));
+        });
+    return sizes;
+}
+
 TEST(PaymentBytes, IsTheSizeOfEveryPayment) {
     const Settings currency{"network.signers=3", "network.currency=true"};
     const Settings large{"network.block_bytes_max=100000"};
@@ -135,12 +144,17 @@ TEST(PaymentBytes, IsTheSizeOfEveryPayment) {
         const Summary summary = world.run().value();
         EXPECT_GT(summary.transactions.confirmed, 5U) << bytes;
         EXPECT_TRUE(summary.deviations.empty()) << bytes;
-        world.archive().transactions().for_each_known(
-            [&, wanted = bytes](TransactionIndex, const TransactionFact& fact) {
-                if (fact.transaction.is_coinbase()) return;
-                EXPECT_EQ(encoded_size(fact.transaction), wanted);
-            });
+        EXPECT_THAT(payment_sizes_in(world), testing::Each(bytes));
     }
+}
+
+TEST(PaymentBytes, CountsForAPaymentThatAnAttackOrders) {
+    const Settings settings{"workload.payments_per_1000_seconds=0", "workload.amount_min=50",
+                            "workload.amount_max=50", "workload.payment_bytes=462"};
+    const LoadedScenario loaded = load_built_in("censor", settings).value();
+    World world{loaded.scenario, loaded.topology.graph};
+    ASSERT_TRUE(world.run());
+    EXPECT_THAT(payment_sizes_in(world), testing::ElementsAre(462U));
 }
 
 TEST(PaymentBytes, RefusesOtherSizesWithTheRange) {
