@@ -40,7 +40,8 @@ public:
     }
 
     void check_views() {
-        for (Phone& phone : phones_) CHECK(!phone.view().empty(), "a phone shows something");
+        for (Phone& phone : phones_)
+            CHECK(page_json(phone.view()).is_object(), "a phone shows something");
     }
 
 private:

@@ -144,6 +144,13 @@ if(TARGET bezant_mpi)
   add_dependencies(test_libraries bezant_mpi)
 endif()
 
+# The target page_types writes the TypeScript types of the pages' messages, where page/tsconfig.json looks for them.
+add_executable(write_page_types page_types.cpp)
+target_compile_options(write_page_types PRIVATE -O0)
+target_link_libraries(write_page_types PRIVATE bezant_sim bezant_light)
+set(page_types ${PROJECT_SOURCE_DIR}/page/build/messages)
+add_custom_target(page_types COMMAND ${CMAKE_COMMAND} -E make_directory ${page_types} COMMAND write_page_types ${page_types} VERBATIM)
+
 include(Scripts.cmake)
 include(MainPaths.cmake)
 # These take minutes: begun first, they have all the others beside them.

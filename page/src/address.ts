@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The address's fragment says what is shown, so that a link shows it again:
 // #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3&follow=block:2, or #step=pay
+import type { Action, Choice, Effort } from "#messages/run";
 import { blockNumber, participantNumber, paymentNumber } from "./numbers";
-import type { Action, Choice, Effort } from "./protocol";
 import { type Place, type Selection, type Traveller, viewNames } from "./view";
 
 export interface Address extends Place {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Names and colours of blocks. Both follow from the order in which blocks were found and from who found them, and not from
 // which branch wins.
+import type { BlockNumber, ParticipantNumber } from "#messages/run";
 import { cached } from "./cached";
 import { isAncestor, type Run } from "./moment";
-import type { BlockNumber, ByBlock, ParticipantNumber } from "./protocol";
+import type { ByBlock } from "./numbers";
 
 const letters = "abcdefghijklmnopqrstuvwxyz";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef, useState } from "react";
+import type { Calculations, Failure } from "#messages/run";
 import type { Run } from "./moment";
 import { ask, failureOf } from "./program";
-import type { Calculations, Failure } from "./protocol";
 
 export interface Calculated<Answer> {
   /** The last answer. It stays while the next one is calculated. */
@@ -16,9 +16,9 @@ export interface Calculated<Answer> {
 export function useCalculation<Name extends keyof Calculations>(
   run: Run,
   name: Name,
-  request: Calculations[Name]["request"] | null,
-): Calculated<Calculations[Name]["answer"]> {
-  type Answer = Calculations[Name]["answer"];
+  request: Calculations[Name][0] | null,
+): Calculated<Calculations[Name][1]> {
+  type Answer = Calculations[Name][1];
   const wanted = request && JSON.stringify({ ...request, run: run.number });
   const [done, setDone] = useState<{ request: string | null; answer: Answer | null; failure: Failure | null }>({
     request: null,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Means over seeds and their intervals, as people read them.
-import type { Estimate, Measure } from "./protocol";
+import type { Estimate, Measure } from "#messages/run";
 import { durationText, shareText } from "./texts";
 
 export function measureText(value: number, unit: Measure["unit"]): string {

@@ -1,23 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state of all participants at any moment of a run, worked out from its events.
+import type { Block, BlockNumber, Event, Link, Owner, Part, ParticipantNumber, Payment, PaymentNumber, PossibleOrders, World } from "#messages/run";
 import { localAmount } from "./language/language";
-import { genesis, numbered, participantNumber } from "./numbers";
-import type {
-  Block,
-  BlockNumber,
-  ByBlock,
-  ByParticipant,
-  ByPayment,
-  Event,
-  Link,
-  Owner,
-  Part,
-  ParticipantNumber,
-  Payment,
-  PaymentNumber,
-  PossibleOrders,
-  World,
-} from "./protocol";
+import { genesis, numbered, participantNumber, type ByBlock, type ByParticipant, type ByPayment } from "./numbers";
+
+export type EventOf<Kind extends Event["kind"]> = Extract<Event, { kind: Kind }>;
 
 /** All that the page has of a run. It grows while the program still simulates. */
 export interface Run extends Omit<Part, "blocks" | "payments"> {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where the visitor is, and the browser's history of that. Another run, view or step of a lesson is a new entry.
+import type { Choice } from "#messages/run";
 import { type Address, isSameChoice, readAddress, writeAddress } from "./address";
 import { isServed } from "./program";
-import type { Choice } from "./protocol";
 import type { Session } from "./session";
 import type { Place } from "./view";
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from "react";
+import type { Choice, Failure } from "#messages/run";
 import { Boundary } from "./boundary";
 import { blockNames } from "./branches";
 import { HashView } from "./by_hand/hash";
@@ -17,7 +18,6 @@ import { Mining } from "./mining/mining";
 import type { Run } from "./moment";
 import type { Navigation } from "./navigation";
 import { NetworkView } from "./network/view";
-import type { Choice, Failure } from "./protocol";
 import { Saving } from "./saving/saving";
 import type { Session, Shown } from "./session";
 import { Controls } from "./timeline/controls";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Moves the play head through a run.
+import type { Event } from "#messages/run";
 import type { Clock } from "./clock";
 import { isConsequence, Replay, type Moment, type Run } from "./moment";
-import type { Event } from "./protocol";
 import { firstNewsAt } from "./story/topics";
 import { TimeLaw } from "./timeline/law";
 

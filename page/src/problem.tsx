@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Failure } from "#messages/run";
 import { translated } from "./language/say";
-import type { Failure } from "./protocol";
 
 /** Says what went wrong, and what the visitor can do. The children are buttons. */
 export function Problem({ failure, children }: { failure: Failure; children: ReactNode }): ReactNode {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asks the simulator: the program that serves this page, or workers if the page is a static site.
-import { type Channel, ProgramError, type Reply } from "./channel/channel";
+import type { Choice, Failure, NodeStart, Part, Start, Started } from "#messages/run";
+import { type Channel, ProgramError, type Reply, type ShownFailure } from "./channel/channel";
 import { isSite } from "./channel/parts";
 import { Server } from "./channel/server";
 import { Workers } from "./channel/workers";
 import { phrase, phrasedFailure } from "./language/phrase";
 import type { Run } from "./moment";
-import type { Choice, Failure, NodeStart, Part, Start, Started } from "./protocol";
 
 /** Whether a program serves this page. */
 export const isServed = !isSite();
@@ -95,7 +95,7 @@ export const pause = (milliseconds: number): Promise<void> => new Promise((done)
 /** Whether the program no longer keeps the run that was asked about. */
 export const isGone = (error: unknown): boolean => error instanceof ProgramError && error.status === 404;
 
-export function failureOf(error: unknown): Failure {
+export function failureOf(error: unknown): ShownFailure {
   if (error instanceof ProgramError) return error.failure;
   const what = error instanceof Error ? phrase("The page failed: {error}", { error: error.message }) : phrase("The page failed.");
   return { ...phrasedFailure(what, phrase("Reload the page.")), offersReload: true };

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run that the page shows: starts it, and fetches what the program has simulated since.
+import type { Action, Choice, Failure, NodeStart, Part, Start } from "#messages/run";
+import type { ShownFailure } from "./channel/channel";
 import { withNeededFiles } from "./files/choices";
 import { ownFiles } from "./files/store";
 import { firstRun, longerRun, type Run } from "./moment";
 import { Player } from "./player";
 import { askPart, askRun, askStart, cancelAllRuns, cancelRun, failureOf, isGone, isServed, pause } from "./program";
-import type { Action, Choice, Failure, NodeStart, Part, Start } from "./protocol";
 
 export interface Shown {
   start: Start;
@@ -21,7 +22,7 @@ interface SessionState {
   /** The visitor's last choice, if it gave no run. A missing file may be the reason. */
   refused: Choice | null;
   /** What went wrong last, until the visitor has read it. */
-  failure: Failure | null;
+  failure: ShownFailure | null;
 }
 
 /** How a run is to be shown. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each block is at a moment. Only the cheats of a class are known from later events.
+import type { BlockNumber } from "#messages/run";
 import { cheatBlocksOf } from "./branches";
 import { cached } from "./cached";
 import { isAncestor, type Moment, type Run } from "./moment";
-import { genesis } from "./numbers";
-import type { BlockNumber, ByBlock } from "./protocol";
+import { genesis, type ByBlock } from "./numbers";
 
 /**
  * main: on everybody's chain, as far as they have come. rival: some follow it, and some another branch. secret: nobody but its

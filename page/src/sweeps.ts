@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useState } from "react";
+import type { Choice, Failure, Sweep } from "#messages/run";
 import { ask, askRun, cancelRun, failureOf, pause } from "./program";
-import type { Choice, Failure, Sweep } from "./protocol";
 
 interface Sweeps {
   /** For each choice; undefined until it has begun. */

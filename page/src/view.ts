@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each view of the page is given.
+import type { Action, BlockNumber, Choice, Effort, ParticipantNumber, PaymentNumber, Start } from "#messages/run";
 import type { Moment, Run } from "./moment";
-import type { Action, BlockNumber, ByBlock, Choice, Effort, ParticipantNumber, PaymentNumber, Start } from "./protocol";
+import type { ByBlock } from "./numbers";
 
 /** What travels through the network. */
 export type Traveller = { kind: "block"; number: BlockNumber } | { kind: "payment"; number: PaymentNumber };

@@ -2,10 +2,10 @@
 // Nothing in the names, colours and rows of blocks tells which branch wins.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Event, ParticipantNumber } from "#messages/run";
 import { colourOf } from "../src/branches";
 import { rowsOf } from "../src/chain/tree";
 import { blockNumber } from "../src/numbers";
-import type { Event, ParticipantNumber } from "../src/protocol";
 import { standingsAt } from "../src/standings";
 import { alice, block, bob, carol, sceneOf, tip } from "./world";
 

@@ -2,8 +2,8 @@
 // When the desk asks for the books again. Each answer costs as much as the history is long.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { View } from "#messages/wallet";
 import { newsOf } from "../src/wallet/desk/news";
-import type { View } from "../src/wallet/protocol";
 
 const newsAt = (state: View["state"], step: number): string =>
   newsOf({ state, progress: { checked: step }, history: [{ id: `${step}`, status: "confirmed" }] } as View);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Choice } from "#messages/run";
 import { choiceOf, withNeededFiles } from "../src/files/choices";
 import { type OwnFile, ownFile, refusalOf, withFiles } from "../src/files/own_file";
 import { attackChoice } from "../src/laboratory/settings";
-import type { Choice } from "../src/protocol";
 import { sceneOf } from "./world";
 
 const file = (name: string, text: string | Buffer): OwnFile => ownFile(name, Buffer.from(text));

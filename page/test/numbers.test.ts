@@ -2,9 +2,9 @@
 // `npm run check` fails if the compiler accepts one of the marked lines.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { BlockNumber, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { chainTo } from "../src/moment";
-import { genesis, paymentNumber } from "../src/numbers";
-import type { BlockNumber, ByBlock, ParticipantNumber, PaymentNumber } from "../src/protocol";
+import { genesis, paymentNumber, type ByBlock } from "../src/numbers";
 import { alice, bob, payment, sceneOf } from "./world";
 
 const first = paymentNumber(0);

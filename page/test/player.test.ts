@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { BlockNumber, Event } from "#messages/run";
 import { blockNumber, genesis } from "../src/numbers";
 import { Player } from "../src/player";
-import type { BlockNumber, Event } from "../src/protocol";
 import { tell } from "../src/story/tell";
 import { alice, block, bob, carol, sceneOf, tip } from "./world";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { BlockNumber, Event, ParticipantNumber } from "#messages/run";
 import { blockNumber, genesis, paymentNumber } from "../src/numbers";
-import type { BlockNumber, Event, ParticipantNumber } from "../src/protocol";
 import { tell } from "../src/story/tell";
 import { alice, block, bob, carol, payment, result, sceneOf, tip } from "./world";
 

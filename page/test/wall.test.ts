@@ -2,9 +2,10 @@
 // What the pictures of a class's wall say of small runs that are made by hand. Alice and Carol are linked through Bob.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { ClassState, Team, Wall } from "#messages/class";
+import type { BlockNumber, Event, FaultKind, ParticipantNumber } from "#messages/run";
 import { blockNames } from "../src/branches";
 import { drawnBlocks, rowsOf } from "../src/chain/tree";
-import type { ClassState, Team, Wall } from "../src/class/protocol";
 import { endTask } from "../src/class/tasks";
 import { commonChain, type Scene } from "../src/class/wall/facts/chains";
 import { attemptsOf, contestsIn } from "../src/class/wall/facts/cheats";
@@ -15,7 +16,6 @@ import { followedSeconds, spreadOf } from "../src/class/wall/facts/spread";
 import { summaryOf } from "../src/class/wall/facts/summary";
 import { isolated } from "../src/class/wall/names";
 import { blockNumber, genesis, paymentNumber } from "../src/numbers";
-import type { BlockNumber, Event, FaultKind, ParticipantNumber } from "../src/protocol";
 import { standingsAt } from "../src/standings";
 import { marksOf } from "../src/timeline/marks";
 import { alice, block, bob, carol, payment, sceneOf, tip } from "./world";
@@ -181,7 +181,7 @@ void test("a hint names what is missing, once nothing has happened for a while",
     assert.equal(hintOf(later(cutScene(), 100), wallAt(task), 101 - patienceSeconds), null);
   }
   assert.equal(hint(cutScene({ at: 90, kind: "paid", who: alice, payment: first }), wallAt(2)), null);
-  const isCut = wallAt(5, { cuts: [{ one: bob, other: carol }] });
+  const isCut = wallAt(5, { cuts: [{ low: bob, high: carol }] });
   assert.equal(hint(cutScene(...cutting, mines(bob)), isCut), "side");
   assert.equal(hint(cutScene(...bothMine, mines(bob)), isCut), "heal");
   assert.equal(hint(raceScene(mines(bob)), wallAt(6, {}, team)), "join");

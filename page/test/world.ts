@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes small runs of Alice, Bob and Carol by hand.
+import type { Block, BlockNumber, Event, Part, ParticipantNumber, Payment, Result, Transfer } from "#messages/run";
 import { blockNames } from "../src/branches";
 import { firstRun, Replay } from "../src/moment";
 import { genesis, numbered, participantNumber } from "../src/numbers";
-import type { Block, BlockNumber, Event, Part, ParticipantNumber, Payment, Result, Transfer } from "../src/protocol";
 import type { Scene } from "../src/story/stories";
 
 const coin = 100_000_000;
@@ -90,6 +90,8 @@ export function sceneOf({ events, attacker, attack = "", result, ...content }: S
 export const result: Result = {
   digest: "",
   command: "",
+  needsScenarioFile: false,
+  warnings: [],
   blocks: { mined: 2, mainChain: 2, stale: 0 },
   payments: { created: 1, confirmed: 1, rejected: 0, pending: 0 },
   balances: numbered([]),

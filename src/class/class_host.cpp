@@ -37,13 +37,14 @@ void ClassHost::let_act(Simulated& student, Duration passed) {
     student.phone.advance(passed);
     if (!state.has_started() || state.is_paused || state.task == end_task) return;
     if (!student.is_mining)
-        student.is_mining = student.phone.act({{"kind", "mine"}, {"isOn", true}}).has_value();
+        student.is_mining = student.phone.act({.kind = "mine", .is_on = true}).has_value();
     student.until_payment = student.until_payment - passed;
     if (student.until_payment > Duration{}) return;
-    const json::value payment{{"kind", state.task == bank_task ? "bank" : "pay"},
-                              {"to", student.random.below(state.students.size())},
-                              {"amount", fmt::format("0.{}", student.random.between(10, 99))},
-                              {"fee", "0.01"}};
+    const page::PhoneAction payment{
+        .kind = state.task == bank_task ? "bank" : "pay",
+        .to = static_cast<Seat>(student.random.below(state.students.size())),
+        .amount = fmt::format("0.{}", student.random.between(10, 99)),
+        .fee = "0.01"};
     const bool is_paid = student.phone.act(payment).has_value();
     student.until_payment =
         student.random.exponential(is_paid ? simulated_payment_interval : seconds(10));
@@ -85,9 +86,11 @@ Reply ClassHost::answer(std::string_view target) const {
     if (chronicle == nullptr)
         return failure_reply(409, input_error("the class has not started", "start it"));
     if (path == "/api/run") {
-        const bool has_world = number_of(target, "run") == room_.edition();
-        return {.body = chronicle->recording().part(
-                    seen_in(target), has_world ? json::value() : room_.world_in_json())};
+        const Recording& recording = chronicle->recording();
+        if (number_of(target, "run") == room_.edition())
+            return {.body = recording.part(seen_in(target))};
+        const page::World world = room_.world();
+        return {.body = recording.part(seen_in(target), &world)};
     }
     if (path == "/api/report")
         return {.form = Reply::Form::report, .body = class_report(room_.state(), *chronicle)};

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] Room& room() { return room_; }
     /// Lets time pass in the room and on the simulated phones. Returns what the owner has to do.
     [[nodiscard]] RoomOutput advance(Duration passed);
-    /// Answers a request of the wall that changes nothing; page/src/class/protocol.ts lists them.
+    /// Answers a request of the wall that changes nothing; page::Wall lists them.
     [[nodiscard]] Reply answer(std::string_view target) const;
 
 private:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The module that tests a student's node, or simulates one run with it. page/lab/src/protocol.ts
-// describes its requests.
+// The module that tests a student's node, or simulates one run with it:
+//
+//   api/test?stage=N&seed=N   tests the node, and gives a Verdict
+//   api/view?stage=N&seed=N   puts the node into the run that all other requests are then about
 #include <optional>
 
 #include "core/base/check.hpp"
@@ -35,37 +37,29 @@ lab::Stage stage_in(std::string_view target) {
     return static_cast<lab::Stage>(number);
 }
 
-json::object failure_in_json(const lab::Failure& failure) {
-    return {{"name", failure.mistake.name},
-            {"what", failure.mistake.what},
-            {"rule", failure.mistake.rule},
-            {"history", json::array(failure.history.begin(), failure.history.end())},
-            {"log", failure.log}};
-}
-
-json::array rules_in_json(const lab::StageResult& result) {
-    json::array rules;
-    for (const lab::RuleResult& rule : result.rules) {
-        rules.emplace_back(json::object{{"name", rule.name},
-                                        {"isEarlier", rule.is_of_earlier_stage},
-                                        {"cases", rule.cases},
-                                        {"passed", rule.passed},
-                                        {"failed", rule.failed}});
-    }
+std::vector<lab::page::Rule> rules_of(const lab::StageResult& result) {
+    std::vector<lab::page::Rule> rules;
+    for (const lab::RuleResult& rule : result.rules)
+        rules.push_back(
+            {rule.name, rule.is_of_earlier_stage, rule.cases, rule.passed, rule.failed});
     return rules;
 }
 
 Reply test_stage(lab::Stage stage, std::uint64_t seed) {
     const auto tell_progress = [](const lab::StageResult& so_far) {
-        lab::ask_host({{"type", "progress"}, {"rules", rules_in_json(so_far)}});
+        lab::ask_host(lab::page::ProgressRequest{{}, {rules_of(so_far)}});
         return true;
     };
     const auto result =
         lab::run_stage(stage, seed, lab::hosted_launcher(), {.goes_on = tell_progress});
     if (!result) return failure_reply(500, result.error());
-    json::object verdict{{"summary", result->summary}, {"rules", rules_in_json(*result)}};
-    if (const auto& failure = result->failure) verdict["failure"] = failure_in_json(*failure);
-    return {.body = json_text(verdict)};
+    lab::page::Verdict verdict{result->summary, rules_of(*result)};
+    if (const auto& failure = result->failure) {
+        const lab::Mistake& mistake = failure->mistake;
+        verdict.failure = lab::page::Mistake{mistake.name, mistake.what, mistake.rule,
+                                             failure->history, failure->log};
+    }
+    return {.body = page_text(verdict)};
 }
 
 }  // namespace

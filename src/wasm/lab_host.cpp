@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/text/message_reader.hpp"
 #include "lab/running/answer_lines.hpp"
 #include "lab/running/log_tail.hpp"
 
@@ -20,17 +21,17 @@ namespace {
 
 class HostedProgram final : public Program {
 public:
-    HostedProgram() : copy_(ask_host({{"type", "launch"}})) {}
-    ~HostedProgram() override { ask_host({{"type", "end"}, {"copy", copy_}}); }
+    HostedProgram() : copy_{ask_host(page::LaunchRequest{}).to_number<std::uint32_t>()} {}
+    ~HostedProgram() override { ask_host(page::EndRequest{{}, copy_}); }
 
     Result<std::string, Mistake> ask(std::string_view line) override {
-        if (member_of(turn_, "end").is_null()) {
-            turn_ = ask_host({{"type", "event"}, {"copy", copy_}, {"line", line}});
-            lines_.add(text_in(turn_, "output"));
-            log_.add(text_in(turn_, "log"));
+        if (!turn_.end) {
+            turn_ = lenient_message<page::Turn>(ask_host(page::EventRequest{{}, {copy_, {line}}}));
+            lines_.add(turn_.output);
+            log_.add(turn_.log);
         }
         std::optional<std::string> answer = lines_.take();
-        if (!answer) return unexpected(diagnose(member_of(turn_, "end")));
+        if (!answer) return unexpected(diagnose(turn_.end.value_or(page::End{})));
         has_answered_ = true;
         return *std::move(answer);
     }
@@ -38,28 +39,26 @@ public:
     std::string log() override { return log_.text(); }
 
 private:
-    [[nodiscard]] Mistake diagnose(const json::value& end) const {
+    [[nodiscard]] Mistake diagnose(const page::End& end) const {
         if (auto flood = lines_.flood()) return *std::move(flood);
-        const std::string kind = text_in(end, "kind");
+        const std::string_view kind = end.kind;
         if (kind == "fatal") {
             Mistake mistake = program_mistake::crashed("Python itself", true);
             mistake.is_slow = true;  // no further copy can run
             return mistake;
         }
-        if (const json::value& code = member_of(end, "code"); kind == "exit" && code != 0)
-            return program_mistake::crashed("with exit code " + json_text(code), true);
+        if (const int code = end.code.or_empty(); kind == "exit" && code != 0)
+            return program_mistake::crashed("with exit code " + std::to_string(code), true);
         if (!is_blank_output(lines_.rest()))
             return program_mistake::no_line_end(lines_.rest(), kind != "exit");
         if (kind == "exit") return program_mistake::exited(!has_answered_);
-        const program_mistake::Silence silence{
-            .seconds = double_from_json(member_of(turn_, "seconds")).value_or(0),
-            .is_time_fixed = true};
+        const program_mistake::Silence silence{.seconds = turn_.seconds, .is_time_fixed = true};
         return kind == "stopped" ? program_mistake::endless_loop(silence)
                                  : program_mistake::no_answer(silence);
     }
 
-    json::value copy_;
-    json::value turn_;  ///< what the copy did on its last event
+    page::Copy copy_;
+    page::Turn turn_;  ///< what the copy did on its last event
     AnswerLines lines_;
     LogTail log_{[](std::string_view) {}};
     bool has_answered_ = false;
@@ -67,8 +66,8 @@ private:
 
 }  // namespace
 
-json::value ask_host(const json::object& request) {
-    const std::string text = json_text(request);
+json::value ask_host(const page::HostRequest& request) {
+    const std::string text = page_text(request);
     std::string answer(host_request(text.data(), text.size()), '\0');
     host_answer(answer.data());
     return json_or_null(answer);

@@ -4,6 +4,9 @@
 
 namespace bezant::web::wallet {
 
-std::span<const Route> desk_routes() { return {}; }
+std::optional<Answer> desk_answer(std::string_view /*name*/, const Call& /*call*/,
+                                  const json::value& /*request*/) {
+    return std::nullopt;
+}
 
 }  // namespace bezant::web::wallet

@@ -13,28 +13,25 @@ std::optional<Phone>& only_phone() {
     return only;
 }
 
-KeptClass kept_from_json(const json::value& kept) {
-    KeptClass result{.id = text_in(kept, "id"),
-                     .genesis = fixed_from_hex<BlockHash>(text_in(kept, "genesis")),
-                     .is_mining = is_true_in(kept, "isMining")};
-    for (const json::value& block : items_of(member_of(kept, "blocks")))
-        result.blocks.push_back(bytes_in(block));
-    return result;
+void open_phone(const page::Opening& opening) {
+    KeptClass kept{.id = opening.kept.id,
+                   .genesis = fixed_from_hex<BlockHash>(opening.kept.genesis),
+                   .is_mining = opening.kept.is_mining};
+    for (const std::string& block : opening.kept.blocks)
+        kept.blocks.push_back(from_hex(block).value_or(Bytes{}));
+    const Hash256 seed = fixed_from_hex<Hash256>(opening.seed).value_or(Hash256{});
+    only_phone().emplace(SecretSeed{seed.bytes}, Random{opening.random}, std::move(kept));
 }
 
-/// An `Output` of page/src/class/protocol.ts.
-Reply output_of(Phone& phone) {
-    const std::vector<std::string> frames = phone.take_frames();
+page::Output output_of(Phone& phone) {
     const KeptClass kept = phone.take_kept();
-    json::array blocks;
-    for (const Bytes& block : kept.blocks) blocks.emplace_back(to_hex(block));
-    return {.body = json_text({{"frames", json::array(frames.begin(), frames.end())},
-                               {"isDenied", phone.is_denied()},
-                               {"kept",
-                                {{"id", kept.id},
-                                 {"isMining", kept.is_mining},
-                                 {"genesis", kept.genesis ? to_hex(kept.genesis->view()) : ""},
-                                 {"blocks", std::move(blocks)}}}})};
+    page::Output output{.frames = phone.take_frames(),
+                        .is_denied = phone.is_denied(),
+                        .kept = {.id = kept.id,
+                                 .genesis = kept.genesis ? to_hex(kept.genesis->view()) : "",
+                                 .is_mining = kept.is_mining}};
+    for (const Bytes& block : kept.blocks) output.kept.blocks.push_back(to_hex(block));
+    return output;
 }
 
 }  // namespace
@@ -42,21 +39,21 @@ Reply output_of(Phone& phone) {
 Reply module_reply(std::string_view target, std::string_view body) {
     const json::value request = target == "/receive" ? json::value() : json_or_null(body);
     std::optional<Phone>& phone = only_phone();
-    if (target == "/open")
-        phone.emplace(SecretSeed{fixed_in<Hash256>(member_of(request, "seed")).bytes},
-                      Random{number_in(request, "random").value_or(0)},
-                      kept_from_json(member_of(request, "kept")));
+    if (target == "/open") open_phone(lenient_message<page::Opening>(request));
     CHECK(phone, "the first request opens the phone");
-    if (target == "/view") return {.body = json_text(phone->view())};
-    if (target == "/introduce")
-        phone->introduce(text_in(request, "code"), text_in(request, "name"),
-                         is_true_in(request, "isTyped"));
+    if (target == "/view") return {.body = page_text(phone->view())};
+    if (target == "/introduce") {
+        const auto [code, name, is_typed] = lenient_message<page::Introduction>(request);
+        phone->introduce(code, name, is_typed);
+    }
     if (target == "/receive") phone->receive(body);
     if (target == "/lose") phone->lose_connection();
-    if (target == "/advance") phone->advance(milliseconds(index_in(request, "milliseconds")));
+    if (target == "/advance")
+        phone->advance(milliseconds(lenient_message<page::Advance>(request).value));
     if (target == "/act")
-        if (const auto done = phone->act(request); !done) return failure_reply(400, done.error());
-    return output_of(*phone);
+        if (const auto done = phone->act(lenient_message<page::PhoneAction>(request)); !done)
+            return failure_reply(400, done.error());
+    return {.body = page_text(output_of(*phone))};
 }
 
 bool advance_module() { return false; }

@@ -9,18 +9,17 @@
 #include "club/club_payment.hpp"
 #include "club/club_reader.hpp"
 #include "core/base/time_zone.hpp"
-#include "core/text/json.hpp"
+#include "core/text/message_reader.hpp"
 #include "wallet/books/vouchers/voucher.hpp"
 #include "wallet/keys/wallet_file.hpp"
 #include "wallet/light/light_wallet.hpp"
+#include "wasm/wallet_messages.hpp"
 
 namespace bezant::web::wallet {
 
-// The WebAssembly module of the wallet in a browser. The page's worker does all I/O, and calls
-// these functions with JSON requests. A type in backquotes, such as `Club`, is a JSON type of
-// page/src/wallet/protocol.ts or desk/protocol.ts. Amounts travel as text, because a JavaScript
-// number cannot hold them all. In a club, a *card* is a paper wallet, the *bar* is the wallet that
-// sells drinks, a *sign* is a drink's payment code, and the *desk* is the treasurer's page.
+// The WebAssembly module of the wallet in a browser. The page's worker does all I/O, and calls the
+// functions of `Routes`. In a club, a *card* is a paper wallet, the *bar* is the wallet that sells
+// drinks, a *sign* is a drink's payment code, and the *desk* is the treasurer's page.
 
 /// A wallet file and the light wallet of its keys.
 struct LoadedWallet {
@@ -37,7 +36,7 @@ struct Call {
     /// The reader of the club's books; empty on a network without a currency. It is kept when the
     /// same wallet is loaded again.
     std::optional<light::ClubReader>& club;
-    const json::value& request;
+    page::Context context;
     Time now;
 
     /// A wallet must be open.
@@ -45,7 +44,6 @@ struct Call {
     [[nodiscard]] light::LightWallet& light() const { return wallet().light; }
     [[nodiscard]] UserWallet decider() const { return light().at(now); }
     [[nodiscard]] const Parameters& parameters() const { return light().stored().parameters; }
-    [[nodiscard]] std::string text(std::string_view name) const { return text_in(request, name); }
     [[nodiscard]] std::string text_of(const Address& address) const {
         return address_of(address, parameters().address_prefix);
     }
@@ -57,12 +55,117 @@ struct Call {
         return {top.height(), top.hash};
     }
 };
+
+/// The requests that the module answers. The worker calls each by its name in camelCase.
+struct Routes {
+    using LinkText = Only<"link">;
+
+    // Servers (wallet.cpp).
+
+    /// Returns the worker's next work: HTTP requests, what to store, and when to call again.
+    static Result<page::Turn> turn(const Call& call, const LinkText& opened);
+    static Result<void> failed(const Call& call, const page::FailedPost& post);
+    static Result<void> wake(const Call& call);
+    static Result<void> add_server(const Call& call, const LinkText& text);
+    static Result<void> remove_server(const Call& call, const Only<"url">& url);
+    static Result<void> acknowledge_servers(const Call& call);
+    /// Checks the chain of the signers that a link names, so that the owner can accept a forced
+    /// handover. A payment link is ignored: an owner who only means to pay might accept by habit.
+    static Result<void> consider(const Call& call, const LinkText& text);
+    /// Accepts that handover, given the number of undone payments that the owner has seen.
+    static Result<void> accept(const Call& call, const Only<"undone", std::size_t>& undone);
+    static Result<std::string> invite(const Call& call, const Only<"server">& server);
+
+    // Making a wallet, and using its password (wallet_keys.cpp).
+
+    static Result<page::Link> link(const Call& call, const LinkText& text);
+    static Result<page::Network> network(const Call& call, const page::Joining& joining);
+    /// Takes a step in learning whether the link's voucher is spent.
+    static Result<page::VoucherStep> voucher(const Call& call,
+                                             const page::VoucherQuestion& question);
+    static Result<page::Words> create(const Call& call, const page::Joining& joining);
+    /// Opens the wallet of a seed phrase, unlocked. If a wallet is open already, the phrase must be
+    /// its own, and only its password changes.
+    static Result<void> restore(const Call& call, const page::Restoring& request);
+    /// Decrypts the card's secret in a link with its PIN, and returns it.
+    static Result<std::string> unlock_card(const Call& call,
+                                           const Joined<LinkText, Only<"pin">>& request);
+    /// Opens the wallet of the context's `card`. Its wallet file stores no secret.
+    static Result<void> card(const Call& call, const page::Joining& joining);
+    /// Makes a card of the context's `entropy` and a random PIN, and keeps nothing of them.
+    static Result<page::BlankCard> blank_card(const Call& call,
+                                              const Joined<page::Joining, Only<"pin">>& request);
+    static Result<void> unlock(const Call& call);
+    static Result<page::Words> words(const Call& call);
+    /// Returns the seed in hexadecimal. Later requests may give it in place of the password.
+    static Result<std::string> seed(const Call& call);
+
+    // Receiving and paying (wallet_paying.cpp).
+
+    static Result<page::PaymentRequest> receive(const Call& call, const page::Receiving& request);
+    static Result<page::Payee> payee(const Call& call, const Only<"text">& typed);
+    /// Returns a warning if the link names signers that the wallet does not know.
+    static Result<std::optional<page::Failure>> check_link(const Call& call, const LinkText& text);
+    /// Returns nothing if the register says nothing of the order. It fails for a sign or dues that
+    /// are withdrawn.
+    static Result<std::optional<page::ClubPayee>> club_payee(const Call& call,
+                                                             const page::Order& sent);
+    static Result<std::variant<page::Quote, page::Paid>> quote(const Call& call,
+                                                               const page::Order& sent);
+    static Result<page::Paid> pay(const Call& call, const page::QuotedOrder& sent);
+    /// Pays back what is not yet refunded of a sale, so a repeat pays nothing. It also pays nothing
+    /// if it answers that it needs the password.
+    static Result<page::Refunded> refund(const Call& call, const page::SaleName& name);
+    /// Withdraws a request for money.
+    static Result<void> withdraw(const Call& call, const Only<"address">& typed);
+    static Result<void> abandon(const Call& call, const Only<"id", TransactionId>& id);
+    /// Returns the one or two amounts that a text may mean.
+    static Result<std::vector<std::string>> amount(const Call& call, const Only<"text">& typed);
+    /// Returns the most that one payment can pay now.
+    static Result<std::string> payable(const Call& call);
+    /// Returns an address's identicon in SVG.
+    static Result<std::string> picture(const Call& call, const Only<"address">& typed);
+    static Result<std::vector<page::Post>> redeem(const Call& call,
+                                                  const page::Redemption& request);
+    static Result<void> redeemed(const Call& call,
+                                 const Only<"replies", std::vector<std::string>>& replies);
+
+    // What the page shows (wallet_view.cpp and wallet_club.cpp).
+
+    static Result<page::View> view(const Call& call, const page::Viewing& request);
+    /// Returns all payments in CSV.
+    static Result<std::string> statement(const Call& call);
+    /// Returns `club_of`, but waits (`too_early`) until the register is read or no server delivers.
+    static Result<std::optional<page::Club>> club(const Call& call);
+    /// Tells how a link's card relates to the open wallet. The context's `card` is its secret.
+    static Result<page::OtherCard> other_card(const Call& call, const LinkText& text);
+};
+BOOST_DESCRIBE_STRUCT(Routes, (),
+                      (turn, failed, wake, add_server, remove_server, acknowledge_servers, consider,
+                       accept, invite, link, network, voucher, create, restore, unlock_card, card,
+                       blank_card, unlock, words, seed, receive, payee, check_link, club_payee,
+                       quote, pay, refund, withdraw, abandon, amount, payable, picture, redeem,
+                       redeemed, view, statement, club, other_card))
+
 using Answer = Result<json::value>;
 
-struct Route {
-    std::string_view path;
-    Answer (*answer)(const Call&);
-};
+/// Answers by the function of `Table` that has this name; nothing if there is none.
+template <class Table>
+[[nodiscard]] std::optional<Answer> answer_by(std::string_view name, const Call& call,
+                                              const json::value& request) {
+    std::optional<Answer> answer;
+    visit_route<Table>(name, [&]<class Value, class... Request>(
+                                 Result<Value> (*route)(const Call&, const Request&...)) {
+        const Result<Value> result = route(call, lenient_message<Request>(request)...);
+        answer = result ? Answer{} : unexpected{result.error()};
+        if constexpr (!std::is_void_v<Value>)
+            if (result) answer = page_json(*result);
+    });
+    return answer;
+}
+/// Answers by `DeskRoutes` in desk.wasm, and gives nothing in a member's module.
+[[nodiscard]] std::optional<Answer> desk_answer(std::string_view name, const Call& call,
+                                                const json::value& request);
 
 /// Says that a request cannot be answered yet. The worker repeats it after the next reply of a
 /// server.
@@ -79,39 +182,27 @@ struct Route {
     return network.currency.value_or(Currency{}).unit;
 }
 
-// Making a wallet, and using its password (wallet_keys.cpp).
+/// Decodes hexadecimal text, and gives no bytes for any other.
+[[nodiscard]] inline Bytes bytes_of(std::string_view hex) {
+    return from_hex(hex).value_or(Bytes{});
+}
 
-[[nodiscard]] Answer read_link(const Call& call);
-[[nodiscard]] Answer read_network(const Call& call);
-[[nodiscard]] Answer ask_after_voucher(const Call& call);  ///< a step in learning if it is spent
-[[nodiscard]] Answer create(const Call& call);
-/// Opens the wallet of a seed phrase, unlocked. If a wallet is open already, the phrase must be its
-/// own, and only its password changes.
-[[nodiscard]] Answer restore(const Call& call);
-/// Decrypts the card's secret in the request's link with the `pin`, and returns it.
-[[nodiscard]] Answer unlock_card(const Call& call);
-/// Opens the wallet of the secret in the request's `card`. Its wallet file stores no secret.
-[[nodiscard]] Answer open_card(const Call& call);
-/// Returns a `BlankCard` for the request's `entropy` and `pin`, and keeps nothing of them.
-[[nodiscard]] Answer blank_card(const Call& call);
+// wallet_keys.cpp
+
 /// Returns the hash of a card's first key, under which the register knows the card.
 [[nodiscard]] PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network);
 /// Opens a wallet from four parts, each after its length (u32): the wallet file, the light wallet's
 /// state, its base (a snapshot to which the state adds later changes), and the club's cached books.
 /// The last two may be empty. Without any part it only closes the open wallet.
-[[nodiscard]] Answer load(const Call& call, ByteView parts);
+[[nodiscard]] Result<void> load(const Call& call, ByteView parts);
 /// Returns four such parts: wallet file, state, a new base, and the base's checksum. The new base
-/// is empty if the stored one, whose checksum is the request's `base`, still serves.
+/// is empty if the stored one, whose checksum is the context's `base`, still serves.
 [[nodiscard]] Bytes save(const Call& call);
-/// Returns the wallet's seed: the request's `seed`, unless a `password` is given too; else the seed
-/// of the request's `card`; else the wallet file's, decrypted with the `password`.
+/// Returns the wallet's seed: the context's `seed`, unless a `password` is given too; else the seed
+/// of its `card`; else the wallet file's, decrypted with the `password`.
 [[nodiscard]] Result<SecretBytes<64>> seed_of(const Call& call);
-[[nodiscard]] Answer unlock(const Call& call);
-[[nodiscard]] Answer show_words(const Call& call);
-/// Returns the seed in hexadecimal. Later requests may give it in place of the password.
-[[nodiscard]] Answer show_seed(const Call& call);
 
-// Receiving and paying (wallet_paying.cpp).
+// wallet_paying.cpp
 
 /// Parses an amount above 0. If a text is ambiguous, such as "1,000", the page must first ask the
 /// user, and send her choice with a decimal point.
@@ -122,26 +213,9 @@ struct Route {
 /// Unlocks the wallet, signs the order's payment, and locks it again. The payment is only in
 /// memory: the worker must store the wallet before it sends the next requests to servers.
 [[nodiscard]] Result<Receipt> pay_unlocking(const Call& call, const SendOrder& order);
-[[nodiscard]] Answer receive(const Call& call);
-[[nodiscard]] Answer read_payee(const Call& call);
-/// Returns a warning (`Failure`) if the link names signers that the wallet does not know, or null.
-[[nodiscard]] Answer check_link(const Call& call);
-/// Returns a `ClubPayee`; null if the register says nothing of the order.
-[[nodiscard]] Answer club_payee(const Call& call);
-[[nodiscard]] Answer quote(const Call& call);
-[[nodiscard]] Answer pay(const Call& call);
-/// Pays back what is not yet refunded of the sale in `id` and `output`, so a repeat pays nothing.
-/// It also pays nothing if its answer has `needsPassword` set.
-[[nodiscard]] Answer refund(const Call& call);
-[[nodiscard]] Answer withdraw(const Call& call);  ///< withdraws a request for money
-[[nodiscard]] Answer abandon(const Call& call);
-[[nodiscard]] Answer read_amount(const Call& call);
-[[nodiscard]] Answer payable(const Call& call);  ///< the most that one payment can pay now
-[[nodiscard]] Answer picture(const Call& call);  ///< an address's identicon
-[[nodiscard]] Answer redeem(const Call& call);
-[[nodiscard]] Answer read_redeemed(const Call& call);
+[[nodiscard]] page::Payee payee_of(const light::Link& link);
 
-// What a member's or the bar's phone knows of its club (wallet_club.cpp).
+// wallet_club.cpp
 
 /// Gives the open wallet a reader of its club, from a books file, unless it has one.
 void open_club(const Call& call, ByteView books_file);
@@ -152,49 +226,19 @@ void open_club(const Call& call, ByteView books_file);
 /// for the register, and for dues also for the books. If no server delivers, it uses the old copy
 /// of the register, and treats dues as an ordinary request.
 [[nodiscard]] Result<ClubPayment> ask_register(const Call& call, const Address& payee,
-                                               Amount amount);
-/// Returns the request's `zone` with its `zoneChanges`, which the browser knows.
+                                               Amount amount, std::uint32_t quantity);
+/// Returns the context's `zone` with its changes, which the browser knows.
 [[nodiscard]] TimeZone zone_of(const Call& call);
-/// Returns a `Club`; null on a network without a currency.
-[[nodiscard]] json::value club_json(const Call& call);
-/// Returns `club_json`, but waits (`too_early`) until the register is read or no server delivers.
-[[nodiscard]] Answer read_club(const Call& call);
-/// Tells how the card in `link` relates to the open wallet (`OtherCard`). `card` is its secret.
-[[nodiscard]] Answer read_other_card(const Call& call);
-/// Returns the request's `invitation` (a link for joining the network), shortened for a QR code.
-/// Its first server becomes the request's `page`, unless that is a loopback URL.
+/// Returns nothing on a network without a currency.
+[[nodiscard]] std::optional<page::Club> club_of(const Call& call);
+/// Returns the context's `invitation`, shortened for a QR code. Its first server becomes the
+/// context's `page`, unless that is a loopback URL.
 [[nodiscard]] Result<light::Link> printed_invitation(const Call& call);
 
-// The treasurer's desk (wallet_desk.cpp and wallet_desk_view.cpp). Each request has the `seed`.
+// wallet_view.cpp
 
-/// Returns the desk's routes. Only desk.wasm has any, so that a member's phone loads less.
-[[nodiscard]] std::span<const Route> desk_routes();
-/// Reads the request's `amount`, which must be in whole hundredths.
-[[nodiscard]] Result<Amount> typed_cents(const Call& call);
-/// Returns the club's books at the wallet's tip, with the names that the request's seed decrypts.
-/// It waits like `await_club`. The result is valid only during this call.
-[[nodiscard]] Result<Treasury> named_treasury(const Call& call);
-/// Returns the next step of an order (`DeskStep`), and makes its payment if `isAgreed` is set.
-/// Steps follow from the chain, so the caller repeats the order until `isDone` or `isLast`. It
-/// fails with `too_early` while a payment of this wallet is unconfirmed.
-[[nodiscard]] Answer desk_step(const Call& call);
-/// Encrypts the `text` of an order, which may be a name, so that the browser's history may keep it.
-/// Only this treasurer's seed opens the result, which an order has as its `sealedText`.
-[[nodiscard]] Answer seal_text(const Call& call);
-/// Signs the request's `challenge` with the wallet's first key, to prove who is asking.
-[[nodiscard]] Answer sign_challenge(const Call& call);
-[[nodiscard]] Answer desk_view(const Call& call);
-[[nodiscard]] Answer cash_out(const Call& call);
-[[nodiscard]] Answer report(const Call& call);
-/// Returns the journal as text: in hledger's format if `isForHledger` is set, and else as CSV.
-[[nodiscard]] Answer journal(const Call& call);
-
-// What the page shows (wallet_view.cpp).
-
-[[nodiscard]] Answer view(const Call& call);
-/// Returns an `Entry` of the history. The payment must concern the wallet.
-[[nodiscard]] json::value entry_of(const Call& call, const PaymentFacts& payment);
-/// Returns a `PaymentRequest`.
-[[nodiscard]] json::value request_of(const Call& call, const RequestReport& report);
+/// The payment must concern the wallet.
+[[nodiscard]] page::Entry entry_of(const Call& call, const PaymentFacts& payment);
+[[nodiscard]] page::PaymentRequest request_of(const Call& call, const RequestReport& report);
 
 }  // namespace bezant::web::wallet

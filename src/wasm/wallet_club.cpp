@@ -3,7 +3,6 @@
 // register. A card is a paper wallet; the treasurer can replace it, or report it lost.
 // `too_early()`, an `interrupted` error, makes the worker repeat a call after a server's reply.
 #include "wasm/wallet.hpp"
-#include "web/api/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -11,14 +10,14 @@ namespace {
 
 /// Returns what a replaced or lost card holds, and how much of that one payment can move.
 /// `successor` is the new card, or zeros while there is none.
-json::value former_card_json(const Call& call, const PublicKeyHash& successor) {
+page::FormerCard former_card(const Call& call, const PublicKeyHash& successor) {
     Amount held;
     for (const UnspentCoin& coin : call.light().books().unspent())
         if (coin.confirmations > 0) add(held, coin.output.amount);
     const SendOrder all{.outputs = {Output{}}, .fee = {}};
-    return {{"successor", successor.is_zero() ? "" : call.text_of({successor})},
-            {"holds", text_unless_zero(held)},
-            {"movable", text_unless_zero(call.decider().planner().payable(all))}};
+    return {.successor = successor.is_zero() ? "" : call.text_of({successor}),
+            .holds = text_unless_zero(held),
+            .movable = text_unless_zero(call.decider().planner().payable(all))};
 }
 
 }  // namespace
@@ -45,7 +44,8 @@ Result<void> await_club(const Call& call, bool whole) {
         environment_error(phrase("the wallet is not up to date"), phrase("try again when it is")))};
 }
 
-Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount) {
+Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount,
+                                 std::uint32_t quantity) {
     if (!call.club) return ClubPayment{.amount = amount};
     const bool is_dues = call.club->treasury().club_register().charges.contains(payee.topic);
     if (is_dues) call.club->follow_dues();
@@ -53,21 +53,19 @@ Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount 
     if (!read && read.error().kind == ErrorKind::interrupted) return unexpected{read.error()};
     // Stale books would miscount what is owed, so the dues are paid like an ordinary request.
     if (!read && is_dues) return ClubPayment{.amount = amount};
-    const auto quantity = number_in(call.request, "quantity", quantity_max).value_or(1);
-    return club_payment(call.club->treasury(), payee, amount, static_cast<std::uint32_t>(quantity),
-                        [&] { return call.statement(); });
+    return club_payment(call.club->treasury(), payee, amount,
+                        quantity <= quantity_max ? quantity : 1, [&] { return call.statement(); });
 }
 
 TimeZone zone_of(const Call& call) {
-    TimeZone zone{.name = call.text("zone")};
-    for (const json::value& each : items_of(member_of(call.request, "zoneChanges")))
-        zone.changes.push_back(
-            {each.at(0).to_number<std::uint32_t>(), each.at(1).to_number<std::int32_t>()});
+    TimeZone zone{.name = call.context.zone};
+    for (const auto& [time, offset] : call.context.zone_changes)
+        zone.changes.push_back({time, offset});
     return zone;
 }
 
-json::value club_json(const Call& call) {
-    if (!call.club) return {};
+std::optional<page::Club> club_of(const Call& call) {
+    if (!call.club) return std::nullopt;
     const Treasury& treasury = call.club->treasury();
     const Register& book = treasury.club_register();
     const PublicKeyHash& own = call.club->club().own;
@@ -78,40 +76,34 @@ json::value club_json(const Call& call) {
     const std::size_t cards = member != book.member_at.end()
                                   ? book.members.at(member->second).addresses.size()
                                   : book.bars.size();
-    json::value dues;
-    if (call.club->is_at(call.tip())) {
-        json::array& all = dues.emplace_array();
-        for (const auto& [address, each] : own_dues(treasury, [&] { return call.statement(); })) {
-            all.push_back({{"address", call.text_of(address)},
-                           {"amount", to_text(each.amount)},
-                           {"note", each.note},
-                           {"run", each.run}});
-        }
-    }
-    return {{"role", role},
-            {"former", role == "replaced" ? former_card_json(call, *present) : json::value()},
-            {"hasFormer", present == own && cards > 1},
-            {"address", call.text_of({own})},
-            {"bar", book.bars.empty() ? "" : book.bars.back().name},
-            {"treasurer", call.text_of({book.treasurer()})},
-            {"isOutdated", book.needs_later_version},
-            {"isRead", call.club->has_register()},
-            {"dues", std::move(dues)}};
+    page::Club club{.role = role,
+                    .has_former = present == own && cards > 1,
+                    .is_read = call.club->has_register(),
+                    .is_outdated = book.needs_later_version,
+                    .address = call.text_of({own}),
+                    .bar = book.bars.empty() ? "" : book.bars.back().name,
+                    .treasurer = call.text_of({book.treasurer()})};
+    if (role == "replaced") club.former = former_card(call, *present);
+    if (!call.club->is_at(call.tip())) return club;
+    club.dues.emplace();
+    for (const auto& [address, each] : own_dues(treasury, [&] { return call.statement(); }))
+        club.dues->push_back({call.text_of(address), to_text(each.amount), each.note, each.run});
+    return club;
 }
 
-Answer read_club(const Call& call) {
+Result<std::optional<page::Club>> Routes::club(const Call& call) {
     const auto read = call.club ? await_club(call, false) : Result<void>{};
     if (!read && read.error().kind == ErrorKind::interrupted) return too_early();
-    return club_json(call);
+    return club_of(call);
 }
 
-Answer read_other_card(const Call& call) {
-    const auto link = typed_link(call, call.text("link"));
+Result<page::OtherCard> Routes::other_card(const Call& call, const LinkText& text) {
+    const auto link = typed_link(call, text.value);
     if (!link) return unexpected{link.error()};
     if (!link->card || !call.club)
         return unexpected{input_error(phrase("this network has no cards"))};
-    const auto secret = fixed_from_hex<keys::CardSecret>(call.text("card"));
-    if (!secret) return json::value("locked");
+    const auto secret = fixed_from_hex<keys::CardSecret>(call.context.card);
+    if (!secret) return "locked";
     const PublicKeyHash card = owner_of(*secret, call.parameters());
     const PublicKeyHash& own = call.club->club().own;
     if (const auto read = await_club(call, false);
@@ -121,14 +113,13 @@ Answer read_other_card(const Call& call) {
     std::string_view kind = "other";
     if (book.is_bar(card) && present_card_of(book, card) == card) kind = "bar";
     if (present_card_of(book, own) == card) kind = "replacement";
-    return json::value(card == own ? "same" : kind);
+    return card == own ? "same" : kind;
 }
 
 Result<light::Link> printed_invitation(const Call& call) {
-    auto link = light::link_from_text(call.text("invitation"));
+    auto link = light::link_from_text(call.context.invitation);
     if (!link) return link;
-    if (const std::string page = call.text("page"); !light::is_loopback_url(page))
-        link->server = page;
+    if (!light::is_loopback_url(call.context.page)) link->server = call.context.page;
     std::erase(link->further_servers, link->server);
     return light::with_few_servers(*std::move(link));
 }

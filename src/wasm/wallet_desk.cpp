@@ -4,26 +4,17 @@
 // and a card is a member's paper wallet. The page repeats an order until all its steps are done.
 #include <algorithm>
 
-#include "club/orders/member_sheet.hpp"
 #include "core/crypto/aead.hpp"
 #include "core/ledger/currency.hpp"
 #include "wallet/books/payment_advice.hpp"
-#include "wasm/wallet.hpp"
-#include "web/api/failure_json.hpp"
-#include "web/api/json_members.hpp"
+#include "wasm/desk.hpp"
 
 namespace bezant::web::wallet {
 
 namespace {
 
-/// These names are in the order of ClubOrder::Kind. The desk does not use the later kinds.
-constexpr auto desk_order_names = std::to_array<std::string_view>(
-    {"add",     "replace",  "confirm", "lose",  "rename",   "leave",  "topUp",
-     "expense", "refund",   "cashOut", "book",  "tickOff",  "cancel", "moveIn",
-     "charge",  "withdraw", "bar",     "price", "handOver", "zone"});
-
-Result<PublicKeyHash> typed_card(const Call& call) {
-    const auto link = typed_link(call, call.text("code"));
+Result<PublicKeyHash> typed_card(const Call& call, const std::string& code) {
+    const auto link = typed_link(call, code);
     if (!link) return unexpected{link.error()};
     if (link->card || link->voucher)
         return unexpected{input_error(phrase("this is a secret code, which the desk must not get"),
@@ -39,12 +30,12 @@ Result<SealKey> key_of_texts(const Call& call) {
     return SealKey{tagged_hash("bezant/desk-text", seed->view()).bytes};
 }
 
-/// Decrypts the order's `sealedText` (see `seal_text`); without one, returns its plain `text`.
-Result<std::string> text_of_order(const Call& call) {
-    if (call.text("sealedText").empty()) return call.text("text");
+/// Decrypts the order's `sealed_text` (see `seal_text`); without one, returns its plain `text`.
+Result<std::string> text_of_order(const Call& call, const page::DeskOrder& sent) {
+    if (sent.sealed_text.or_empty().empty()) return sent.text.or_empty();
     const auto key = key_of_texts(call);
     if (!key) return unexpected{key.error()};
-    const Bytes sealed = bytes_in(member_of(call.request, "sealedText"));
+    const Bytes sealed = bytes_of(*sent.sealed_text);
     Decoder in{sealed};
     const auto nonce = in.fixed<SealNonce>("nonce");
     const ByteView box = in.raw(in.left(), "text");
@@ -56,83 +47,75 @@ Result<std::string> text_of_order(const Call& call) {
 
 std::string unit_in(const Call& call) { return own_unit_of(call.parameters()); }
 
-/// Reads a `Sheet`, with the meaning that the treasurer has given its columns.
-Result<MemberSheet> sheet_in(const Call& call, const json::value& pasted) {
-    auto sheet = MemberSheet::of(text_in(pasted, "text"), unit_in(call));
-    const auto& chosen = items_of(member_of(pasted, "columns"));
+/// Reads a sheet, with the meaning that the treasurer has given its columns.
+Result<MemberSheet> sheet_in(const Call& call, const page::Sheet& pasted) {
+    auto sheet = MemberSheet::of(pasted.text, unit_in(call));
+    const auto chosen = pasted.columns.or_empty();
     if (!sheet || chosen.size() != sheet->columns.size()) return sheet;
-    sheet->heading_rows =
-        static_cast<std::size_t>(number_in(pasted, "headingRows", sheet->rows.size()).value_or(0));
-    for (std::size_t i = 0; i < chosen.size(); ++i) {
-        sheet->columns[i] = static_cast<SheetColumn>(
-            std::ranges::find(sheet_column_names, std::string_view{chosen[i].as_string()}) -
-            sheet_column_names.begin());
-    }
+    const std::size_t heading_rows = pasted.heading_rows.or_empty();
+    sheet->heading_rows = heading_rows <= sheet->rows.size() ? heading_rows : 0;
+    for (std::size_t i = 0; i < chosen.size(); ++i) sheet->columns[i] = chosen[i].as<SheetColumn>();
     return sheet;
 }
 
 /// Parses the members that a `moveIn` order imports. Its text is a JSON `Sheet` with their `cards`.
 Result<std::vector<Newcomer>> people_of_order(const Call& call, const std::string& text) {
-    const json::value pasted = json_or_null(text);
+    const auto pasted = lenient_message<page::Sheet>(json_or_null(text));
     const auto sheet = sheet_in(call, pasted);
     auto people = sheet ? sheet->people() : unexpected{sheet.error()};
-    const auto& cards = items_of(member_of(pasted, "cards"));
+    const auto cards = pasted.cards.or_empty();
     for (std::size_t i = 0; people && i < std::min(cards.size(), people->size()); ++i)
-        (*people)[i].card = owner_of_address(cards[i].as_string(), call.parameters().address_prefix)
-                                .value_or(PublicKeyHash{});
+        (*people)[i].card =
+            owner_of_address(cards[i], call.parameters().address_prefix).value_or(PublicKeyHash{});
     return people;
 }
 
-Result<void> read_amounts(const Call& call, ClubOrder& order) {
-    for (const json::value& each : items_of(member_of(call.request, "rates"))) {
-        const auto rate = cents_in_cell(std::string{each.as_string()}, unit_in(call));
+Result<void> read_amounts(const Call& call, const page::DeskOrder& sent, ClubOrder& order) {
+    for (const std::string& each : sent.rates.or_empty()) {
+        const auto rate = cents_in_cell(each, unit_in(call));
         if (!rate) return unexpected{rate.error()};
         if (*rate < 0)
             return unexpected{
                 input_error(phrase("only a balance can be below 0"), phrase("check the amount"))};
         order.rates.push_back(amount_of(*rate));
     }
-    if (call.text("amount").empty()) return {};
-    const auto amount = typed_cents(call);
+    if (sent.amount.or_empty().empty()) return {};
+    const auto amount = typed_cents(call, *sent.amount);
     if (!amount) return unexpected{amount.error()};
-    order.amount = is_true_in(call.request, "isReversal") ? -cents_of(*amount) : cents_of(*amount);
+    order.amount = sent.is_reversal.or_empty() ? -cents_of(*amount) : cents_of(*amount);
     return {};
 }
 
 /// Returns what the treasurer sees of a sheet's members before she prints their cards.
-Result<json::object> preview_of(const MemberSheet& sheet, const Treasury& treasury) {
+Result<page::SheetPreview> preview_of(const MemberSheet& sheet, const Treasury& treasury) {
     const auto people = sheet.people();
     const auto arrivals = people ? arrivals_of(*people, treasury) : unexpected{people.error()};
     if (!arrivals) return unexpected{arrivals.error()};
-    json::array rows;
+    page::SheetPreview preview;
     std::array<Cents, 2> sums{};
     for (std::size_t i = 0; i < people->size(); ++i) {
         const Newcomer& person = (*people)[i];
         const Arrival& arrival = (*arrivals)[i];
         const Cents balance = arrival.is_left_out ? 0 : arrival.opened.value_or(person.balance);
         sums.at(balance < 0 ? 1 : 0) += std::abs(balance);
-        rows.push_back({{"name", person.name},
-                        {"credit", text_unless_zero(amount_of(balance))},
-                        {"debt", text_unless_zero(amount_of(-balance))},
-                        {"rate", arrival.needs_rate ? to_text(person.rate.value()) : ""},
-                        {"needsCard", arrival.needs_card},
-                        {"isLeftOut", arrival.is_left_out},
-                        {"isOpened", arrival.opened.has_value()}});
+        preview.people.push_back({.name = person.name,
+                                  .credit = text_unless_zero(amount_of(balance)),
+                                  .debt = text_unless_zero(amount_of(-balance)),
+                                  .rate = arrival.needs_rate ? to_text(person.rate.value()) : "",
+                                  .needs_card = arrival.needs_card,
+                                  .is_left_out = arrival.is_left_out,
+                                  .is_opened = arrival.opened.has_value()});
     }
-    std::string total;  // the sheet's last row, if that has totals and no member
+    preview.credits = cents_text(sums[0]);
+    preview.debts = cents_text(sums[1]);
     for (const std::string& cell : sheet.rows.back())
         if (sheet.heading_rows + people->size() < sheet.rows.size() && !cell.empty())
-            total += (total.empty() ? "" : " · ") + cell;
-    json::array warnings;
+            preview.total += (preview.total.empty() ? "" : " · ") + cell;
     if (const auto doubt = sheet.doubt_about_total(*people))
-        warnings.push_back(phrase_json(doubt->text));
+        preview.warnings.push_back(phrase_json(doubt->text));
     for (const Warning& each : doubts_about(*people, *arrivals, treasury))
-        warnings.push_back(phrase_json(each.text));
-    return json::object{{"people", std::move(rows)},
-                        {"credits", cents_text(sums[0])},
-                        {"debts", cents_text(sums[1])},
-                        {"total", total},
-                        {"warnings", std::move(warnings)}};
+        preview.warnings.push_back(phrase_json(each.text));
+    return preview;
 }
 
 /// The desk waits while this is true. Otherwise it could report an order as done before that is
@@ -143,79 +126,49 @@ bool has_pending_payment(const WalletStatement& statement) {
     });
 }
 
-Answer read_sheet(const Call& call) {
-    const auto sheet = sheet_in(call, call.request);
-    const auto treasury = sheet ? named_treasury(call) : unexpected{sheet.error()};
-    if (!treasury) return unexpected{treasury.error()};
-    if (has_pending_payment(call.statement())) return too_early();
-    json::array columns;
-    json::array samples;
-    for (std::size_t at = 0; at < sheet->columns.size(); ++at) {
-        columns.emplace_back(sheet_column_names.at(std::to_underlying(sheet->columns[at])));
-        json::array cells;
-        for (std::size_t i = std::max<std::size_t>(sheet->heading_rows, 1) - 1;
-             i < sheet->rows.size() && cells.size() < 3; ++i)
-            if (!sheet->rows[i][at].empty()) cells.emplace_back(sheet->rows[i][at]);
-        samples.emplace_back(std::move(cells));
-    }
-    auto preview = preview_of(*sheet, *treasury);
-    json::object answer{{"columns", std::move(columns)},
-                        {"samples", std::move(samples)},
-                        {"headingRows", sheet->heading_rows}};
-    if (preview) answer["preview"] = *preview;
-    if (preview) return answer;
-    answer["row"] = std::exchange(preview.error().where, {});
-    answer["problem"] = failure_json(preview.error());
-    return answer;
-}
-
-Result<ClubOrder> desk_order_of(const Call& call) {
+Result<ClubOrder> desk_order_of(const Call& call, const page::DeskOrder& sent) {
     using enum ClubOrder::Kind;
-    const auto index =
-        std::ranges::find(desk_order_names, call.text("kind")) - desk_order_names.begin();
     // A browser's history may have an order that only an earlier version knew.
-    if (index == std::ssize(desk_order_names))
+    if (sent.kind.empty())
         return unexpected{input_error(phrase("this is an order of an earlier version"),
                                       phrase("look whether the books have it"))};
-    const auto text = text_of_order(call);
+    const auto text = text_of_order(call, sent);
     if (!text) return unexpected{text.error()};
     ClubOrder order{
-        .kind = static_cast<ClubOrder::Kind>(index),
+        .kind = sent.kind.as<ClubOrder::Kind>(),
         .text = *text,
-        .keeps_rates = is_true_in(call.request, "keepsRates"),
-        .booking = booking_called(call.text("booking")).value_or(RowKind{}),
-        .day = static_cast<std::uint16_t>(number_in(call.request, "day", UINT16_MAX).value_or(0)),
-        .cancelled = fixed_from_hex<MemberId>(call.text("cancelled")).value_or(MemberId{}),
-        .sale = {fixed_from_hex_reversed<TransactionId>(call.text("id")).value_or(TransactionId{}),
-                 static_cast<std::uint32_t>(
-                     number_in(call.request, "output", UINT32_MAX).value_or(0))},
-        .request = address_from_text(call.text("request"), call.parameters().address_prefix)
+        .keeps_rates = sent.keeps_rates.or_empty(),
+        .booking = booking_called(sent.booking.or_empty()).value_or(RowKind{}),
+        .day = sent.day.or_empty(),
+        .cancelled = fixed_from_hex<MemberId>(sent.cancelled.or_empty()).value_or(MemberId{}),
+        .sale = {sent.id.or_empty(), sent.output.or_empty()},
+        .request = address_from_text(sent.request.or_empty(), call.parameters().address_prefix)
                        .value_or(Address{}),
-        .key = std::string{random_key_prefix} + call.text("key"),
-        .head = fixed_from_hex<Hash256>(call.text("head"))};
+        .key = std::string{random_key_prefix} + sent.key,
+        .head = fixed_from_hex<Hash256>(sent.head.or_empty())};
     if (order.kind == move_in) {
         auto people = people_of_order(call, std::exchange(order.text, {}));
         if (!people) return unexpected{people.error()};
         order.people = *std::move(people);
     }
     if (auto plain = light::check_note(order.text); !plain) return unexpected{plain.error()};
-    for (const json::value& id : items_of(member_of(call.request, "members")))
-        order.members.push_back(fixed_from_hex<MemberId>(id.as_string()).value());
-    if (auto read = read_amounts(call, order); !read) return unexpected{read.error()};
+    for (const std::string& id : sent.members.or_empty())
+        order.members.push_back(fixed_from_hex<MemberId>(id).value());
+    if (auto read = read_amounts(call, sent, order); !read) return unexpected{read.error()};
     if (order.kind == add || order.kind == replace || order.kind == confirm || order.kind == bar) {
-        const auto card = typed_card(call);
+        const auto card = typed_card(call, sent.code.or_empty());
         if (!card) return unexpected{card.error()};
         order.card = *card;
     }
-    if (order.kind != hand_over || call.text("code").empty()) return order;
-    order.successor = key_in_code(call.text("code"), call.parameters().genesis_hash);
+    if (order.kind != hand_over || sent.code.or_empty().empty()) return order;
+    order.successor = key_in_code(sent.code.or_empty(), call.parameters().genesis_hash);
     if (order.successor) return order;
     return unexpected{input_error(phrase("this is no code of a successor in this club"),
                                   phrase("ask for it again, and copy all of it"))};
 }
 
 Result<Receipt> merge_coins(const Call& call) {
-    if (auto unlocked = unlock(call); !unlocked) return unexpected{unlocked.error()};
+    if (auto unlocked = Routes::unlock(call); !unlocked) return unexpected{unlocked.error()};
     const UserWallet wallet = call.decider();
     const auto receipt =
         call.light().apply(wallet.sign(wallet.planner().merge(Amount{UINT64_MAX}, {})));
@@ -224,11 +177,11 @@ Result<Receipt> merge_coins(const Call& call) {
     return unexpected{explain_refusal(receipt.error(), {}, call.decider(), FrontEnd::phone)};
 }
 
-/// Makes the step's payment if `isAgreed` is set. Otherwise it pays nothing, and checks that the
+/// Makes the step's payment if it `is_agreed`. Otherwise it pays nothing, and checks that the
 /// wallet could pay (except for a merge). `pass_on` pays all its money to the present treasurer.
-Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& step) {
+Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& step,
+                                            bool is_agreed) {
     using enum OrderStep::Kind;
-    const bool is_agreed = is_true_in(call.request, "isAgreed");
     if (step.kind == done || (step.kind == merge && !is_agreed)) return std::nullopt;
     SendOrder order = order_for(step.payouts, call.parameters().address_prefix);
     if (step.kind == pass_on) {
@@ -248,22 +201,13 @@ Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& s
 
 }  // namespace
 
-std::span<const Route> desk_routes() {
-    static constexpr auto all = std::to_array<Route>({
-        {"/desk", desk_view},
-        {"/deskStep", desk_step},
-        {"/sealText", seal_text},
-        {"/readSheet", read_sheet},
-        {"/cashOut", cash_out},
-        {"/report", report},
-        {"/journal", journal},
-        {"/challenge", sign_challenge},
-    });
-    return all;
+std::optional<Answer> desk_answer(std::string_view name, const Call& call,
+                                  const json::value& request) {
+    return answer_by<DeskRoutes>(name, call, request);
 }
 
-Result<Amount> typed_cents(const Call& call) {
-    auto amount = typed_amount(call.text("amount"));
+Result<Amount> typed_cents(const Call& call, const std::string& typed) {
+    auto amount = typed_amount(typed);
     if (!amount || !is_fractional(*amount, call.parameters().currency)) return amount;
     return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
 }
@@ -276,11 +220,35 @@ Result<Treasury> named_treasury(const Call& call) {
     const ClubIdentity& club = call.club->club();
     const ClubBooks& books = call.club->treasury().books();
     return Treasury{
-        books, RegisterKeys::of(*seed, club, books.book), {.zone = call.text("deviceZone")}};
+        books, RegisterKeys::of(*seed, club, books.book), {.zone = call.context.device_zone}};
 }
 
-Answer desk_step(const Call& call) {
-    const auto order = desk_order_of(call);
+Result<page::SheetReading> DeskRoutes::read_sheet(const Call& call, const page::Sheet& pasted) {
+    const auto sheet = sheet_in(call, pasted);
+    const auto treasury = sheet ? named_treasury(call) : unexpected{sheet.error()};
+    if (!treasury) return unexpected{treasury.error()};
+    if (has_pending_payment(call.statement())) return too_early();
+    page::SheetReading reading;
+    reading.heading_rows = sheet->heading_rows;
+    for (std::size_t at = 0; at < sheet->columns.size(); ++at) {
+        reading.columns.push_back(page::SheetColumn::of(sheet->columns[at]));
+        std::vector<std::string>& cells = reading.samples.emplace_back();
+        for (std::size_t i = std::max<std::size_t>(sheet->heading_rows, 1) - 1;
+             i < sheet->rows.size() && cells.size() < 3; ++i)
+            if (!sheet->rows[i][at].empty()) cells.push_back(sheet->rows[i][at]);
+    }
+    auto preview = preview_of(*sheet, *treasury);
+    if (preview) {
+        reading.preview = *std::move(preview);
+    } else {
+        reading.row = std::exchange(preview.error().where, {});
+        reading.problem = failure_of(preview.error());
+    }
+    return reading;
+}
+
+Result<page::DeskStep> DeskRoutes::desk_step(const Call& call, const page::DeskOrder& sent) {
+    const auto order = desk_order_of(call, sent);
     const auto treasury = order ? named_treasury(call) : unexpected{order.error()};
     if (!treasury) return unexpected{treasury.error()};
     const RunFacts run{.now = call.now,
@@ -291,44 +259,39 @@ Answer desk_step(const Call& call) {
     const SecretBytes<64> seed = seed_of(call).value();
     const auto step = next_step(
         *order, {*treasury, statement, &seed, run, call.light().books().free_coins().size()});
-    const auto paid = step ? make_payment(call, *step) : unexpected{step.error()};
+    const auto paid =
+        step ? make_payment(call, *step, sent.is_agreed.or_empty()) : unexpected{step.error()};
     if (!paid) return unexpected{paid.error()};
     // `head` is the register's last entry that the treasurer has seen, or the one just made. The
     // order's next step brings it back, so that a stale order cannot overrule a later entry.
     const bool has_entered = *paid && step->kind == OrderStep::Kind::enter;
     const PublicKeyHash party = order->party();
-    json::array says;
-    json::array warnings;
-    for (const Phrase& each : step->says) says.push_back(phrase_json(each));
-    for (const Warning& each : step->warnings) warnings.push_back(phrase_json(each.text));
-    return json::value{
-        {"isDone", step->kind == OrderStep::Kind::done},
-        {"isLast", step->kind == OrderStep::Kind::pay || step->kind == OrderStep::Kind::pass_on},
-        {"says", std::move(says)},
-        {"warnings", std::move(warnings)},
-        {"address", party.is_zero() ? "" : call.text_of({party})},
-        {"head",
-         to_hex(has_entered ? (*paid)->payment.view()
-                            : order->head.value_or(treasury->club_register().head).view())}};
+    page::DeskStep shown{
+        .is_done = step->kind == OrderStep::Kind::done,
+        .is_last = step->kind == OrderStep::Kind::pay || step->kind == OrderStep::Kind::pass_on,
+        .address = party.is_zero() ? "" : call.text_of({party}),
+        .head = to_hex(has_entered ? (*paid)->payment.view()
+                                   : order->head.value_or(treasury->club_register().head).view())};
+    for (const Phrase& each : step->says) shown.says.push_back(phrase_json(each));
+    for (const Warning& each : step->warnings) shown.warnings.push_back(phrase_json(each.text));
+    return shown;
 }
 
-// Encrypts an order's text, which may have a member's name, because the browser's history keeps the
-// order. The padding hides how long a name is.
-Answer seal_text(const Call& call) {
-    std::string text = call.text("text");
+// The padding hides how long a name is.
+Result<std::string> DeskRoutes::seal_text(const Call& call, const Only<"text">& plain) {
+    std::string text = plain.value;
     const auto key = key_of_texts(call);
     if (!key) return unexpected{key.error()};
-    const auto nonce = fixed_from_hex<SealNonce>(call.text("nonce")).value();
+    const auto nonce = fixed_from_hex<SealNonce>(call.context.nonce).value();
     text.resize((text.size() / light::note_bytes_max + 1) * light::note_bytes_max);
-    return json::value(to_hex(nonce.view()) +
-                       to_hex(xchacha20_poly1305_encrypt(as_bytes(text), *key, nonce, {})));
+    return to_hex(nonce.view()) +
+           to_hex(xchacha20_poly1305_encrypt(as_bytes(text), *key, nonce, {}));
 }
 
-Answer sign_challenge(const Call& call) {
+Result<std::string> DeskRoutes::challenge(const Call& call, const Only<"challenge">& hex) {
     const auto seed = seed_of(call);
     if (!seed) return unexpected{seed.error()};
-    return json::value(to_hex(signed_challenge(bytes_in(member_of(call.request, "challenge")),
-                                               *seed, call.club.value().club())));
+    return to_hex(signed_challenge(bytes_of(hex.value), *seed, call.club.value().club()));
 }
 
 }  // namespace bezant::web::wallet

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The requests by which the page creates, restores, stores and unlocks the wallet in a browser.
-// wasm/wallet.hpp describes them, and page/src/wallet/protocol.ts their JSON. The page does all
-// I/O, so a request brings its own random bytes and the server's reply. A card is a printed wallet:
-// its secret is the entropy of a seed phrase. The desk is the wallet of a club's treasurer.
+// The page does all I/O, so a request brings its own random bytes and the server's reply. A card is
+// a printed wallet: its secret is the entropy of a seed phrase. The desk is a treasurer's wallet.
 #include "core/base/text_encoding.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/ledger/currency.hpp"
 #include "wasm/wallet.hpp"
-#include "web/api/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -22,26 +20,26 @@ constexpr std::ptrdiff_t desk_password_characters_min = 10;
 
 /// Returns bytes that the page has drawn at random.
 template <class Fixed>
-Fixed drawn(const Call& call, std::string_view name) {
-    const auto bytes = fixed_from_hex<Fixed>(call.text(name));
+Fixed drawn(std::string_view hex) {
+    const auto bytes = fixed_from_hex<Fixed>(hex);
     CHECK(bytes, "the page draws the random bytes of a request");
     return *bytes;
 }
 
-/// Returns the network in the server's `reply`, checked against the request's `link`.
-Result<light::Network> network_of(const Call& call) {
-    const auto link = light::link_from_text(call.text("link"));
+/// Returns the network in the server's reply, checked against the link.
+Result<light::Network> network_of(const page::Joining& joining) {
+    const auto link = light::link_from_text(joining.link);
     if (!link) return unexpected{link.error()};
-    return light::network_in_reply(*link, bytes_in(member_of(call.request, "reply")));
+    return light::network_in_reply(*link, bytes_of(joining.reply));
 }
 
 Result<void> check_new_password(const Call& call) {
-    const std::string password = call.text("password");
+    const std::string& password = call.context.password;
     if (password.empty())
         return unexpected{input_error(phrase("the password is empty"), phrase("choose one"))};
     std::ptrdiff_t characters = 0;
     for (std::string_view rest = password; !rest.empty(); ++characters) take_character(rest);
-    if (is_true_in(call.request, "isDesk") && characters < desk_password_characters_min) {
+    if (call.context.is_desk && characters < desk_password_characters_min) {
         return unexpected{input_error(phrase("the desk's password needs at least ten characters"),
                                       phrase("choose a few words that nobody would guess"))};
     }
@@ -53,9 +51,9 @@ Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
                                      const keys::WalletSecret& secret) {
     if (const auto fit = check_new_password(call); !fit) return unexpected{fit.error()};
     const SealLock lock{.cost = phone_seal_cost,
-                        .salt = drawn<SealSalt>(call, "salt"),
-                        .nonce = drawn<SealNonce>(call, "nonce")};
-    auto file = keys::make_wallet_file(genesis, keyring, secret, call.text("password"), lock);
+                        .salt = drawn<SealSalt>(call.context.salt),
+                        .nonce = drawn<SealNonce>(call.context.nonce)};
+    auto file = keys::make_wallet_file(genesis, keyring, secret, call.context.password, lock);
     if (!file) return unexpected{environment_error(phrase(to_text(file.error())))};
     return *std::move(file);
 }
@@ -72,19 +70,17 @@ Error lacks_cards() {
     return input_error(phrase("this network has no cards"), phrase("ask for its invitation"));
 }
 
-/// Opens the unlocked wallet of a secret on the network of the request's link. The file of a card
-/// has no secret.
-Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge age,
-            bool is_card = false) {
-    const auto network = network_of(call);
+/// Opens the unlocked wallet of a secret on the network of a link. The file of a card has no
+/// secret.
+Result<void> join(const Call& call, const page::Joining& joining, const keys::WalletSecret& secret,
+                  light::KeyAge age, bool is_card = false, std::uint32_t gap_limit = 0) {
+    const auto network = network_of(joining);
     if (!network) return unexpected{network.error()};
     if (is_card && !network->parameters.currency) return unexpected{lacks_cards()};
     // A gap limit that is missing, or at most the old default of 20, becomes the present default.
-    const auto gap_limit = number_in(call.request, "gapLimit", keys::gap_limit_max).value_or(0);
+    const bool is_chosen = gap_limit > keys::gap_limit_of_bip44 && gap_limit <= keys::gap_limit_max;
     keys::Keyring keyring{account_on(network->parameters),
-                          gap_limit > keys::gap_limit_of_bip44
-                              ? static_cast<std::uint32_t>(gap_limit)
-                              : keys::gap_limit_default};
+                          is_chosen ? gap_limit : keys::gap_limit_default};
     CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
     const BlockHash& genesis = network->parameters.genesis_hash;
     auto file = is_card ? keys::WalletFile{genesis,
@@ -95,9 +91,8 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
                         : sealed_file(call, genesis, keyring, secret);
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
-    stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
-    // `standIn` is another server of the link, which has answered in place of the first one.
-    if (const std::string stand_in = call.text("standIn"); light::is_server_url(stand_in))
+    stored.servers.push_back({.url = light::link_from_text(joining.link)->server});
+    if (const std::string stand_in = joining.stand_in.or_empty(); light::is_server_url(stand_in))
         stored.servers.push_back({.url = stand_in});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
     if (age == light::KeyAge::used) call.light().apply(changes_of_restoring());
@@ -107,7 +102,7 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
 
 /// Gives the open wallet a new password, if `secret` is its own. Unlike restoring it anew, this
 /// keeps the notes and the idempotency keys.
-Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
+Result<void> replace_password(const Call& call, const keys::WalletSecret& secret) {
     if (!call.light().unlock(secret.seed())) {
         return unexpected{input_error(phrase("this is the seed phrase of another wallet"),
                                       phrase("to use that one here, first remove this wallet"))};
@@ -123,77 +118,69 @@ Error damaged_record() {
                        phrase("remove it, and restore it from its seed phrase"));
 }
 
-/// Returns the secret of the request's `card`, or else decrypts the wallet's with its `password`.
+/// Returns the secret of the context's `card`, or else decrypts the wallet's with its `password`.
 Result<keys::WalletSecret> opened_secret(const Call& call) {
-    if (const auto card = fixed_from_hex<keys::CardSecret>(call.text("card")))
+    if (const auto card = fixed_from_hex<keys::CardSecret>(call.context.card))
         return secret_of(*card);
     if (!call.wallet().file.secret) return unexpected{damaged_record()};
-    auto secret = keys::open_secret(call.wallet().file, call.text("password"));
+    auto secret = keys::open_secret(call.wallet().file, call.context.password);
     if (secret) return *std::move(secret);
     if (secret.error() == keys::SecretError::wrong_password_or_altered)
         return unexpected{input_error(phrase("the password is wrong"), phrase("try again"))};
     return unexpected{environment_error(phrase(to_text(secret.error())))};
 }
 
-json::value words_of(const keys::WalletSecret& secret) {
-    return {{"words", as_text(mnemonic_phrase(secret.entropy))},
-            {"hasPassphrase", !secret.passphrase.empty()}};
+page::Words words_of(const keys::WalletSecret& secret) {
+    return {std::string{as_text(mnemonic_phrase(secret.entropy))}, !secret.passphrase.empty()};
 }
 
 }  // namespace
 
-// Returns the parts of a link, and the `url` and `body` with which the page asks for its network.
-Answer read_link(const Call& call) {
-    const auto link = light::link_from_text(call.text("link"));
+Result<page::Link> Routes::link(const Call& /*call*/, const LinkText& text) {
+    const auto link = light::link_from_text(text.value);
     if (!link) return unexpected{link.error()};
-    const auto* bare = link->card ? std::get_if<keys::CardSecret>(&*link->card) : nullptr;
-    const auto id_of = [](const auto& card) { return to_hex(keys::card_id(card).view()); };
-    return json::value{
-        {"server", link->server},
-        {"furtherServers", json::array(link->further_servers.begin(), link->further_servers.end())},
-        {"network", link->network},
-        {"address", ascii_lower_case(link->address)},
-        {"amount", link->amount ? to_text(*link->amount) : ""},
-        {"note", link->note},
-        {"claimedName", link->name},
-        {"epoch", link->epoch},
-        {"isVoucher", link->voucher.has_value()},
-        {"card", bare != nullptr ? to_hex(bare->view()) : ""},
-        {"cardId", link->card ? std::visit(id_of, *link->card) : ""},
-        {"kind", to_text(link->kind)},
-        {"url", link->server + std::string{light::request_path}},
-        {"body", to_hex(light::network_request(*link))}};
+    const page::Post post{link->server + std::string{light::request_path},
+                          to_hex(light::network_request(*link))};
+    page::Link parts{payee_of(*link), post, link->server, link->further_servers, link->network};
+    parts.is_voucher = link->voucher.has_value();
+    if (!link->card) return parts;
+    if (const auto* bare = std::get_if<keys::CardSecret>(&*link->card))
+        parts.card = to_hex(bare->view());
+    parts.card_id = std::visit([](const auto& each) { return to_hex(keys::card_id(each).view()); },
+                               *link->card);
+    return parts;
 }
 
-Answer read_network(const Call& call) {
-    const auto network = network_of(call);
+Result<page::Network> Routes::network(const Call& /*call*/, const page::Joining& joining) {
+    const auto network = network_of(joining);
     if (!network) return unexpected{network.error()};
-    return json::value{{"name", title_of(network->parameters)},
-                       {"unit", own_unit_of(network->parameters)},
-                       {"network", light::fingerprint_of(network->parameters.genesis_hash)}};
+    return page::Network{.network = light::fingerprint_of(network->parameters.genesis_hash),
+                         .name = title_of(network->parameters),
+                         .unit = own_unit_of(network->parameters)};
 }
 
 // Finds out whether the link's voucher is spent: first in the server's mempool, then on its chain.
 // The page posts each `body`, and calls again with the reply as `last`, until `body` is empty.
-// Nothing verifies the replies, so `isUsed` only warns, and a wallet still tries the voucher.
-Answer ask_after_voucher(const Call& call) {
-    const auto network = network_of(call);
+// Nothing verifies the replies, so `is_used` only warns, and a wallet still tries the voucher.
+Result<page::VoucherStep> Routes::voucher(const Call& /*call*/,
+                                          const page::VoucherQuestion& question) {
+    const auto& [joining, last_reply] = question;
+    const auto network = network_of(joining);
     if (!network) return unexpected{network.error()};
-    const auto voucher = light::link_from_text(call.text("link")).value().voucher;
+    const auto voucher = light::link_from_text(joining.link).value().voucher;
     const BlockHash& genesis = network->parameters.genesis_hash;
-    const auto asking = [&](light::Question question) {
-        return json::value{{"body", to_hex(encoded(light::Request{genesis, std::move(question)}))},
-                           {"isUsed", false}};
+    const auto asking = [&](light::Question next) {
+        return page::VoucherStep{{to_hex(encoded(light::Request{genesis, std::move(next)}))}};
     };
-    const auto saying = [](bool is_used) { return json::value{{"body", ""}, {"isUsed", is_used}}; };
+    const auto saying = [](bool is_used) { return page::VoucherStep{{}, {is_used}}; };
     if (!voucher) return saying(false);
     const std::vector owners{voucher_owner(voucher->secret)};
     const auto spends_it = [&](const Transaction& payment) {
         return std::ranges::count(payment.inputs, voucher->coin, &Input::previous) > 0;
     };
-    if (call.text("last").empty())
+    if (last_reply.value.or_empty().empty())
         return asking(light::GetStatus{{{Height{0}, genesis}}, owners, {}});
-    const auto last = light::reply_from_bytes(bytes_in(member_of(call.request, "last")));
+    const auto last = light::reply_from_bytes(bytes_of(*last_reply.value));
     if (const auto* status = last ? std::get_if<light::Status>(&*last) : nullptr) {
         if (std::ranges::any_of(status->waiting, spends_it)) return saying(true);
         return asking(light::GetPayments{{Height{1}, 0}, status->tip, owners});
@@ -203,38 +190,42 @@ Answer ask_after_voucher(const Call& call) {
                                                          &light::ProvenPayment::transaction));
 }
 
-Answer create(const Call& call) {
+Result<page::Words> Routes::create(const Call& call, const page::Joining& joining) {
     using Entropy = FixedBytes<struct EntropyTag, 16>;
-    const keys::WalletSecret secret{.entropy = secret_copy(drawn<Entropy>(call, "entropy").view()),
-                                    .passphrase = {}};
-    if (auto joined = join(call, secret, light::KeyAge::fresh); !joined) return joined;
+    const keys::WalletSecret secret{
+        .entropy = secret_copy(drawn<Entropy>(call.context.entropy).view()), .passphrase = {}};
+    if (auto joined = join(call, joining, secret, light::KeyAge::fresh); !joined)
+        return unexpected{joined.error()};
     call.light().lock();
     return words_of(secret);
 }
 
-Answer restore(const Call& call) {
-    auto entropy = mnemonic_entropy(call.text("words"));
+Result<void> Routes::restore(const Call& call, const page::Restoring& request) {
+    auto entropy = mnemonic_entropy(request.words);
     if (!entropy) return unexpected{input_error(entropy.error().phrase)};
-    const std::string passphrase = call.text("passphrase");
+    const std::string& passphrase = request.passphrase;
     if (passphrase.size() > keys::passphrase_bytes_max || !is_mnemonic_passphrase(passphrase)) {
         return unexpected{input_error(phrase("no wallet has this passphrase"),
                                       phrase("it has at most 128 characters, all of ASCII"))};
     }
     const keys::WalletSecret secret{.entropy = *std::move(entropy),
                                     .passphrase = secret_copy(as_bytes(passphrase))};
-    return call.open ? replace_password(call, secret) : join(call, secret, light::KeyAge::used);
+    if (call.open) return replace_password(call, secret);
+    return join(call, request, secret, light::KeyAge::used, false, request.gap_limit);
 }
 
-Answer unlock_card(const Call& call) {
-    const auto card = light::link_from_text(call.text("link")).value().card.value();
-    const auto secret = keys::unlock_card(std::get<keys::LockedCard>(card), call.text("pin"));
+Result<std::string> Routes::unlock_card(const Call& /*call*/,
+                                        const Joined<LinkText, Only<"pin">>& request) {
+    const auto& [text, pin] = request;
+    const auto card = light::link_from_text(text.value).value().card.value();
+    const auto secret = keys::unlock_card(std::get<keys::LockedCard>(card), pin.value);
     if (!secret) return unexpected{secret.error()};
-    return json::value(to_hex(secret->view()));
+    return to_hex(secret->view());
 }
 
-Answer open_card(const Call& call) {
-    const auto card = fixed_from_hex<keys::CardSecret>(call.text("card")).value();
-    return join(call, secret_of(card), light::KeyAge::used, true);
+Result<void> Routes::card(const Call& call, const page::Joining& joining) {
+    const auto card = fixed_from_hex<keys::CardSecret>(call.context.card).value();
+    return join(call, joining, secret_of(card), light::KeyAge::used, true);
 }
 
 PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) {
@@ -244,30 +235,31 @@ PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) 
 
 // A new card has two links: the secret one holds its secret, locked by the PIN, and the public one
 // only its address. Both are based on the club's invitation.
-Answer blank_card(const Call& call) {
-    const auto network = network_of(call);
+Result<page::BlankCard> Routes::blank_card(const Call& call,
+                                           const Joined<page::Joining, Only<"pin">>& request) {
+    const auto network = network_of(request.first);
     auto secret = network ? printed_invitation(call) : unexpected{network.error()};
     if (!secret) return unexpected{secret.error()};
     if (!network->parameters.currency) return unexpected{lacks_cards()};
     light::Link open = *secret;
-    const auto card = drawn<keys::CardSecret>(call, "entropy");
-    const auto pin = drawn<keys::CardPin>(call, "pin");
+    const auto card = drawn<keys::CardSecret>(call.context.entropy);
+    const auto pin = drawn<keys::CardPin>(request.second.value);
     const auto locked = keys::lock_card(card, pin);
     if (!locked) return unexpected{locked.error()};
     secret->card = *locked;
     open.kind = light::Link::Kind::card;
     open.address =
         address_of(owner_of(card, network->parameters), network->parameters.address_prefix);
-    return json::value{{"secretLink", to_text(*secret)},
-                       {"pin", keys::pin_text(pin)},
-                       {"publicLink", to_text(open)},
-                       {"address", open.address},
-                       {"words", as_text(mnemonic_phrase(secret_of(card).entropy))}};
+    return page::BlankCard{.secret_link = to_text(*secret),
+                           .pin = keys::pin_text(pin),
+                           .public_link = to_text(open),
+                           .address = open.address,
+                           .words = words_of(secret_of(card)).words};
 }
 
 // The parts, each after its length, are the wallet file, the light wallet's state, the *base* (a
 // snapshot to which that state adds later changes), and the club's cached books.
-Answer load(const Call& call, ByteView parts) {
+Result<void> load(const Call& call, ByteView parts) {
     call.open.reset();
     if (parts.empty()) return {};
     Decoder in{parts};
@@ -293,7 +285,7 @@ Bytes save(const Call& call) {
     keys::WalletFile& file = call.wallet().file;
     file.keys = call.light().keyring().keys();
     file.gap_limit = call.light().keyring().gap_limit();
-    light::SplitFile split = call.light().split_file(fixed_from_hex<Hash256>(call.text("base")));
+    light::SplitFile split = call.light().split_file(fixed_from_hex<Hash256>(call.context.base));
     const auto append = [](Bytes& bytes, ByteView part) {
         Encoder{bytes}.u32(static_cast<std::uint32_t>(part.size()));
         Encoder{bytes}.raw(part);
@@ -309,30 +301,29 @@ Bytes save(const Call& call) {
     return parts;
 }
 
-// Later requests may give this seed in place of the password.
-Answer show_seed(const Call& call) {
+Result<std::string> Routes::seed(const Call& call) {
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};
-    return json::value(to_hex(secret->seed().view()));
+    return to_hex(secret->seed().view());
 }
 
 Result<SecretBytes<64>> seed_of(const Call& call) {
-    if (const auto seed = fixed_from_hex<FixedBytes<struct SeedTag, 64>>(call.text("seed"));
-        seed && call.text("password").empty())
+    if (const auto seed = fixed_from_hex<FixedBytes<struct SeedTag, 64>>(call.context.seed);
+        seed && call.context.password.empty())
         return SecretBytes<64>{seed->bytes};
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};
     return secret->seed();
 }
 
-Answer unlock(const Call& call) {
+Result<void> Routes::unlock(const Call& call) {
     const auto seed = seed_of(call);
     if (!seed) return unexpected{seed.error()};
     if (!call.light().unlock(*seed)) return unexpected{damaged_record()};
     return {};
 }
 
-Answer show_words(const Call& call) {
+Result<page::Words> Routes::words(const Call& call) {
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};
     return words_of(*secret);

@@ -14,8 +14,6 @@
 #include "wallet/light/picture.hpp"
 #include "wallet/light/redemption.hpp"
 #include "wasm/wallet.hpp"
-#include "web/api/failure_json.hpp"
-#include "web/api/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -29,9 +27,8 @@ std::string trimmed(const std::string& text) {
 }
 
 /// Returns the order's idempotency key. The page draws it at random, and keeps it across reloads.
-std::string key_of(const Call& call) {
-    const std::string key = call.text("key");
-    return key.empty() ? key : std::string{random_key_prefix} + key;
+std::string key_of(const page::Order& sent) {
+    return sent.key.empty() ? "" : std::string{random_key_prefix} + sent.key;
 }
 
 /// An order, and what the register says of it.
@@ -40,17 +37,16 @@ struct CheckedOrder {
     ClubPayment club;
 };
 
-/// Builds the request's order. The register overrules the link's amount: a drink with a price costs
+/// Builds the page's order. The register overrules the link's amount: a drink with a price costs
 /// that times `quantity`, and dues are capped at what is still owed.
-Result<CheckedOrder> order_of(const Call& call) {
-    const auto address = typed_address(call, call.text("address"));
+Result<CheckedOrder> order_of(const Call& call, const page::Order& sent) {
+    const auto address = typed_address(call, sent.address);
     if (!address) return unexpected{address.error()};
-    const auto amount = typed_amount(call.text("amount"));
+    const auto amount = typed_amount(sent.amount);
     if (!amount) return unexpected{amount.error()};
-    const std::string note = trimmed(call.text("note"));
+    const std::string note = trimmed(sent.note);
     if (const auto plain = light::check_note(note); !plain) return unexpected{plain.error()};
-    const bool may_repeat = is_true_in(call.request, "mayRepeat");
-    auto club = ask_register(call, *address, *amount);
+    auto club = ask_register(call, *address, *amount, sent.quantity.value_or(1));
     if (!club) return unexpected{club.error()};
     // If nothing is owed, only a wallet that has paid these dues itself may pay them again. They
     // then count as an ordinary request, so `paid_before` can make the page ask first.
@@ -60,11 +56,11 @@ Result<CheckedOrder> order_of(const Call& call) {
                 input_error(phrase("these dues are paid already"), phrase("do not pay them"))};
         club = ClubPayment{.amount = *amount};
     }
-    const bool is_once = call.text("kind") == "once" && !may_repeat;
+    const bool is_once = sent.kind == light::Link::Kind::once && !sent.may_repeat;
     const bool is_dues = club->kind == ClubPayment::Kind::dues;
     return CheckedOrder{{.outputs = {{club->amount, address->owner}},
                          .fee = {},
-                         .idempotency_key = key_of(call),
+                         .idempotency_key = key_of(sent),
                          .label = club->kind == ClubPayment::Kind::other ? note : "",
                          .requested = is_dues   ? club->requested
                                       : is_once ? club->amount
@@ -89,40 +85,39 @@ Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
 
-/// Reports a payment. `by` says what made it: this "call", this "order" before, or an "other" one.
-json::value paid_json(const Call& call, const Receipt& receipt, std::string_view by) {
+page::Paid paid_of(const Call& call, const Receipt& receipt, std::string_view by) {
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
-    return {{"paid", entry_of(call, *payment)}, {"by", by}};
+    return {entry_of(call, *payment), by};
 }
 
 /// In a club, returns the payment that was already made under the order's idempotency key. It runs
 /// before `order_of`, because the register may by now refuse the order, or change its amount.
-std::optional<json::value> paid_by_key(const Call& call) {
+std::optional<page::Paid> paid_by_key(const Call& call, const page::Order& sent) {
     const PaymentFacts* const paid =
-        call.club && !key_of(call).empty()
-            ? call.light().books().payment_with(id_of_key(key_of(call), 0))
+        call.club && !key_of(sent).empty()
+            ? call.light().books().payment_with(id_of_key(key_of(sent), 0))
             : nullptr;
     if (paid == nullptr) return std::nullopt;
-    return paid_json(call, {paid->id, {}, {}}, "order");
+    return paid_of(call, {paid->id, {}, {}}, "order");
 }
 
-/// Returns an earlier payment of this order or, unless `mayRepeat` is set, a similar one from any
+/// Returns an earlier payment of this order or, unless it `may_repeat`, a similar one from any
 /// device; the page then asks the owner. Dues may repeat, as they are capped at what is owed.
-std::optional<json::value> paid_before(const Call& call, const CheckedOrder& checked) {
-    const bool may_repeat =
-        is_true_in(call.request, "mayRepeat") || checked.club.kind == ClubPayment::Kind::dues;
+std::optional<page::Paid> paid_before(const Call& call, const CheckedOrder& checked,
+                                      bool may_repeat) {
+    may_repeat = may_repeat || checked.club.kind == ClubPayment::Kind::dues;
     const auto earlier = call.decider().paid_before(checked.order, may_repeat);
     if (!earlier) return std::nullopt;
-    return paid_json(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
+    return paid_of(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
 }
 
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
 /// `limit` for paying without a password (0 if it is missing). A card never needs a password.
 bool needs_password(const Call& call, Amount sum) {
-    if (!call.text("card").empty()) return false;
+    if (!call.context.card.empty()) return false;
     add(sum, call.decider().spent_after(unix_seconds(call.now) - 86'400));
-    return sum > amount_from_text(call.text("limit")).value_or(Amount{});
+    return sum > amount_from_text(call.context.limit).value_or(Amount{});
 }
 
 /// Maps the names under which the wallet has paid to their payees. `likeness_of` normalises each
@@ -157,22 +152,21 @@ bool was_paid_as(const std::multimap<std::string, PublicKeyHash>& names, const s
     return std::any_of(first, end, [&](const auto& each) { return each.second == payee; });
 }
 
-/// Returns what the wallet knows of a payee. `isNameTaken` warns of an impostor: the name that the
-/// link claims is known, but only for other payees.
-json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
-    const std::string claimed = call.text("claimedName");
+/// Returns what the wallet knows of a payee. `is_name_taken` warns of an impostor: the name that
+/// the link claims is known, but only for other payees.
+page::Acquaintance acquaintance_of(const Call& call, const PublicKeyHash& payee,
+                                   const std::string& claimed) {
     const auto names = paid_names(call);
     const bool was_paid = call.decider().has_paid(payee);
     const bool is_hers = was_paid_as(names, claimed, payee);
     const std::string first =
         call.light().stored().records.label({LabelKind::address, payee.bytes});
     const bool is_further = is_hers && likeness_of(first) != likeness_of(claimed);
-    return {{"wasPaid", was_paid},
-            {"name", !was_paid    ? ""
-                     : is_further ? claimed
-                                  : first},
-            {"isNameTaken",
-             !is_hers && !likeness_of(claimed).empty() && names.contains(likeness_of(claimed))}};
+    const bool is_known = !likeness_of(claimed).empty() && names.contains(likeness_of(claimed));
+    page::Acquaintance known{
+        .was_paid = was_paid, .name = {}, .is_name_taken = is_known && !is_hers};
+    if (was_paid) known.name = is_further ? claimed : first;
+    return known;
 }
 
 /// All vouchers go to one address, so that a second try makes the same payment.
@@ -193,8 +187,8 @@ Result<Address> address_for_vouchers(const Call& call) {
 }
 
 /// Stores the name that the payee's link has claimed, for `paid_names`.
-void keep_name(const Call& call, const Output& paid, const TransactionId& payment) {
-    const std::string name = call.text("claimedName");
+void keep_name(const Call& call, const Output& paid, const TransactionId& payment,
+               const std::string& name) {
     light::LightWallet& own = call.light();
     if (likeness_of(name).empty() || !light::check_note(name) || is_ours(paid, own.keyring()))
         return;
@@ -251,7 +245,7 @@ Result<light::Link> typed_link(const Call& call, const std::string& text) {
 }
 
 Result<Receipt> pay_unlocking(const Call& call, const SendOrder& order) {
-    if (auto unlocked = unlock(call); !unlocked) return unexpected{unlocked.error()};
+    if (auto unlocked = Routes::unlock(call); !unlocked) return unexpected{unlocked.error()};
     const auto receipt = call.light().pay(order, call.now);
     call.light().lock();
     if (receipt) return *receipt;
@@ -261,31 +255,31 @@ Result<Receipt> pay_unlocking(const Call& call, const SendOrder& order) {
         input_error(phrase("the fee has risen, so nothing was paid"), phrase("check the new fee"))};
 }
 
-Answer read_amount(const Call& call) {
-    json::array readings;
-    for (const Amount each : readings_of(call.text("text"))) readings.emplace_back(to_text(each));
+Result<std::vector<std::string>> Routes::amount(const Call& /*call*/, const Only<"text">& typed) {
+    std::vector<std::string> readings;
+    for (const Amount each : readings_of(typed.value)) readings.push_back(to_text(each));
     if (readings.empty()) return unexpected{typed_amount("").error()};
     return readings;
 }
 
-Answer payable(const Call& call) {
+Result<std::string> Routes::payable(const Call& call) {
     const SendOrder order{
         .outputs = {Output{}},
         .fee = {.units_per_byte = call.light().source().fee_rate(call.now).value_or(0)}};
-    return json::value(to_text(call.decider().planner().payable(order)));
+    return to_text(call.decider().planner().payable(order));
 }
 
-Answer picture(const Call& call) {
-    const auto address = typed_address(call, call.text("address"));
+Result<std::string> Routes::picture(const Call& call, const Only<"address">& typed) {
+    const auto address = typed_address(call, typed.value);
     if (!address) return unexpected{address.error()};
-    return json::value(light::picture_of(address->owner));
+    return light::picture_of(address->owner);
 }
 
 // Returns, for each synced server, a request that submits the payment of the voucher's coin to this
 // wallet. The payment is not stored: until it is confirmed, the voucher can make it again.
-Answer redeem(const Call& call) {
+Result<std::vector<page::Post>> Routes::redeem(const Call& call, const page::Redemption& request) {
     const BlockHash& genesis = call.parameters().genesis_hash;
-    const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
+    const light::Link link = light::link_from_text(request.link).value_or(light::Link{});
     if (!link.voucher || !link.amount || link.network != light::fingerprint_of(genesis))
         return unexpected{input_error(phrase("this is no whole voucher of {network}",
                                              {{"network", title_of(call.parameters())}}),
@@ -297,30 +291,31 @@ Answer redeem(const Call& call) {
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
     // The treasurer may register the redeeming wallet as that of the voucher's member. So a wallet
-    // that is already in use submits nothing until its owner has agreed (`isMeant`).
+    // that is already in use submits nothing until its owner has agreed (`is_meant`).
     const bool is_in_use = !own.stored().payments.empty() || !own.stored().records.requests.empty();
-    if (is_in_use && !is_true_in(call.request, "isMeant")) return json::array{};
+    if (is_in_use && !request.is_meant) return {};
     if (const auto warning = light::epoch_warning(link, own, call.now);
-        warning && !is_true_in(call.request, "isWarned"))
+        warning && !request.is_warned)
         return unexpected{*warning};
     const auto owner = address_for_vouchers(call);
     if (!owner) return unexpected{owner.error()};
     const light::Submit offer{redemption_of(*link.voucher, *link.amount, *owner,
                                             own.source().fee_rate(call.now).value_or(0), genesis)};
-    json::array offers;
+    std::vector<page::Post> offers;
     for (const std::string& server : servers)
-        offers.push_back({{"url", server + std::string{light::request_path}},
-                          {"body", to_hex(encoded(light::Request{genesis, offer}))}});
+        offers.push_back({server + std::string{light::request_path},
+                          to_hex(encoded(light::Request{genesis, offer}))});
     return offers;
 }
 
 // Reads the servers' replies to the requests of `redeem`. One that accepts the payment is enough.
-Answer read_redeemed(const Call& call) {
+Result<void> Routes::redeemed(const Call& /*call*/,
+                              const Only<"replies", std::vector<std::string>>& replies) {
     Error failure = input_error(
         phrase("the server says that this voucher was used or taken back"),
         phrase("if it is not in your history, show it to the person who gave it to you"));
-    for (const json::value& reply : items_of(member_of(call.request, "replies"))) {
-        const auto outcome = light::redeemed_in(bytes_in(reply), {});
+    for (const std::string& reply : replies.value) {
+        const auto outcome = light::redeemed_in(bytes_of(reply), {});
         if (outcome == light::Redeemed::now) return {};
         if (!outcome)
             failure =
@@ -330,16 +325,16 @@ Answer read_redeemed(const Call& call) {
     return unexpected{failure};
 }
 
-Answer receive(const Call& call) {
-    RequestTerms terms{.note = trimmed(call.text("note")),
-                       .is_standing = is_true_in(call.request, "isStanding"),
-                       .key = std::string{random_key_prefix} + call.text("key")};
-    if (!trimmed(call.text("amount")).empty()) {
-        const auto amount = typed_amount(call.text("amount"));
+Result<page::PaymentRequest> Routes::receive(const Call& call, const page::Receiving& request) {
+    RequestTerms terms{.note = trimmed(request.note),
+                       .is_standing = request.is_standing,
+                       .key = std::string{random_key_prefix} + request.key};
+    if (!trimmed(request.amount).empty()) {
+        const auto amount = typed_amount(request.amount);
         if (!amount) return unexpected{amount.error()};
         terms.amount = *amount;
     }
-    if (!light::check_note(call.text("ownName")))
+    if (!light::check_note(call.context.own_name))
         return unexpected{
             input_error(phrase("the name is not one short line of text"), phrase("change it"))};
     const auto made = call.light().request(terms, call.now);
@@ -347,8 +342,17 @@ Answer receive(const Call& call) {
     return request_of(call, *made);
 }
 
-Answer read_payee(const Call& call) {
-    const auto link = typed_link(call, call.text("text"));
+page::Payee payee_of(const light::Link& link) {
+    return {.address = ascii_lower_case(link.address),
+            .amount = link.amount ? to_text(*link.amount) : "",
+            .note = link.note,
+            .kind = link.kind,
+            .claimed_name = link.name,
+            .epoch = link.epoch};
+}
+
+Result<page::Payee> Routes::payee(const Call& call, const Only<"text">& typed) {
+    const auto link = typed_link(call, typed.value);
     if (!link) return unexpected{link.error()};
     call.light().source().note_leads(*link);
     if (link->address.empty())
@@ -356,40 +360,37 @@ Answer read_payee(const Call& call) {
                                       phrase("ask the payee for an address"))};
     if (const auto address = typed_address(call, link->address); !address)
         return unexpected{address.error()};
-    return json::value{{"address", ascii_lower_case(link->address)},
-                       {"amount", link->amount ? to_text(*link->amount) : ""},
-                       {"note", link->note},
-                       {"claimedName", link->name},
-                       {"epoch", link->epoch},
-                       {"kind", to_text(link->kind)}};
+    return payee_of(*link);
 }
 
-Answer check_link(const Call& call) {
-    const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
+Result<std::optional<page::Failure>> Routes::check_link(const Call& call, const LinkText& text) {
+    const light::Link link = light::link_from_text(text.value).value_or(light::Link{});
     call.light().source().note_leads(link);
     const auto warning = light::epoch_warning(link, call.light(), call.now);
-    return warning ? json::value(failure_json(*warning)) : json::value();
+    return warning ? std::optional{failure_of(*warning)} : std::nullopt;
 }
 
-Answer club_payee(const Call& call) {
-    const auto checked = order_of(call);
+Result<std::optional<page::ClubPayee>> Routes::club_payee(const Call& call,
+                                                          const page::Order& sent) {
+    const auto checked = order_of(call, sent);
     if (!checked) return unexpected{checked.error()};
     const ClubPayment& payment = checked->club;
-    if (payment.kind == ClubPayment::Kind::other) return {};
+    if (payment.kind == ClubPayment::Kind::other) return std::nullopt;
     constexpr std::array kinds{"", "sign", "dues", "cashOut"};
-    return json::value{{"kind", kinds.at(std::to_underlying(payment.kind))},
-                       {"bar", payment.bar},
-                       {"note", payment.note},
-                       {"run", payment.run},
-                       {"isForOther", payment.is_for_other},
-                       {"price", text_unless_zero(payment.price)}};
+    return page::ClubPayee{.kind = kinds.at(std::to_underlying(payment.kind)),
+                           .bar = payment.bar,
+                           .note = payment.note,
+                           .run = payment.run,
+                           .price = text_unless_zero(payment.price),
+                           .is_for_other = payment.is_for_other};
 }
 
-Answer quote(const Call& call) {
-    if (auto paid = paid_by_key(call)) return *std::move(paid);
-    auto checked = order_of(call);
+Result<std::variant<page::Quote, page::Paid>> Routes::quote(const Call& call,
+                                                            const page::Order& sent) {
+    if (auto paid = paid_by_key(call, sent)) return *std::move(paid);
+    auto checked = order_of(call, sent);
     if (!checked) return unexpected{checked.error()};
-    if (auto paid = paid_before(call, *checked)) return *std::move(paid);
+    if (auto paid = paid_before(call, *checked, sent.may_repeat)) return *std::move(paid);
     SendOrder& order = checked->order;
     const light::LightWallet& light = call.light();
     order.fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
@@ -404,54 +405,54 @@ Answer quote(const Call& call) {
             .newest;
     Amount total = plan->paid;
     add(total, plan->fee);
-    return json::value{{"amount", to_text(plan->paid)},
-                       {"fee", to_text(plan->fee)},
-                       {"total", to_text(total)},
-                       {"needsPassword", needs_password(call, total)},
-                       {"payee", acquaintance_of(call, order.outputs.front().owner)},
-                       {"feeRate", order.fee.units_per_byte},
-                       {"isOwn", is_ours(order.outputs.front(), light.keyring())},
-                       {"earlier", same ? entry_of(call, *light.books().graph().find(same->payment))
-                                        : json::value()}};
+    page::Quote quote{
+        .payee = acquaintance_of(call, order.outputs.front().owner, sent.claimed_name),
+        .needs_password = needs_password(call, total),
+        .amount = to_text(plan->paid),
+        .fee = to_text(plan->fee),
+        .total = to_text(total),
+        .fee_rate = order.fee.units_per_byte,
+        .is_own = is_ours(order.outputs.front(), light.keyring())};
+    if (same) quote.earlier = entry_of(call, *light.books().graph().find(same->payment));
+    return quote;
 }
 
 // Pays once for each idempotency key: a repeat returns the earlier payment. `fee` and `total` are
 // from the quote that the owner has seen. It pays nothing if the fee would be higher, if a club's
 // register has changed the total, or if the sum needs a password and none is given.
-Answer pay(const Call& call) {
-    if (auto paid = paid_by_key(call)) return *std::move(paid);
-    auto checked = order_of(call);
+Result<page::Paid> Routes::pay(const Call& call, const page::QuotedOrder& sent) {
+    if (auto paid = paid_by_key(call, sent)) return *std::move(paid);
+    auto checked = order_of(call, sent);
     if (!checked) return unexpected{checked.error()};
-    if (auto paid = paid_before(call, *checked)) return *std::move(paid);
+    if (auto paid = paid_before(call, *checked, sent.may_repeat)) return *std::move(paid);
     SendOrder& order = checked->order;
     if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
-    order.fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
-                 .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
+    order.fee = {.units_per_byte = sent.fee_rate,
+                 .fee_max = amount_from_text(sent.fee).value_or(Amount{})};
     Amount total = order.outputs.front().amount;
     add(total, order.fee.fee_max);
-    if (call.club && total != amount_from_text(call.text("total")).value_or(total))
+    if (call.club && total != amount_from_text(sent.total).value_or(total))
         return unexpected{input_error(phrase("the amount has changed, so nothing was paid"),
                                       phrase("check the amount"))};
-    if (call.text("password").empty() && needs_password(call, total))
+    if (call.context.password.empty() && needs_password(call, total))
         return unexpected{input_error(phrase("this is above your limit, so nothing was paid"),
                                       phrase("type your password"))};
     const auto receipt = pay_unlocking(call, order);
     if (!receipt) return unexpected{receipt.error()};
     if (checked->club.kind == ClubPayment::Kind::other)
-        keep_name(call, order.outputs.front(), receipt->payment);
-    return paid_json(call, *receipt, "call");
+        keep_name(call, order.outputs.front(), receipt->payment, sent.claimed_name);
+    return paid_of(call, *receipt, "call");
 }
 
 // The bar refunds a member at her present address, so it must have read the register.
-Answer refund(const Call& call) {
-    const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
+Result<page::Refunded> Routes::refund(const Call& call, const page::SaleName& name) {
     if (auto read = call.club ? await_club(call, false) : Result<void>{}; !read)
         return unexpected{read.error()};
     WalletStatement rows = call.statement();
     // A stuck refund would be an error. But the phone keeps resubmitting it, so it counts as made.
     for (StatementRow& row : rows) row.is_stuck = false;
     const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
-        return row.payment == id && row.output == number_in(call.request, "output") && row.payer &&
+        return row.payment == name.first.value && row.output == name.second.value && row.payer &&
                row.status == PaymentStatus::confirmed;
     });
     if (!call.club || sale == rows.end())
@@ -459,28 +460,27 @@ Answer refund(const Call& call) {
     auto plan = call.club->treasury().refund(*sale, std::nullopt, rows);
     if (!plan) return unexpected{plan.error()};
     const Amount rest = plan->payout.amount;
-    if (rest > Amount{} && call.text("password").empty() && needs_password(call, rest))
-        return json::value{{"needsPassword", true}};
+    if (rest > Amount{} && call.context.password.empty() && needs_password(call, rest))
+        return page::Refunded{true};
     if (rest > Amount{}) {
         plan->payout.note.clear();
         SendOrder order = order_for({&plan->payout, 1}, call.parameters().address_prefix);
         order.label = sale->note;
         if (const auto paid = pay_unlocking(call, order); !paid) return unexpected{paid.error()};
     }
-    return json::value{{"needsPassword", false}};
+    return page::Refunded{false};
 }
 
-Answer withdraw(const Call& call) {
-    const auto address = typed_address(call, call.text("address"));
+Result<void> Routes::withdraw(const Call& call, const Only<"address">& typed) {
+    const auto address = typed_address(call, typed.value);
     auto changes = address ? call.decider().withdraw(*address) : unexpected{address.error()};
     if (!changes) return unexpected{changes.error()};
     call.light().apply(*std::move(changes));
     return {};
 }
 
-Answer abandon(const Call& call) {
-    const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
-    const auto done = call.light().abandon(id.value_or(TransactionId{}), call.now);
+Result<void> Routes::abandon(const Call& call, const Only<"id", TransactionId>& id) {
+    const auto done = call.light().abandon(id.value, call.now);
     if (!done) return unexpected{done.error()};
     return {};
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
+// What the wallet on a phone shows.
 #include <algorithm>
 
 #include "club/till.hpp"
@@ -7,9 +7,8 @@
 #include "core/ledger/currency.hpp"
 #include "wallet/books/order_ids.hpp"
 #include "wallet/books/refunds.hpp"
+#include "wallet/books/statement.hpp"
 #include "wasm/wallet.hpp"
-#include "web/api/failure_json.hpp"
-#include "web/api/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -18,11 +17,6 @@ namespace {
 /// The till (the bar's screen of sales) highlights its newest sale only for this long, so that a
 /// guest cannot claim a second drink with an old payment.
 constexpr std::int64_t fresh_sale_seconds = 180;
-
-std::string_view name_of(PaymentState state) {
-    constexpr std::array names{"not_sent", "on_its_way", "final", "failed", "abandoned"};
-    return names.at(std::to_underlying(state));
-}
 
 /// Returns the first payee of an outgoing payment, or else the wallet's first address that it pays.
 std::string paid_address(const light::LightWallet& light, const PaymentFacts& payment,
@@ -44,41 +38,18 @@ Amount own_money(const WalletBalance& balance) {
     return own;
 }
 
-json::value balance_json(const WalletBalance& balance) {
-    return {{"own", to_text(own_money(balance))},
-            {"incoming", text_unless_zero(balance.waiting_incoming)},
-            {"immature", text_unless_zero(balance.immature)}};
-}
-
-json::array servers_json(const light::LightWallet& light, Time now) {
+std::vector<page::Server> servers_of(const light::LightWallet& light, Time now) {
     const std::vector<std::string> synced = light.source().synced_servers(now);
-    json::array servers;
+    std::vector<page::Server> servers;
     for (const light::KnownServer& server : light.stored().servers)
-        servers.push_back(
-            {{"url", server.url}, {"isSynced", std::ranges::count(synced, server.url) > 0}});
+        servers.push_back({{server.url}, {std::ranges::count(synced, server.url) > 0}});
     return servers;
 }
 
-json::array urls_json(const std::vector<std::string>& urls) {
-    json::array list;
-    for (const std::string& url : urls) list.emplace_back(url);
-    return list;
-}
-
-/// Returns servers that the owner might add, from the opened link and from the wallet's servers.
-json::array offers_json(const Call& call) {
-    std::vector<std::string> named;
-    for (const json::value& url : items_of(member_of(call.request, "furtherServers")))
-        if (url.is_string()) named.emplace_back(url.get_string());
-    return urls_json(call.light().source().offered_servers(std::move(named)));
-}
-
-json::array problems_json(const light::LightWallet& light, Time now) {
-    json::array problems;
+std::vector<page::Problem> problems_of(const light::LightWallet& light, Time now) {
+    std::vector<page::Problem> problems;
     for (const light::Problem& problem : light.source().problems(now))
-        problems.push_back({{"kind", to_text(problem.kind)},
-                            {"text", problem.text},
-                            {"phrase", web::phrase_json(problem.phrase)}});
+        problems.push_back({to_text(problem.kind), problem.text, phrase_json(problem.phrase)});
     return problems;
 }
 
@@ -114,7 +85,7 @@ std::uint64_t quantity_of(Amount amount, Amount price) {
 /// Sets a history entry's name, note and purpose from the register, so that a restored wallet shows
 /// the same. `named` is the entry's payment or, for a refund, the purchase. `is_office` means a
 /// present or former treasurer. A *sign* is a drink's payment code, and a *card* a member's wallet.
-void name_by_register(const Call& call, const PaymentFacts& named, json::object& entry) {
+void name_by_register(const Call& call, const PaymentFacts& named, page::Entry& entry) {
     const Register& book = call.club->treasury().club_register();
     const Address paid = address_paid_by(named.transaction, 0);
     const bool is_own = paid.owner == call.club->club().own;
@@ -122,68 +93,64 @@ void name_by_register(const Call& call, const PaymentFacts& named, json::object&
     const PublicKeyHash payer =
         inputs.empty() ? paid.owner : public_key_hash(inputs.front().public_key);
     if (const auto sign = book.signs.find(paid); sign != book.signs.end()) {
-        entry["name"] = !is_own && book.is_bar(paid.owner) ? book.bars.back().name : "";
-        entry["note"] = sign->second.record.note;
-        entry["quantity"] =
+        entry.name = !is_own && book.is_bar(paid.owner) ? book.bars.back().name : "";
+        entry.note = sign->second.record.note;
+        entry.quantity =
             quantity_of(named.transaction.outputs[0].amount, sign->second.record.price);
     } else if (const auto charge = book.charges.find(paid.topic);
                charge != book.charges.end() && book.is_office(paid.owner)) {
-        entry["purpose"] = "dues";
-        entry["name"] = charge->second.note;
-        entry["note"] = charge->second.run;
+        entry.purpose = "dues";
+        entry.name = charge->second.note;
+        entry.note = charge->second.run;
     } else if (book.is_office(paid.owner) && is_kind(paid.topic, TopicKind::cash_out)) {
-        entry["purpose"] = "cashOut";
+        entry.purpose = "cashOut";
     } else if (is_own && is_kind(paid.topic, TopicKind::refund)) {
         // This wallet lacks the purchase, because the member made it with an earlier card.
-        entry["isRefund"] = book.is_bar(payer) || book.is_office(payer);
+        entry.is_refund = book.is_bar(payer) || book.is_office(payer);
     } else if (is_own && book.is_office(payer) && !book.is_office(paid.owner)) {
-        entry["purpose"] = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
+        entry.purpose = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
     } else if (book.is_bar(payer) && book.is_office(paid.owner)) {
-        entry["purpose"] = "takings";
+        entry.purpose = "takings";
     } else if (const auto card = present_card_of(book, payer);
                card && !card->is_zero() && payer != paid.owner &&
                card == present_card_of(book, paid.owner)) {
-        entry["purpose"] = "move";
+        entry.purpose = "move";
     }
-}
-
-json::value total_json(const DayTotal& day) {
-    return {{"count", day.count}, {"sum", to_text(day.sum)}};
 }
 
 /// Returns the newest `count` sales and the daily totals. `spare` is the balance less the last
 /// hour's sales, which may still need a refund.
-json::value till_json(const Call& call, std::size_t count) {
+page::Till shown_till(const Call& call, std::size_t count) {
     const light::LightWallet& light = call.light();
     const Register none{.board = {}, .head = {}};
     const Till till = till_of(light.books(), light.keyring(), light.stored().records,
                               (call.club ? call.club->treasury().club_register() : none),
                               zone_of(call), call.now, count);
-    json::array sales;
+    std::vector<page::Sale> sales;
     for (const Sale& sale : till.newest) {
-        json::object entry = entry_of(call, *sale.payment).as_object();
-        entry["amount"] = to_text(sale.amount);
-        entry["note"] = sale.note;
-        entry["time"] = sale.time;
-        entry["output"] = sale.output;
-        entry["price"] = text_unless_zero(sale.price);
-        entry["isShort"] = sale.amount < sale.price;
-        entry["isForeign"] = sale.is_foreign;
-        entry["isOutdated"] = sale.is_outdated;
-        entry["quantity"] = quantity_of(sale.amount, sale.price);
-        entry["refund"] = sale.refund ? json::value(name_of(*sale.refund)) : json::value();
-        entry["canRefund"] = sale.can_refund;
-        entry["isFresh"] = sale.time > unix_seconds(call.now) - fresh_sale_seconds;
+        page::Sale entry{entry_of(call, *sale.payment)};
+        entry.amount = to_text(sale.amount);
+        entry.note = sale.note;
+        entry.time = sale.time;
+        entry.output = sale.output;
+        entry.price = text_unless_zero(sale.price);
+        entry.is_short = sale.amount < sale.price;
+        entry.is_foreign = sale.is_foreign;
+        entry.is_outdated = sale.is_outdated;
+        entry.quantity = quantity_of(sale.amount, sale.price);
+        if (sale.refund) entry.refund = page::PaymentState::of(*sale.refund);
+        entry.can_refund = sale.can_refund;
+        entry.is_fresh = sale.time > unix_seconds(call.now) - fresh_sale_seconds;
         sales.push_back(std::move(entry));
     }
     const auto spare = checked_subtract(own_money(light.books().balance()), till.last_hour);
-    return {{"sales", std::move(sales)},
-            {"spare", text_unless_zero(spare.value_or(Amount{}))},
-            {"zone", call.text("zone")},
-            {"hour", till_day_start_hour},
-            {"today", total_json(till.today)},
-            {"yesterday", total_json(till.yesterday)},
-            {"clockErrorMinutes", till.clock_error.value_or(Duration{}).microseconds / 60'000'000}};
+    return {.sales = std::move(sales),
+            .hour = till_day_start_hour,
+            .zone = call.context.zone,
+            .today = {till.today.count, to_text(till.today.sum)},
+            .yesterday = {till.yesterday.count, to_text(till.yesterday.sum)},
+            .spare = text_unless_zero(spare.value_or(Amount{})),
+            .clock_error_minutes = till.clock_error.value_or(Duration{}).microseconds / 60'000'000};
 }
 
 /// Returns the purchase that a payment refunds, if there is one.
@@ -205,15 +172,14 @@ std::string payee_name_of(const light::LightWallet& light, const PaymentFacts& p
                : claimed;
 }
 
-json::value handover_json(const Call& call) {
+std::optional<page::Handover> handover_of(const Call& call) {
     const auto terms = call.light().source().handover();
-    if (!terms) return {};
-    json::array signers;
-    for (const PublicKey& key : terms->signers) signers.emplace_back(to_hex(key.view()));
-    json::array undone;
+    if (!terms) return std::nullopt;
+    page::Handover handover;
+    for (const PublicKey& key : terms->signers) handover.signers.push_back(to_hex(key.view()));
     for (const TransactionId& id : terms->undone)
-        undone.push_back(entry_of(call, *call.light().books().graph().find(id)));
-    return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
+        handover.undone.push_back(entry_of(call, *call.light().books().graph().find(id)));
+    return handover;
 }
 
 /// Whether a failed payment has order ids, and final payments of any device have paid each in full.
@@ -229,16 +195,15 @@ bool is_made_good(const WalletBooks& books, const Transaction& payment) {
 }
 
 /// Returns the wallet's own lost payments whose payees are still unpaid. It leaves out those that
-/// the owner knows of: the page lists them in `seenFailures`, or she has abandoned them.
-json::array failures_json(const Call& call) {
+/// the owner knows of: their ids are in `seen`, or she has abandoned them.
+std::vector<page::Entry> failures_of(const Call& call, const std::vector<std::string>& seen) {
     const WalletBooks& books = call.light().books();
-    const auto seen = items_of(member_of(call.request, "seenFailures"));
-    json::array failures;
+    std::vector<page::Entry> failures;
     for (const PaymentFacts* payment : books.failed()) {
         if (books.status_of(payment) == PaymentStatus::lost &&
             payment_state(books, *payment) == PaymentState::failed &&
             !is_made_good(books, payment->transaction) &&
-            std::ranges::count(seen, json::value(to_hex_reversed(payment->id.view()))) == 0)
+            std::ranges::count(seen, to_hex_reversed(payment->id.view())) == 0)
             failures.push_back(entry_of(call, *payment));
     }
     return failures;
@@ -274,47 +239,37 @@ History history_of(const light::LightWallet& light, std::uint64_t count) {
     return history;
 }
 
-/// Returns all standing (reusable) requests, the newest `count` others, and whether there are more.
-std::pair<json::array, bool> requests_json(const Call& call, const History& history,
-                                           std::size_t count) {
+/// Returns all standing (reusable) requests and the newest `count` others.
+std::vector<page::PaymentRequest> requests_of(const Call& call, const History& history,
+                                              std::size_t count) {
     std::vector<TransactionId> listed;
     for (const PaymentFacts* payment : history.payments) listed.push_back(payment->id);
     std::ranges::sort(listed);
-    json::array requests;
+    std::vector<page::PaymentRequest> requests;
     for (RequestReport& each : call.decider().requests(count)) {
         std::erase_if(each.payments, [&](const TransactionId& id) {
             return !std::ranges::binary_search(listed, id);
         });
         requests.push_back(request_of(call, each));
     }
-    const bool has_more = requests.size() < call.light().stored().records.requests.size();
-    return {std::move(requests), has_more};
+    return requests;
 }
 
 }  // namespace
 
-json::value request_of(const Call& call, const RequestReport& report) {
-    light::Link link = light::link_to(report, call.light().source().invitation(call.text("page")),
+page::PaymentRequest request_of(const Call& call, const RequestReport& report) {
+    light::Link link = light::link_to(report, call.light().source().invitation(call.context.page),
                                       call.parameters().address_prefix);
     link.server.clear();
-    link.name = call.text("ownName");
-    json::array ids;
-    for (const TransactionId& id : report.payments) ids.emplace_back(to_hex_reversed(id.view()));
-    return {{"fragment", to_text(link)},
-            {"address", link.address},
-            {"amount", text_unless_zero(report.request.amount)},
-            {"note", link.note},
-            {"claimedName", link.name},
-            {"epoch", link.epoch},
-            {"kind", to_text(link.kind)},
-            {"time", report.request.time},
-            {"state", to_text(report.state)},
-            {"received", text_unless_zero(report.received)},
-            {"waiting", text_unless_zero(report.waiting)},
-            {"payments", std::move(ids)}};
+    link.name = call.context.own_name;
+    page::PaymentRequest request{payee_of(link), to_text(link), report.request.time, report.state};
+    request.received = text_unless_zero(report.received);
+    request.waiting = text_unless_zero(report.waiting);
+    request.payments = report.payments;
+    return request;
 }
 
-json::value entry_of(const Call& call, const PaymentFacts& payment) {
+page::Entry entry_of(const Call& call, const PaymentFacts& payment) {
     const light::LightWallet& light = call.light();
     const auto item = light.books().item_of(&payment);
     CHECK(item, "the payments of a history concern the wallet");
@@ -324,72 +279,74 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
                                       : Amount{meaning.received.value - meaning.sent.value};
     const PaymentFacts* const purchase = is_outgoing ? nullptr : purchase_of(light, payment);
     const PaymentFacts& named = purchase == nullptr ? payment : *purchase;
-    const std::string note = note_of(light, named);
     const bool is_refund =
         purchase != nullptr ||
         (is_outgoing && is_kind(address_paid_by(payment.transaction, 0).topic, TopicKind::refund));
-    json::object entry{
-        {"id", to_hex_reversed(payment.id.view())},
-        {"isOutgoing", is_outgoing},
-        {"isReward", meaning.kind == PaymentKind::coinbase},
-        {"status", to_text(item->status)},
-        {"state", name_of(payment_state(light.books(), payment))},
-        {"canAbandon",
-         item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
-        {"isUndone", item->is_undone},
-        {"isFinal", item->is_final},
-        {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
-        {"fee", text_unless_zero(meaning.fee)},
-        {"address", paid_address(light, payment, is_outgoing)},
-        {"note", note},
-        {"isVoucher", !is_outgoing && redeems_voucher(light, payment)},
-        {"isRefund", is_refund},
-        {"name", payee_name_of(light, named)},
-        {"purpose", ""},
-        {"quantity", 1},
-        {"time", item->time},
-        {"confirmations", item->confirmations},
-        {"weighedConfirmations", item->weighed_confirmations},
-        {"height", item->block ? json::value(item->block->height.value) : json::value()}};
+    page::Entry entry{
+        .id = payment.id,
+        .is_outgoing = is_outgoing,
+        .is_reward = meaning.kind == PaymentKind::coinbase,
+        .is_voucher = !is_outgoing && redeems_voucher(light, payment),
+        .is_refund = is_refund,
+        .state = page::PaymentState::of(payment_state(light.books(), payment)),
+        .status = item->status,
+        .can_abandon = item->status == PaymentStatus::waiting && call.decider().abandon(payment.id),
+        .is_undone = item->is_undone,
+        .is_final = item->is_final,
+        .amount = to_text(checked_subtract(amount, meaning.fee).value_or(Amount{})),
+        .fee = text_unless_zero(meaning.fee),
+        .address = paid_address(light, payment, is_outgoing),
+        .note = note_of(light, named),
+        .name = payee_name_of(light, named),
+        .time = item->time,
+        .confirmations = item->confirmations,
+        .weighed_confirmations = item->weighed_confirmations,
+        .height = item->block ? std::optional{item->block->height} : std::nullopt};
     if (call.club) name_by_register(call, named, entry);
     return entry;
 }
 
-Answer view(const Call& call) {
+Result<page::View> Routes::view(const Call& call, const page::Viewing& request) {
     const light::LightWallet& light = call.light();
     const light::Progress progress = light.source().progress();
-    const auto entries =
-        static_cast<std::size_t>(number_in(call.request, "entries", UINT32_MAX).value_or(0));
-    const History listed = history_of(light, entries);
-    json::array history;
+    const WalletBalance balance = light.books().balance();
+    const History listed = history_of(light, request.entries);
+    std::vector<page::Entry> history;
     for (const PaymentFacts* payment : listed.payments) history.push_back(entry_of(call, *payment));
-    auto [requests, has_older_requests] = requests_json(call, listed, entries);
+    auto requests = requests_of(call, listed, request.entries);
+    const bool has_older_requests = requests.size() < light.stored().records.requests.size();
     const auto proof = light.source().proof();
-    return json::value{{"name", title_of(call.parameters())},
-                       {"unit", own_unit_of(call.parameters())},
-                       {"state", to_text(light.source().state(call.now))},
-                       {"problems", problems_json(light, call.now)},
-                       {"progress",
-                        {{"start", light.stored().chain.start().value},
-                         {"checked", progress.checked.value},
-                         {"scanned", progress.scanned.value},
-                         {"target", progress.target.value}}},
-                       {"balance", balance_json(light.books().balance())},
-                       {"servers", servers_json(light, call.now)},
-                       {"newServers", urls_json(light.source().new_servers())},
-                       {"offeredServers", offers_json(call)},
-                       {"history", std::move(history)},
-                       {"failures", failures_json(call)},
-                       {"entries", entries},
-                       {"hasOlder", listed.has_older},
-                       {"unlistedCrumbs", listed.unlisted_crumbs},
-                       {"handover", handover_json(call)},
-                       {"proof", proof ? to_hex(file_with(*proof)) : ""},
-                       {"requests", std::move(requests)},
-                       {"till", till_json(call, entries)},
-                       {"club", club_json(call)},
-                       {"hasOlderRequests", has_older_requests},
-                       {"needsKeys", call.decider().needs_keys_to_request()}};
+    return page::View{.name = title_of(call.parameters()),
+                      .unit = own_unit_of(call.parameters()),
+                      .state = light.source().state(call.now),
+                      .problems = problems_of(light, call.now),
+                      .progress = {light.stored().chain.start(), progress.checked, progress.scanned,
+                                   progress.target},
+                      .balance = {.own = to_text(own_money(balance)),
+                                  .incoming = text_unless_zero(balance.waiting_incoming),
+                                  .immature = text_unless_zero(balance.immature)},
+                      .servers = servers_of(light, call.now),
+                      .new_servers = light.source().new_servers(),
+                      .offered_servers = light.source().offered_servers(request.further_servers),
+                      .entries = request.entries,
+                      .history = std::move(history),
+                      .failures = failures_of(call, request.seen_failures.or_empty()),
+                      .has_older = listed.has_older,
+                      .unlisted_crumbs = listed.unlisted_crumbs,
+                      .handover = handover_of(call),
+                      .proof = proof ? to_hex(file_with(*proof)) : "",
+                      .requests = std::move(requests),
+                      .has_older_requests = has_older_requests,
+                      .till = shown_till(call, request.entries),
+                      .club = club_of(call),
+                      .needs_keys = call.decider().needs_keys_to_request()};
+}
+
+Result<std::string> Routes::statement(const Call& call) {
+    if (call.light().source().state(call.now) != WalletState::up_to_date)
+        return unexpected{environment_error(phrase("the wallet is not up to date"),
+                                            phrase("try again when it is"))};
+    return statement_csv(statement_json(call.statement(), call.parameters().address_prefix));
 }
 
 }  // namespace bezant::web::wallet

@@ -30,9 +30,9 @@ bool has_rule(const json::value& step, Reason reason) {
     });
 }
 
-std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>& verdict,
-                                           const Parameters& parameters) {
-    std::vector<AlteredChain::Check> checks;
+std::vector<page::BlockCheck> checks_of(const Result<BlockEffect, Rejection>& verdict,
+                                        const Parameters& parameters) {
+    std::vector<page::BlockCheck> checks;
     static const json::value table = json_or_null(sim::built_in_file("rules.json").value());
     for (const json::value& step : items_of(member_of(table, "steps"))) {
         const bool passed = verdict || !has_rule(step, verdict.error().reason);
@@ -69,13 +69,16 @@ Result<BlockEffect, Rejection> verdict_on(const Archive& archive, BlockIndex par
                        archive.parameters(), signatures);
 }
 
-std::vector<AlteredChain::Link> links_of(const Archive& archive, BlockIndex tip,
+std::vector<page::AlteredBlock> links_of(const Archive& archive, BlockIndex tip,
                                          const Alteration& wanted, const Block& altered,
-                                         bool is_valid) {
+                                         bool is_valid, std::span<const BlockIndex> numbered) {
+    const auto number_of = [&](BlockIndex block) {
+        return static_cast<std::uint32_t>(std::ranges::find(numbered, block) - numbered.begin());
+    };
     const BlockTree& blocks = archive.blocks();
     const BlockHash hash = block_hash(altered.header);
     const bool fits = hash == blocks[wanted.block].hash;
-    std::vector<AlteredChain::Link> links{{.block = wanted.block,
+    std::vector<page::AlteredBlock> links{{.block = number_of(wanted.block),
                                            .hash = hash,
                                            .previous = altered.header.previous,
                                            .is_valid = is_valid,
@@ -84,7 +87,7 @@ std::vector<AlteredChain::Link> links_of(const Archive& archive, BlockIndex tip,
     for (std::uint32_t above = height + 1; above <= blocks[tip].height.value; ++above) {
         const BlockIndex block = blocks.ancestor(tip, Height{above});
         const bool is_next = above == height + 1;
-        links.push_back({.block = block,
+        links.push_back({.block = number_of(block),
                          .hash = blocks[block].hash,
                          .previous = blocks[block].header.previous,
                          .is_valid = is_valid && fits,
@@ -124,12 +127,12 @@ std::string signed_conclusion_of(Reason reason) {
     return std::string{obstacle_of(reason)};
 }
 
-std::string conclusion_of(const AlteredChain& chain, const Result<BlockEffect, Rejection>& verdict,
+std::string conclusion_of(const page::Altered& chain, const Result<BlockEffect, Rejection>& verdict,
                           Effort effort, const Parameters& parameters) {
     if (verdict) return "The block obeys all rules: nothing that they protect was changed.";
     const Reason reason = verdict.error().reason;
     if (parameters.is_signed()) return signed_conclusion_of(reason);
-    const std::size_t after = chain.links.size() - 1;
+    const std::size_t after = chain.blocks.size() - 1;
     const bool is_miners_signature = reason == Reason::coinbase_bad_signature;
     std::string text;
     if (is_sampled(parameters) && effort == Effort::root)
@@ -149,12 +152,14 @@ std::string conclusion_of(const AlteredChain& chain, const Result<BlockEffect, R
 
 }  // namespace
 
-AlteredChain alter(const Archive& archive, BlockIndex tip, const Alteration& wanted) {
+page::Altered altered_chain(const Archive& archive, BlockIndex tip, const Alteration& wanted,
+                            std::span<const BlockIndex> numbered) {
     const Block altered = altered_block(archive, wanted);
     const auto verdict = verdict_on(archive, archive.blocks()[wanted.block].parent, altered);
-    AlteredChain chain{.checks = checks_of(verdict, archive.parameters()),
-                       .links = links_of(archive, tip, wanted, altered, verdict.has_value()),
-                       .conclusion = {}};
+    page::Altered chain{
+        .checks = checks_of(verdict, archive.parameters()),
+        .blocks = links_of(archive, tip, wanted, altered, verdict.has_value(), numbered),
+        .conclusion = {}};
     chain.conclusion = conclusion_of(chain, verdict, wanted.effort, archive.parameters());
     return chain;
 }

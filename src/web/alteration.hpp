@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
-#include <vector>
+#include <span>
 
 #include "core/chain/archive.hpp"
+#include "web/messages/calculations.hpp"
 
 namespace bezant::web {
 
@@ -26,31 +26,11 @@ struct Alteration {
     Effort effort = Effort::payment;
 };
 
-/// What the rules say of an altered block, and what becomes of the blocks after it.
-struct AlteredChain {
-    struct Check {
-        std::string_view what;
-        bool is_made =
-            true;            ///< false for the proof of work, if it is sampled or blocks are signed
-        bool passed = true;  ///< false only for a check that was made and failed
-        std::string detail;  ///< why it failed, or was not made
-    };
-    std::vector<Check> checks;  ///< up to the first that fails
-
-    struct Link {
-        BlockIndex block;
-        BlockHash hash;      ///< of the altered block, or as before
-        BlockHash previous;  ///< that its header names
-        bool is_valid = false;
-        std::string why;
-    };
-    std::vector<Link> links;  ///< the altered block, then those up to the tip
-    std::string conclusion;
-};
-
 /// Alters a block of the valid chain to `tip` and checks it by the ledger's rules, as every
 /// participant would. The output must exist. Searching a nonce takes as many hashes as mining the
-/// block did.
-[[nodiscard]] AlteredChain alter(const Archive& archive, BlockIndex tip, const Alteration& wanted);
+/// block did. `numbered` has the blocks by the page's numbers.
+[[nodiscard]] page::Altered altered_chain(const Archive& archive, BlockIndex tip,
+                                          const Alteration& wanted,
+                                          std::span<const BlockIndex> numbered);
 
 }  // namespace bezant::web

@@ -1,35 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <span>
 #include <string>
-#include <string_view>
 
 #include "core/base/result.hpp"
 #include "core/ledger/target.hpp"
-#include "core/text/json.hpp"
-#include "sim/observed_world.hpp"
+#include "study/report/blocks/shown_path.hpp"
+#include "web/messages/calculations.hpp"
 
 namespace bezant::web {
 
-// What visitors calculate by hand. Each function takes the body of a request and returns the
-// answer; page/src/protocol.ts describes both.
+class SimulatedRun;
 
-/// Hashes a text of at most 100,000 bytes.
-[[nodiscard]] Result<json::object> hash_by_hand(const json::value& request);
-/// Hashes a header with up to 100 nonces in a row.
-[[nodiscard]] Result<json::object> attempts_by_hand(const json::value& request);
-/// Makes a payment of a participant's first coin, and signs it with any participant's key.
-[[nodiscard]] Result<json::object> sign_by_hand(const sim::ObservedWorld& world,
-                                                const json::value& request);
-/// Makes such a payment, and checks a signature of it with the payer's public key.
-[[nodiscard]] Result<json::object> verify_by_hand(const sim::ObservedWorld& world,
-                                                  const json::value& request);
-/// Returns a payment's path to the merkle root of a block. The lists give the page's numbers.
-[[nodiscard]] Result<json::object> path_by_hand(const Archive& archive,
-                                                std::span<const BlockIndex> blocks,
-                                                std::span<const TransactionIndex> payments,
-                                                const json::value& request);
+/// What visitors calculate by hand: POST api/NAME. Each request also has the member `run`.
+struct Calculations {
+    using Run = SimulatedRun;
+
+    /// Returns the SHA-256 of a text of at most 100,000 bytes.
+    static Result<Only<"hash">> hash(const Run& run, const Only<"text">& text);
+    /// Hashes a header with up to 100 nonces in a row.
+    static Result<page::Attempts> attempts(const Run& run, const page::Nonces& nonces);
+    /// Makes a payment, and signs it with any participant's key.
+    static Result<page::Signed> sign(const Run& run, const page::PaymentToSign& request);
+    /// Makes a payment, and checks a signature of it with the payer's public key.
+    static Result<page::Signed> verify(const Run& run, const page::PaymentToVerify& request);
+    static Result<report::ShownPath> path(const Run& run, const page::PaymentInBlock& request);
+    /// Alters a block of a run that is over. That may take as long as mining the block did.
+    static Result<page::Altered> alter(const Run& run, const page::Alteration& request);
+};
+BOOST_DESCRIBE_STRUCT(Calculations, (), (hash, attempts, sign, verify, path, alter))
 
 /// Returns a target as a hash is shown, so that the two can be compared digit by digit. It is empty
 /// for a malformed target.

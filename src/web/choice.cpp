@@ -2,19 +2,20 @@
 #include "web/choice.hpp"
 
 #include <array>
-#include <cmath>
 #include <cstdint>
 
 #include "core/crypto/base64.hpp"
-#include "sim/topology/graph.hpp"
-#include "web/api/json_reader.hpp"
+#include "core/text/message_reader.hpp"
+#include "study/report/text_style.hpp"
+#include "web/messages/choice.hpp"
 
 namespace bezant::web {
 
 namespace {
 
-constexpr std::size_t actions_max = 1'000;
-constexpr std::size_t settings_max = 1'000;
+/// These are checked before any item is read.
+constexpr auto list_limits = std::to_array<std::pair<std::string_view, std::size_t>>(
+    {{"settings", 1'000}, {"actions", 1'000}, {"files", visitor_files_max}});
 constexpr std::uint64_t seeds_max = 1'000;
 
 constexpr auto fault_kinds = std::to_array<std::pair<std::string_view, sim::FaultKind>>({
@@ -27,86 +28,67 @@ constexpr auto fault_kinds = std::to_array<std::pair<std::string_view, sim::Faul
     {"reconnect_all", sim::FaultKind::reconnect_all},
 });
 
-std::uint32_t participant(JsonReader& reader, std::string_view member) {
-    return static_cast<std::uint32_t>(reader.whole_number(member, sim::participants_max));
-}
+/// Turns a page's action into an order for the simulation.
+struct OrderOf {
+    using Order = std::variant<sim::Action, sim::Fault>;
+    const page::Timing& timing;
 
-std::vector<std::uint32_t> participants(JsonReader& reader) {
-    std::vector<std::uint32_t> list;
-    for (const auto& item : reader.list("participants")) {
-        const auto number = whole_number_in(item, UINT32_MAX);
-        if (!number) {
-            reader.fail("participants", "give a list of participants' numbers");
-            break;
-        }
-        list.push_back(static_cast<std::uint32_t>(*number));
+    Order operator()(const page::PaymentAction& sent) const {
+        return sim::Action{.kind = sim::ActionKind::pay,
+                           .at = timing.at,
+                           .participant = sent.participant.value,
+                           .payee = sent.payee.value,
+                           .amount = sent.amount};
     }
-    return list;
-}
-
-Duration span(JsonReader& reader, std::string_view member) {
-    return Duration{std::llround(reader.seconds(member) * 1e6)};
-}
-
-sim::Fault fault_of(JsonReader& reader, sim::FaultKind kind, Duration at) {
-    using enum sim::FaultKind;
-    sim::Fault fault{.kind = kind, .at = at, .participants = {}, .neighbour = {}};
-    if (kind == partition) {
-        fault.participants = participants(reader);
-    } else if (!fault.is_for_whole_network()) {
-        fault.participants = {participant(reader, "participant")};
+    Order operator()(const page::HandAction& sent) const {
+        return sim::Action{.kind = sim::ActionKind::hand,
+                           .at = timing.at,
+                           .participant = sent.participant.value,
+                           .payee = sent.payee.value,
+                           .amount = sent.amount,
+                           .owner = sent.owner.value};
     }
-    if (kind == disconnect || kind == reconnect) fault.neighbour = participant(reader, "neighbour");
-    if (reader.has("duration")) fault.duration = span(reader, "duration");
-    return fault;
-}
-
-sim::Action action_of(JsonReader& reader, std::string_view kind, Duration at) {
-    sim::Action action{
-        .kind = sim::ActionKind::mine, .at = at, .participant = participant(reader, "participant")};
-    if (kind == "mine") return action;
-    action.kind = kind == "pay" ? sim::ActionKind::pay : sim::ActionKind::hand;
-    action.payee = participant(reader, "payee");
-    action.amount = Amount{reader.whole_number("amount", exact_number_max)};
-    if (kind == "hand") action.owner = participant(reader, "owner");
-    return action;
-}
-
-Result<void> read_action(const boost::json::value& value, Choice& choice) {
-    JsonReader reader{value, "an action"};
-    const std::string kind = reader.text("kind");
-    const Duration at = span(reader, "at");
-    const auto fault =
-        std::ranges::find(fault_kinds, kind, &std::pair<std::string_view, sim::FaultKind>::first);
-    if (fault != fault_kinds.end()) {
-        choice.orders.emplace_back(fault_of(reader, fault->second, at));
-    } else if (kind == "pay" || kind == "hand" || kind == "mine") {
-        choice.orders.emplace_back(action_of(reader, kind, at));
-    } else {
-        reader.fail("kind",
-                    "give pay, mine, hand, partition, heal, crash, restart, disconnect, reconnect "
-                    "or reconnect_all");
+    Order operator()(const page::ParticipantAction& sent) const {
+        if (sent.kind != "mine") return fault(sent.kind, {sent.participant.value});
+        return sim::Action{
+            .kind = sim::ActionKind::mine, .at = timing.at, .participant = sent.participant.value};
     }
-    return reader.outcome();
-}
+    Order operator()(const page::LinkAction& sent) const {
+        return fault(sent.kind, {sent.participant.value}, sent.neighbour.value);
+    }
+    Order operator()(const page::PartitionAction& sent) const {
+        std::vector<std::uint32_t> side;
+        for (const page::ParticipantNumber who : sent.participants) side.push_back(who.value);
+        return fault(sent.kind, std::move(side));
+    }
+    Order operator()(const page::HealingAction& sent) const { return fault(sent.value, {}); }
 
-Result<VisitorFiles> read_files(const boost::json::array& list) {
+    [[nodiscard]] sim::Fault fault(std::string_view name, std::vector<std::uint32_t> participants,
+                                   std::optional<std::uint32_t> neighbour = {}) const {
+        const auto kind =
+            std::ranges::find(fault_kinds, name, &decltype(fault_kinds)::value_type::first);
+        return {.kind = kind->second,
+                .at = timing.at,
+                .participants = std::move(participants),
+                .neighbour = neighbour,
+                .duration = timing.duration.or_empty()};
+    }
+};
+
+Result<VisitorFiles> decoded_files(const std::vector<page::SentFile>& list) {
     VisitorFiles files;
     std::size_t total = 0;
-    for (const auto& value : list) {
-        JsonReader reader{value, "a file"};
-        std::string name = reader.text("name");
+    for (const auto& [name, text] : list) {
         if (name.empty() || name.contains('/') || files.contains(name))
-            reader.fail("name", "give each file a name of its own, without a folder");
-        const std::string text = reader.text("base64");
+            return invalid_member("a file", "name",
+                                  "each file a name of its own, without a folder");
         const auto bytes = bytes_of_base64(text);
-        if (!bytes) reader.fail("base64", "give the file's bytes in Base64");
-        if (!bytes || !reader.outcome()) return unexpected(reader.outcome().error());
+        if (!bytes) return invalid_member("a file", "base64", "the file's bytes in Base64");
         total += bytes->size();
         if (total > visitor_bytes_max)
             return unexpected(input_error("the files have more than 8 MB together",
                                           "use smaller files, or name them on the command line"));
-        files.emplace(std::move(name), Bytes{bytes->begin(), bytes->end()});
+        files.emplace(name, Bytes{bytes->begin(), bytes->end()});
     }
     return files;
 }
@@ -114,31 +96,24 @@ Result<VisitorFiles> read_files(const boost::json::array& list) {
 }  // namespace
 
 Result<Choice> choice_from_json(std::string_view text) {
-    const auto value = json_from_text(text);
-    if (!value) return unexpected(value.error());
-    JsonReader reader{*value, "the choice"};
-    Choice choice{.scenario = reader.text("scenario"), .is_from_page = true};
-    for (const auto& setting : reader.list("settings")) {
-        if (!setting.is_string()) reader.fail("settings", "give a list of texts KEY=VALUE");
-        if (!reader.outcome()) break;
-        choice.settings.emplace_back(setting.get_string());
-    }
-    if (choice.settings.size() > settings_max) reader.fail("settings", "give at most 1,000");
-    if (reader.has("control"))
-        choice.control =
-            Height{static_cast<std::uint32_t>(reader.whole_number("control", UINT32_MAX))};
-    if (reader.has("seeds"))
-        choice.seeds = static_cast<std::uint32_t>(reader.whole_number("seeds", seeds_max));
-    const auto& actions = reader.list("actions");
-    if (actions.size() > actions_max) reader.fail("actions", "give at most 1,000");
-    const auto& listed_files = reader.list("files");
-    if (listed_files.size() > visitor_files_max) reader.fail("files", "give at most 8");
-    if (!reader.outcome()) return unexpected(reader.outcome().error());
-    auto files = read_files(listed_files);
+    constexpr std::string_view name = "the choice";
+    auto value = json_from_text(text);
+    for (const auto& [list, max] : list_limits)
+        if (value && items_of(member_of(*value, list)).size() > max)
+            return invalid_member(name, list, "at most " + report::grouped(max));
+    const auto sent = checked_message<page::Choice>(std::move(value), name);
+    if (!sent) return unexpected(sent.error());
+    if (sent->seeds.or_empty() > seeds_max) return invalid_member(name, "seeds", "at most 1,000");
+    auto files = decoded_files(sent->files.or_empty());
     if (!files) return unexpected(files.error());
-    choice.files = *std::move(files);
-    for (const auto& action : actions)
-        if (auto done = read_action(action, choice); !done) return unexpected(done.error());
+    Choice choice{.scenario = sent->scenario,
+                  .settings = sent->settings,
+                  .files = *std::move(files),
+                  .control = sent->control,
+                  .seeds = sent->seeds.or_empty(),
+                  .is_from_page = true};
+    for (const auto& [action, timing] : sent->actions)
+        choice.orders.push_back(std::visit(OrderOf{timing}, action));
     return choice;
 }
 

@@ -23,7 +23,7 @@ inline constexpr std::size_t visitor_bytes_max = 8'000'000;
 /// The longest text of a choice: the files in Base64, and a megabyte for the rest.
 inline constexpr std::size_t choice_bytes_max = visitor_bytes_max / 3 * 4 + 1'048'576;
 
-/// Everything that decides a run: what the page's `Choice` says.
+/// Everything that decides a run: what a page::Choice says.
 struct Choice {
     std::string scenario;
     std::vector<std::string> settings{};  ///< KEY=VALUE

@@ -17,27 +17,21 @@ OrderRecorder::OrderRecorder(Recorder& recorder, const sim::World& world,
 
 void OrderRecorder::update() {
     for (const sim::ParticipantId who : std::exchange(touched_, {})) {
-        json::object possible = possible_in_json(who);
+        json::value possible = page_json(possible_orders(who));
         if (possible == recorded_[who]) continue;
-        recorder_.add("possible", who, {{"orders", possible}});
+        recorder_.add(page::OrdersEvent{.who = who, .orders = {possible}});
         recorded_[who] = std::move(possible);
     }
     if (std::exchange(has_cuts_, world_.has_cuts()) != world_.has_cuts())
-        recorder_.add("cuts", std::nullopt, {{"hasCuts", has_cuts_}});
+        recorder_.add(page::CutsEvent{.has_cuts = has_cuts_});
 }
 
-json::object OrderRecorder::possible_in_json(sim::ParticipantId who) const {
+page::PossibleOrders OrderRecorder::possible_orders(sim::ParticipantId who) const {
     const sim::PossibleOrders possible = world_.possible_orders(who);
-    json::array links;
-    for (const sim::LinkChoice& link : possible.links) {
-        links.push_back(json::object{{"neighbour", link.neighbour},
-                                     {"obstacle", people_.named(link.obstacle)},
-                                     {"canBeMended", link.can_be_mended}});
-    }
-    return {{"payable", possible.payable.value},
-            {"limit", people_.named(possible.limit)},
-            {"canMine", possible.can_mine},
-            {"links", std::move(links)}};
+    page::PossibleOrders named{possible.payable, people_.named(possible.limit), possible.can_mine};
+    for (const sim::LinkChoice& link : possible.links)
+        named.links.push_back({link.neighbour, people_.named(link.obstacle), link.can_be_mended});
+    return named;
 }
 
 void OrderRecorder::started(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
@@ -78,16 +72,15 @@ void OrderRecorder::fault(const sim::ObservedWorld& /*world*/, const sim::FaultE
         for (sim::ParticipantId who = 0; who < world_.size(); ++who) touched_.insert(who);
     for (const std::size_t table : event.ended)
         if (const auto action = action_at({sim::OrderSource::fault, table}))
-            recorder_.add("repaired", std::nullopt, {{"action", *action}});
+            recorder_.add(page::RepairEvent{.action = *action});
 }
 
 void OrderRecorder::order_result(const sim::ObservedWorld& /*world*/,
                                  const sim::OrderResult& result) {
     if (const auto action = action_at({result.order.source, result.order.table})) {
-        recorder_.add("result", std::nullopt,
-                      {{"action", *action},
-                       {"isDone", !result.refusal},
-                       {"detail", people_.named(result_text(result))}});
+        recorder_.add(page::ActionResult{.action = *action,
+                                         .is_done = !result.refusal,
+                                         .detail = people_.named(result_text(result))});
     }
 }
 

@@ -40,14 +40,14 @@ public:
 private:
     /// Returns the index among the page's `actions`; nothing for an order of the scenario.
     [[nodiscard]] std::optional<std::size_t> action_at(OrderPlace place) const;
-    [[nodiscard]] json::object possible_in_json(sim::ParticipantId who) const;
+    [[nodiscard]] page::PossibleOrders possible_orders(sim::ParticipantId who) const;
 
     Recorder& recorder_;
     const sim::World& world_;
     const report::People& people_;
     std::vector<OrderPlace> orders_;
     std::set<sim::ParticipantId> touched_;  ///< those whose possible orders may have changed
-    std::vector<json::object> recorded_;    ///< the last possible orders, by participant
+    std::vector<json::value> recorded_;     ///< the last possible orders, by participant
     bool has_cuts_ = false;                 ///< as it was last recorded
 };
 

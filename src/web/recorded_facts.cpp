@@ -23,20 +23,17 @@ RecordedFacts::RecordedFacts(Recording& recording, const Archive& archive, Sourc
     describe(genesis_index);
 }
 
-bool RecordedFacts::add_transfer(sim::ParticipantId from, sim::ParticipantId to,
-                                 std::string_view what, std::uint32_t number, Duration leaves,
-                                 Duration arrives) {
-    const bool is_block = what == "block";
-    arrivals_.emplace(arrival_key(is_block, number, from), leaves);
-    const auto [known, is_first] = arrivals_.emplace(arrival_key(is_block, number, to), arrives);
+bool RecordedFacts::add_transfer(const page::Journey& journey, bool is_block,
+                                 std::uint32_t number) {
+    const auto& [from, to, leaves, arrives] = journey;
+    arrivals_.emplace(arrival_key(is_block, number, from.value), leaves);
+    const auto [known, is_first] =
+        arrivals_.emplace(arrival_key(is_block, number, to.value), arrives);
     if (!is_first && known->second <= arrives) return false;
     known->second = arrives;
-    recording_.add_transfer(source_.elapsed(), {{"from", from},
-                                                {"to", to},
-                                                {"leaves", seconds_in_json(leaves)},
-                                                {"arrives", seconds_in_json(arrives)},
-                                                {"what", what},
-                                                {"number", number}});
+    page::Transfer transfer{journey, page::SentPayment{{}, {number}}};
+    if (is_block) transfer.second = page::SentBlock{{}, {number}};
+    recording_.add_transfer(source_.elapsed(), transfer);
     return true;
 }
 
@@ -58,39 +55,31 @@ std::uint32_t RecordedFacts::number_of(TransactionIndex payment) {
 void RecordedFacts::describe(BlockIndex block) {
     const BlockNode& node = archive_.blocks()[block];
     const bool is_genesis = block == genesis_index;
-    json::array payments;
-    std::uint64_t fees = 0;
-    json::array created;
-    json::value miner;
+    page::Block shown{.hash = node.hash,
+                      .height = node.height,
+                      .bytes = archive_.is_loaded(block) ? archive_.body_bytes(block) : 0,
+                      .nonce = node.header.nonce,
+                      .target = target_text(node.header.target),
+                      .merkle_root = to_hex_reversed(node.header.merkle_root.view())};
     if (archive_.has_body(block) && archive_.is_loaded(block)) {
         const auto body = archive_.body(block);
         const Transaction& coinbase = archive_.transactions()[body.front()].transaction;
-        created = coins_in_json(coinbase.outputs);
+        shown.created = coins_of(coinbase.outputs);
         for (const TransactionIndex payment : body.subspan(1)) {
             const std::uint32_t number = number_of(payment);
-            payments.emplace_back(number);
-            fees += fees_[number];
+            shown.payments.emplace_back(number);
+            shown.fees += fees_[number];
         }
         const auto who = source_.owner_of(public_key_hash(coinbase.inputs.front().public_key));
-        if (!is_genesis && who && source_.was_mined(block)) miner = *who;
+        if (!is_genesis && who && source_.was_mined(block)) shown.miner = *who;
     }
-    const auto previous =
-        is_genesis ? json::value() : json::value(block_numbers_.at(node.parent.value));
-    const auto found = is_genesis ? json::value() : seconds_in_json(source_.elapsed());
+    if (!is_genesis) {
+        shown.previous = block_numbers_.at(node.parent.value);
+        shown.found = source_.elapsed();
+    }
     block_numbers_.emplace(block.value, static_cast<std::uint32_t>(blocks_.size()));
     blocks_.push_back(block);
-    recording_.add_block({{"hash", to_hex_reversed(node.hash.view())},
-                          {"previous", previous},
-                          {"height", node.height.value},
-                          {"miner", miner},
-                          {"found", found},
-                          {"created", created},
-                          {"fees", fees},
-                          {"payments", payments},
-                          {"bytes", archive_.is_loaded(block) ? archive_.body_bytes(block) : 0},
-                          {"nonce", node.header.nonce},
-                          {"target", target_text(node.header.target)},
-                          {"merkleRoot", to_hex_reversed(node.header.merkle_root.view())}});
+    recording_.add_block(shown);
 }
 
 void RecordedFacts::describe(TransactionIndex payment) {
@@ -109,20 +98,18 @@ void RecordedFacts::describe(TransactionIndex payment) {
     payment_numbers_.emplace(payment.value, static_cast<std::uint32_t>(fees_.size()));
     payments_.push_back(payment);
     fees_.push_back(fee);
-    recording_.add_payment({{"id", to_hex_reversed(fact.id.view())},
-                            {"inputs", coins_in_json(inputs)},
-                            {"outputs", coins_in_json(fact.transaction.outputs)},
-                            {"fee", fee},
-                            {"bytes", fact.bytes}});
+    recording_.add_payment({to_hex_reversed(fact.id.view()), coins_of(inputs),
+                            coins_of(fact.transaction.outputs), fee, fact.bytes});
 }
 
-json::array RecordedFacts::coins_in_json(const std::vector<Output>& outputs) const {
-    const auto& prefix = archive_.parameters().address_prefix;
-    json::array coins;
-    for (const Output& output : outputs) {
-        const auto who = source_.owner_of(output.owner);
-        const auto owner = who ? json::value(*who) : json::value(address_of(output.owner, prefix));
-        coins.push_back(json::object{{"owner", owner}, {"amount", output.amount.value}});
+std::vector<page::Coin> RecordedFacts::coins_of(const std::vector<Output>& outputs) const {
+    std::vector<page::Coin> coins;
+    for (const auto& [amount, owner] : outputs) {
+        if (const auto who = source_.owner_of(owner)) {
+            coins.push_back({*who, amount});
+        } else {
+            coins.push_back({address_of(owner, archive_.parameters().address_prefix), amount});
+        }
     }
     return coins;
 }

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <string_view>
 #include <vector>
 
 #include "core/chain/archive.hpp"
@@ -39,15 +38,14 @@ public:
     [[nodiscard]] const std::vector<BlockIndex>& blocks() const { return blocks_; }
     [[nodiscard]] const std::vector<TransactionIndex>& payments() const { return payments_; }
 
-    /// `what` is "block" or "payment". Only what is new to the receiver is recorded; returns
-    /// whether it is.
-    bool add_transfer(sim::ParticipantId from, sim::ParticipantId to, std::string_view what,
-                      std::uint32_t number, Duration leaves, Duration arrives);
+    /// Records the journey of a block or payment if that is new to its receiver. Returns whether
+    /// so.
+    bool add_transfer(const page::Journey& journey, bool is_block, std::uint32_t number);
 
 private:
     void describe(BlockIndex block);
     void describe(TransactionIndex payment);
-    [[nodiscard]] json::array coins_in_json(const std::vector<Output>& outputs) const;
+    [[nodiscard]] std::vector<page::Coin> coins_of(const std::vector<Output>& outputs) const;
 
     Recording& recording_;
     const Archive& archive_;

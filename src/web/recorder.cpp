@@ -44,35 +44,31 @@ Recorder::Recorder(Recording& recording, const report::People& people)
       is_mining_(world_.size()),
       facts_(recording, world_.archive(), source_of(world_)) {}
 
-void Recorder::add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members) {
-    const Duration now = world_.elapsed();
-    json::object event{{"at", seconds_in_json(now)}, {"kind", kind}};
-    if (who) event["who"] = *who;
-    event.insert(members);
-    recording_.add_event(now, std::move(event));
+void Recorder::add(const page::Happening& event) {
+    recording_.add_event(world_.elapsed(), {page_json(event)});
 }
 
 void Recorder::round_started(const sim::ObservedWorld& /*world*/, std::uint32_t round) {
-    add("round", std::nullopt, {{"round", round}});
+    add(page::RoundEvent{"round", round});
 }
 
 void Recorder::round_ended(const sim::ObservedWorld& /*world*/, std::uint32_t round) {
-    add("agreed", std::nullopt, {{"round", round}});
+    add(page::RoundEvent{"agreed", round});
 }
 
-void Recorder::rounds_over() { add("roundsOver", std::nullopt); }
+void Recorder::rounds_over() { add(page::RoundsOverEvent{}); }
 
 void Recorder::payment_failed(sim::ParticipantId who, std::string_view why) {
-    add("notPaid", who, {{"detail", why}});
+    add(page::TroubleEvent{"notPaid", who, std::string{why}});
 }
 
 void Recorder::started(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
-    add("started", who, {{"block", number_of(world_.tip_of(who).value_or(genesis_index))}});
+    add(page::BlockEvent{"started", who, number_of(world_.tip_of(who).value_or(genesis_index))});
 }
 
 void Recorder::stopped(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
     is_mining_[who] = false;
-    add("stopped", who);
+    add(page::ParticipantEvent{"stopped", who});
 }
 
 void Recorder::connection_changed(const sim::ObservedWorld& /*world*/, sim::ParticipantId one,
@@ -80,45 +76,41 @@ void Recorder::connection_changed(const sim::ObservedWorld& /*world*/, sim::Part
     std::uint32_t& count =
         connections_[std::uint64_t{std::min(one, other)} << 32U | std::max(one, other)];
     if (is_open ? ++count == 1 : --count == 0)
-        add(is_open ? "connected" : "disconnected", one, {{"other", other}});
+        add(page::LinkEvent{is_open ? "connected" : "disconnected", one, other});
 }
 
 void Recorder::mining_started(const sim::ObservedWorld& /*world*/, sim::ParticipantId who,
                               const BlockHeader* header, Duration from) {
     if (rates_[who].per_million_seconds == 0) return;
-    if (!is_mining_[who]) add("mines", who);
+    if (!is_mining_[who]) add(page::ParticipantEvent{"mines", who});
     is_mining_[who] = true;
     if (header == nullptr) return;
     const auto previous = world_.archive().blocks().find(header->previous);
     CHECK(previous, "a miner builds on a block of the archive");
-    add("search", who,
-        {{"from", seconds_in_json(from)},
-         {"previous", number_of(*previous)},
-         {"header", to_hex(encoded(*header))}});
+    add(page::SearchEvent{"search", who, from, number_of(*previous), to_hex(encoded(*header))});
 }
 
 void Recorder::mining_stopped(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
-    if (is_mining_[who]) add("rests", who);
+    if (is_mining_[who]) add(page::ParticipantEvent{"rests", who});
     is_mining_[who] = false;
 }
 
 void Recorder::fault(const sim::ObservedWorld& /*world*/, const sim::FaultEvent& event) {
-    add("fault", std::nullopt,
-        {{"fault", to_text(event.kind)},
-         {"participants", json::array(event.participants.begin(), event.participants.end())},
-         {"detail", people_.named(sentence_of(event))}});
+    const std::vector<page::ParticipantNumber> them{event.participants.begin(),
+                                                    event.participants.end()};
+    add(page::FaultEvent{"fault", event.kind, them, people_.named(sentence_of(event))});
 }
 
 void Recorder::sent(const sim::ObservedWorld& /*world*/, sim::ParticipantId from,
                     sim::ParticipantId to, const Message& message, Duration leaves,
                     Duration arrives) {
+    const page::Journey journey{from, to, leaves, arrives};
     if (const auto* block = std::get_if<BlockMessage>(&message)) {
-        facts_.add_transfer(from, to, "block", number_of(block->block), leaves, arrives);
+        facts_.add_transfer(journey, true, number_of(block->block));
     } else if (const auto* compact = std::get_if<CompactBlock>(&message)) {
-        facts_.add_transfer(from, to, "block", number_of(compact->block), leaves, arrives);
+        facts_.add_transfer(journey, true, number_of(compact->block));
     } else if (const auto* payment = std::get_if<PaymentMessage>(&message)) {
-        if (has_pools_)
-            facts_.add_transfer(from, to, "payment", number_of(payment->payment), leaves, arrives);
+        if (has_pools_) facts_.add_transfer(journey, false, number_of(payment->payment));
     }
 }
 
@@ -126,17 +118,15 @@ void Recorder::sent(const sim::ObservedWorld& /*world*/, sim::ParticipantId from
 void Recorder::add_certificate(BlockIndex block) {
     const auto certificate = world_.archive().certificate(block);
     if (!certificate) return;
-    json::array signers;
-    for (const auto& [signer, vote] : certificate->votes) signers.emplace_back(signer);
-    add("certified", std::nullopt, {{"block", number_of(block)}, {"signers", signers}});
+    page::CertificateEvent event{"certified", number_of(block)};
+    for (const auto& [signer, vote] : certificate->votes) event.signers.emplace_back(signer);
+    add(event);
 }
 
 /// Records a notice.
 struct Recorder::Describe {
     Recorder& self;
     sim::ParticipantId who;
-
-    void add(std::string_view kind, Members members) const { self.add(kind, who, members); }
 
     void operator()(const TipMoved& moved) const {
         const bool is_new = !self.followed_.contains(moved.change.to.value);
@@ -147,40 +137,45 @@ struct Recorder::Describe {
         std::vector<TransactionIndex> added = moved.pool.returned;
         added.insert(added.end(), moved.pool.adopted.begin(), moved.pool.adopted.end());
         if (is_new) self.add_certificate(moved.change.to);
-        add("tip", {{"block", self.number_of(moved.change.to)},
-                    {"removed", self.payments_in_json(removed)},
-                    {"added", self.payments_in_json(added)}});
+        self.add(page::TipEvent{.who = who,
+                                .block = self.number_of(moved.change.to),
+                                .removed = self.numbers_of(removed),
+                                .added = self.numbers_of(added)});
     }
     void operator()(const BlockMined& mined) const {
-        add("mined", {{"block", self.number_of(mined.block)}});
+        self.add(page::BlockEvent{"mined", who, self.number_of(mined.block)});
     }
     void operator()(const BlockLeftStale& stale) const {
-        add("stale", {{"block", self.number_of(stale.block)}});
+        self.add(page::BlockEvent{"stale", who, self.number_of(stale.block)});
     }
     void operator()(const BlockRefused& refused) const {
-        add("blockRefused", {{"block", self.number_of(refused.block)},
-                             {"rule", to_text(refused.rejection.reason)},
-                             {"detail", finding_of(refused.rejection)}});
+        self.add(page::BlockRefusal{.who = who,
+                                    .block = self.number_of(refused.block),
+                                    .rule = to_text(refused.rejection.reason),
+                                    .detail = finding_of(refused.rejection)});
     }
     void operator()(const PaymentAccepted& accepted) const {
         if (accepted.from && !self.has_pools_) return;
-        add(accepted.from ? "held" : "paid", {{"payment", self.number_of(accepted.payment)}});
+        self.add(page::PaymentEvent{accepted.from ? "held" : "paid", who,
+                                    self.number_of(accepted.payment)});
     }
     void operator()(const PaymentRefused& refused) const {
         if (is_ordinary(refused.refusal)) return;
-        add("paymentRefused", {{"payment", self.number_of(refused.payment)},
-                               {"rule", to_text(refused.refusal)},
-                               {"detail", detail_of(refused.refusal)}});
+        self.add(page::PaymentRefusal{.who = who,
+                                      .payment = self.number_of(refused.payment),
+                                      .rule = to_text(refused.refusal),
+                                      .detail = detail_of(refused.refusal)});
     }
     void operator()(const DoubleSpendAttempted& attempt) const {
-        add("doubleSpend", {{"payment", self.number_of(attempt.held)},
-                            {"refused", self.number_of(attempt.offered)}});
+        self.add(page::DoubleSpendEvent{.who = who,
+                                        .payment = self.number_of(attempt.held),
+                                        .refused = self.number_of(attempt.offered)});
     }
     void operator()(const OrderFailed& failed) const {
-        add("notPaid", {{"detail", to_text(failed.error)}});
+        self.payment_failed(who, to_text(failed.error));
     }
     void operator()(const PeerDropped& dropped) const {
-        add("peerDropped", {{"detail", to_text(dropped.misconduct)}});
+        self.add(page::TroubleEvent{"peerDropped", who, std::string{to_text(dropped.misconduct)}});
     }
     void operator()(const ClockDiffers& /*clock*/) const {}
     void operator()(const DataRefused& /*refused*/) const {}
@@ -193,8 +188,9 @@ void Recorder::noticed(const sim::ObservedWorld& /*world*/, sim::ParticipantId w
     std::visit(Describe{*this, who}, notice);
 }
 
-json::array Recorder::payments_in_json(const std::vector<TransactionIndex>& payments) {
-    json::array numbers;
+std::vector<page::PaymentNumber> Recorder::numbers_of(
+    const std::vector<TransactionIndex>& payments) {
+    std::vector<page::PaymentNumber> numbers;
     if (!has_pools_) return numbers;
     for (const TransactionIndex payment : payments) numbers.emplace_back(number_of(payment));
     return numbers;

@@ -42,9 +42,8 @@ public:
                  const Notice& notice) override;
     void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
 
-    using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
-    /// Adds an event of this kind that happens now, to this participant if there is one.
-    void add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members = {});
+    /// Adds an event that happens now.
+    void add(const page::Happening& event);
 
     /// All rounds of a fleet's nodes are over. The nodes keep running.
     void rounds_over();
@@ -68,7 +67,8 @@ private:
     struct Describe;
     void add_certificate(BlockIndex block);
 
-    [[nodiscard]] json::array payments_in_json(const std::vector<TransactionIndex>& payments);
+    [[nodiscard]] std::vector<page::PaymentNumber> numbers_of(
+        const std::vector<TransactionIndex>& payments);
 
     Recording& recording_;
     const report::People& people_;

@@ -31,29 +31,29 @@ std::size_t Recording::Timed::end_of_part(std::size_t first) const {
     return std::min(at.size(), first + part_max);
 }
 
-void Recording::set_world(json::value world) {
-    exclusively_([&] { world_ = std::move(world); });
+void Recording::set_world(const page::World& world) {
+    exclusively_([&] { world_.emplace(page_json(world)); });
 }
 
-void Recording::add_block(const json::value& block) {
-    exclusively_([&] { blocks_.add(block); });
+void Recording::add_block(const page::Block& block) {
+    exclusively_([&] { blocks_.add(page_json(block)); });
 }
 
-void Recording::add_payment(const json::value& payment) {
-    exclusively_([&] { payments_.add(payment); });
+void Recording::add_payment(const page::Payment& payment) {
+    exclusively_([&] { payments_.add(page_json(payment)); });
 }
 
-void Recording::add_event(Duration at, const json::value& event) {
+void Recording::add_event(Duration at, Written<page::Happening> event) {
     exclusively_([&] {
-        events_.values.add(event);
+        events_.values.add(page_json(page::Event{std::move(event), {at}}));
         events_.at.push_back(at);
         now_ = at;
     });
 }
 
-void Recording::add_transfer(Duration at, const json::value& transfer) {
+void Recording::add_transfer(Duration at, const page::Transfer& transfer) {
     exclusively_([&] {
-        transfers_.values.add(transfer);
+        transfers_.values.add(page_json(transfer));
         transfers_.at.push_back(at);
     });
 }
@@ -62,16 +62,23 @@ void Recording::advance(Duration to) {
     exclusively_([&] { now_ = to; });
 }
 
-void Recording::end(Duration at, json::object outcome) {
+void Recording::end(Duration at, const page::Result& result) {
     exclusively_([&] {
         now_ = at;
-        outcome_ = std::move(outcome);
+        result_.emplace(page_json(result));
+    });
+}
+
+void Recording::end(Duration at, const page::Failure& failure) {
+    exclusively_([&] {
+        now_ = at;
+        failure_.emplace(page_json(failure));
     });
 }
 
 bool Recording::has_ended() const {
     bool ended = false;
-    exclusively_([&] { ended = !outcome_.empty(); });
+    exclusively_([&] { ended = result_ || failure_; });
     return ended;
 }
 
@@ -81,14 +88,14 @@ bool Recording::is_full() const {
     return records >= records_max;
 }
 
-std::string Recording::part(const Seen& seen, json::value world) const {
-    json::object object;
-    exclusively_([&] { object = part_after(seen); });
-    if (!world.is_null()) object["world"] = std::move(world);
-    return json_text(std::move(object));
+std::string Recording::part(const Seen& seen, const page::World* world) const {
+    page::Part part;
+    exclusively_([&] { part = part_after(seen); });
+    if (world != nullptr) part.world.emplace(page_json(*world));
+    return page_text(part);
 }
 
-json::object Recording::part_after(const Seen& seen) const {
+page::Part Recording::part_after(const Seen& seen) const {
     const Seen from{.events = std::min(seen.events, events_.at.size()),
                     .blocks = std::min(seen.blocks, blocks_.size()),
                     .payments = std::min(seen.payments, payments_.size()),
@@ -96,18 +103,17 @@ json::object Recording::part_after(const Seen& seen) const {
     const std::size_t events = events_.end_of_part(from.events);
     const std::size_t transfers = transfers_.end_of_part(from.transfers);
     const bool is_all = events == events_.at.size() && transfers == transfers_.at.size();
-    const bool is_over = is_all && !outcome_.empty();
-    const Duration known = std::min(events_.known(events, now_), transfers_.known(transfers, now_));
-    json::object object;
-    if (from.events == 0 && !world_.is_null()) object["world"] = world_;
-    object["events"] = events_.values.slice(from.events, events);
-    object["blocks"] = blocks_.slice(from.blocks, blocks_.size());
-    object["payments"] = payments_.slice(from.payments, payments_.size());
-    object["transfers"] = transfers_.values.slice(from.transfers, transfers);
-    object["now"] = seconds_in_json(known);
-    object["isOver"] = is_over;
-    if (is_over) object.insert(outcome_.begin(), outcome_.end());
-    return object;
+    page::Part part{.events = {events_.values.slice(from.events, events)},
+                    .blocks = {blocks_.slice(from.blocks, blocks_.size())},
+                    .payments = {payments_.slice(from.payments, payments_.size())},
+                    .transfers = {transfers_.values.slice(from.transfers, transfers)},
+                    .now = std::min(events_.known(events, now_), transfers_.known(transfers, now_)),
+                    .is_over = is_all && (result_ || failure_)};
+    if (from.events == 0) part.world = world_;
+    if (!part.is_over) return part;
+    part.result = result_;
+    part.failure = failure_;
+    return part;
 }
 
 }  // namespace bezant::web

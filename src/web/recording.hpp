@@ -7,9 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/time.hpp"
-#include "core/text/json.hpp"
 #include "web/exclusion.hpp"
+#include "web/messages/run.hpp"
 
 namespace bezant::web {
 
@@ -27,21 +26,21 @@ struct Seen {
 /// Maximum number of events and transfers of a recording: about 200 MB.
 inline constexpr std::size_t records_max = 2'000'000;
 
-/// A run as the page reads it; page/src/protocol.ts describes the JSON.
+/// A run as the page reads it.
 class Recording {
 public:
     explicit Recording(Exclusion exclusion = at_once) : exclusively_(std::move(exclusion)) {}
 
-    void set_world(json::value world);
-    void add_block(const json::value& block);
-    void add_payment(const json::value& payment);
+    void set_world(const page::World& world);
+    void add_block(const page::Block& block);
+    void add_payment(const page::Payment& payment);
     /// Events and transfers are added in the order of these moments, which count from the start.
-    void add_event(Duration at, const json::value& event);
-    void add_transfer(Duration at, const json::value& transfer);
+    void add_event(Duration at, Written<page::Happening> event);
+    void add_transfer(Duration at, const page::Transfer& transfer);
     /// Says that everything up to this moment has been added.
     void advance(Duration to);
-    /// Ends the recording. `outcome` has the member `result` or `failure` of the last part.
-    void end(Duration at, json::object outcome);
+    void end(Duration at, const page::Result& result);
+    void end(Duration at, const page::Failure& failure);
 
     [[nodiscard]] bool has_ended() const;
     /// Whether it is as long as a page can show.
@@ -49,7 +48,7 @@ public:
 
     /// What has come since, as a `Part`. It is limited in size: the page asks again until it has
     /// all. A world that changes is not set, but given here when the page lacks it.
-    [[nodiscard]] std::string part(const Seen& seen, json::value world = {}) const;
+    [[nodiscard]] std::string part(const Seen& seen, const page::World* world = nullptr) const;
 
 private:
     struct Timed {
@@ -64,16 +63,18 @@ private:
         }
     };
 
-    [[nodiscard]] json::object part_after(const Seen& seen) const;
+    [[nodiscard]] page::Part part_after(const Seen& seen) const;
 
     Exclusion exclusively_;
-    json::value world_;
+    Omitted<Written<page::World>> world_;
     Timed events_;
     Timed transfers_;
     JsonList blocks_;
     JsonList payments_;
     Duration now_;
-    json::object outcome_;  ///< empty until the end
+    /// Both are empty until the end.
+    Omitted<Written<page::Result>> result_;
+    Omitted<Written<page::Failure>> failure_;
 };
 
 }  // namespace bezant::web

@@ -7,7 +7,7 @@ namespace bezant::web {
 
 Reply RunHost::answer(std::string_view target, std::string_view body) {
     if (run_) return reply_about(*run_, target, body);
-    if (sweep_) return {.body = json_text(sweep_->in_json())};
+    if (sweep_) return {.body = page_text(sweep_->results())};
     const auto built = build(body);
     return built ? Reply{.body = "{}"} : failure_reply(400, built.error());
 }

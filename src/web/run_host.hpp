@@ -11,7 +11,7 @@
 
 namespace bezant::web {
 
-/// Holds one run and answers the page's requests about it; page/src/protocol.ts describes them.
+/// Holds one run and answers the page's requests about it; web/messages describes them.
 /// Its owner is a child process of the program, or a worker in a browser. The owner calls `advance`
 /// while no request waits, and is ended to cancel the run.
 class RunHost {

@@ -4,7 +4,6 @@
 #include <span>
 #include <string>
 
-#include "core/text/json.hpp"
 #include "sim/faults/run_failure.hpp"
 #include "sim/observed_world.hpp"
 #include "sim/scenario/exercise/participant_lookup.hpp"
@@ -12,34 +11,31 @@
 #include "sim/topology/graph.hpp"
 #include "study/report/document/run_document.hpp"
 #include "study/report/people.hpp"
+#include "web/messages/choice.hpp"
+#include "web/messages/run.hpp"
 
 namespace bezant::web {
 
-// Parts of a run's recording, as page/src/protocol.ts describes them.
+// What the page learns of a run's beginning and end.
 
-/// The value of the member `world`.
-[[nodiscard]] json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& graph,
-                                         const report::People& people);
+[[nodiscard]] page::World world_of(const sim::ObservedWorld& world, const sim::Graph& graph,
+                                   const report::People& people);
 
 /// The names of the attacks that a scenario can have in place of its own. One that is made for an
 /// attack can have only that.
-[[nodiscard]] json::array possible_attacks_in_json(sim::Scenario scenario);
+[[nodiscard]] std::vector<std::string> possible_attacks(sim::Scenario scenario);
 
-/// The page's `Settings`: the keys of a scenario as it was chosen, and as its world runs it.
-[[nodiscard]] json::object settings_in_json(const sim::Scenario& chosen, const sim::Scenario& run,
-                                            const sim::ParticipantLookup& names);
+/// The keys of a scenario as it was chosen, and as its world runs it.
+[[nodiscard]] page::Settings settings_of(const sim::Scenario& chosen, const sim::Scenario& run,
+                                         const sim::ParticipantLookup& names);
 
-/// An object with the member `result`.
-[[nodiscard]] json::object result_in_json(const sim::Summary& summary,
-                                          std::span<const report::Chart> charts,
-                                          const report::People& people,
-                                          const report::RunSource& source);
+[[nodiscard]] page::Result result_of(const sim::Summary& summary,
+                                     std::span<const report::Chart> charts,
+                                     const report::People& people, const report::RunSource& source);
 
-/// An object with the member `failure` of a run that is too long for a recording.
-[[nodiscard]] json::object overlong_run_in_json();
-[[nodiscard]] json::object failure_in_json(const Error& reason);
-/// An object with the member `failure` of a run that failed a check.
-[[nodiscard]] json::object failure_in_json(const sim::RunFailure& failure,
-                                           const report::People& people);
+/// The failure of a run that is too long for a recording.
+[[nodiscard]] page::Failure overlong_run();
+[[nodiscard]] page::Failure failed_check(const sim::RunFailure& failure,
+                                         const report::People& people);
 
 }  // namespace bezant::web

@@ -8,8 +8,7 @@
 
 namespace bezant::web {
 
-/// Answers a request for a part, a calculation, a file of the run or an alteration;
-/// page/src/protocol.ts describes them. An alteration may take as long as mining a block did.
+/// Answers a request for a part, a calculation, a file of the run or an alteration.
 [[nodiscard]] Reply reply_about(const SimulatedRun& run, std::string_view target,
                                 std::string_view body);
 

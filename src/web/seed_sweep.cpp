@@ -84,22 +84,17 @@ void SeedSweep::count_warnings(const sim::Summary& summary, const report::Roster
         no_theory_.add(people.named(summary.attack->no_theory));
 }
 
-json::object SeedSweep::in_json() const {
+page::Sweep SeedSweep::results() const {
     const std::uint32_t runs = seeds_ - failed_;
-    json::array warnings;
+    std::vector<std::string> warnings;
     for (const auto& [kind, seen] : deviations_) {
-        warnings.emplace_back(fmt::format("not as asked in {} of {} runs: {}. In the first, {}",
-                                          std::min(seen.runs, runs), runs, report::words_for(kind),
-                                          seen.first));
+        warnings.push_back(fmt::format("not as asked in {} of {} runs: {}. In the first, {}",
+                                       std::min(seen.runs, runs), runs, report::words_for(kind),
+                                       seen.first));
     }
     const bool has_theory = report::did_theory_hold(runs - std::min(no_theory_.runs, runs), runs);
-    if (!has_theory)
-        warnings.emplace_back("theory does not apply to these runs: " + no_theory_.first);
-    return {{"seeds", runs},
-            {"failed", failed_},
-            {"isOver", is_over()},
-            {"warnings", std::move(warnings)},
-            {"measures", measures_.in_json(has_theory)}};
+    if (!has_theory) warnings.push_back("theory does not apply to these runs: " + no_theory_.first);
+    return {runs, failed_, is_over(), std::move(warnings), measures_.estimates(has_theory)};
 }
 
 }  // namespace bezant::web

@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 
-#include "core/text/json.hpp"
 #include "sim/world.hpp"
 #include "web/run_loader.hpp"
 #include "web/sweep_measures.hpp"
@@ -23,8 +22,8 @@ public:
     /// seeds than the choice names, but at least ten.
     bool advance();
 
-    /// What is measured so far, as the page's `Sweep`.
-    [[nodiscard]] json::object in_json() const;
+    /// What is measured so far.
+    [[nodiscard]] page::Sweep results() const;
 
 private:
     [[nodiscard]] bool is_over() const;

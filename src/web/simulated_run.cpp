@@ -25,10 +25,10 @@ SimulatedRun::SimulatedRun(RunSetup setup)
       people_(world_, setup.labels),
       recorder_(recording_, people_),
       orders_(recorder_, world_, people_, std::move(setup.orders)) {
-    json::object world = world_in_json(world_, world_.graph(), people_);
-    world["warnings"] = json::array(setup.warnings.begin(), setup.warnings.end());
-    world["possibleAttacks"] = possible_attacks_in_json(chosen_);
-    recording_.set_world(std::move(world));
+    page::World world = world_of(world_, world_.graph(), people_);
+    world.warnings = std::move(setup.warnings);
+    world.possible_attacks = possible_attacks(chosen_);
+    recording_.set_world(world);
     world_.add_observer(recorder_);
     world_.add_observer(orders_);
     world_.add_observer(payments_);
@@ -44,7 +44,7 @@ bool SimulatedRun::advance() {
         const bool goes_on = world_.step();
         orders_.update();
         if (const auto reason = interruption_ ? interruption_() : std::nullopt) {
-            recording_.end(world_.elapsed(), failure_in_json(*reason));
+            recording_.end(world_.elapsed(), page::Failure{reason->what, reason->advice});
             return false;
         }
         if (!goes_on) {
@@ -59,16 +59,16 @@ bool SimulatedRun::advance() {
 void SimulatedRun::finish() {
     auto summary = world_.finish();
     const Duration end = world_.elapsed();
-    if (recording_.is_full()) return recording_.end(end, overlong_run_in_json());
-    if (!summary) return recording_.end(end, failure_in_json(summary.error(), people_));
+    if (recording_.is_full()) return recording_.end(end, overlong_run());
+    if (!summary) return recording_.end(end, failed_check(summary.error(), people_));
     if (world_.scenario().attack.kind == sim::AttackKind::none) summary->attack.reset();
     auto charts = report::charts_of(world_, *summary, payments_);
     finished_.emplace(Finished{.summary = *std::move(summary), .charts = std::move(charts)});
-    recording_.end(end, result_in_json(finished_->summary, finished_->charts, people_, source_));
+    recording_.end(end, result_of(finished_->summary, finished_->charts, people_, source_));
 }
 
-json::object SimulatedRun::settings() const {
-    return settings_in_json(chosen_, world_.scenario(), sim::ParticipantLookup{labels_});
+page::Settings SimulatedRun::settings() const {
+    return settings_of(chosen_, world_.scenario(), sim::ParticipantLookup{labels_});
 }
 
 std::string SimulatedRun::report() const {

@@ -11,6 +11,7 @@
 #include "study/report/document/run_charts.hpp"
 #include "study/report/document/run_document.hpp"
 #include "study/report/people.hpp"
+#include "web/messages/choice.hpp"
 #include "web/order_recorder.hpp"
 #include "web/recorder.hpp"
 #include "web/recording.hpp"
@@ -61,8 +62,8 @@ public:
     [[nodiscard]] const sim::World& world() const { return world_; }
     [[nodiscard]] const Recorder& recorder() const { return recorder_; }
     [[nodiscard]] const report::RunSource& source() const { return source_; }
-    /// The page's `Settings`.
-    [[nodiscard]] json::object settings() const;
+    /// The keys of the scenario as it was chosen, and as the world runs it.
+    [[nodiscard]] page::Settings settings() const;
     /// The report of a finished run as an HTML page.
     [[nodiscard]] std::string report() const;
 

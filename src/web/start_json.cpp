@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "core/text/json.hpp"
 #include "core/version/version.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/scenario_file.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "web/calculation.hpp"
+#include "web/messages/choice.hpp"
 #include "web/recording.hpp"
 
 namespace bezant::web {
@@ -34,28 +34,26 @@ double records_of(const sim::Scenario& scenario) {
 }
 
 /// Those that can be shown to their end, also if the estimate is half of the truth.
-json::array scenarios() {
-    json::array list;
+std::vector<page::Named> scenarios() {
+    std::vector<page::Named> list;
     for (const sim::BuiltInFile& file : sim::built_in_files()) {
         if (!file.name.ends_with(".toml")) continue;
         const auto scenario = sim::scenario_from_toml(file.text, file.name);
         if (!scenario || scenario->name.empty() || scenario->model != sim::Model::ledger ||
             2 * records_of(*scenario) > records_max)
             continue;
-        list.push_back(json::object{{"name", file.name.substr(0, file.name.size() - 5)},
-                                    {"meaning", scenario->description}});
+        list.push_back({file.name.substr(0, file.name.size() - 5), scenario->description});
     }
     return list;
 }
 
-json::array attacks() {
-    json::array list;
+std::vector<page::AttackRow> attacks() {
+    std::vector<page::AttackRow> list;
     for (const sim::AttackHelp& help : sim::attack_help()) {
-        list.push_back(json::object{{"name", help.name},
-                                    {"meaning", help.meaning},
-                                    {"group", help.group},
-                                    {"usesHashShare", help.uses("attack.hash_share")},
-                                    {"isStrategy", sim::is_mining_strategy(help.kind)}});
+        list.push_back({{help.name, std::string{help.meaning}},
+                        help.group,
+                        help.uses("attack.hash_share"),
+                        sim::is_mining_strategy(help.kind)});
     }
     return list;
 }
@@ -63,15 +61,11 @@ json::array attacks() {
 }  // namespace
 
 std::string start_in_json(const Choice& first, WorldKind kind) {
-    return json_text(
-        json::object{{"kind", kind == WorldKind::simulation ? "simulation" : "nodes"},
-                     {"version", program_version()},
-                     {"choice",
-                      {{"scenario", first.scenario},
-                       {"settings", json::array(first.settings.begin(), first.settings.end())},
-                       {"actions", json::array{}}}},
-                     {"scenarios", scenarios()},
-                     {"attacks", attacks()}});
+    return page_text(page::Start{.kind = kind == WorldKind::simulation ? "simulation" : "nodes",
+                                 .version = std::string{program_version()},
+                                 .choice = {first.scenario, first.settings},
+                                 .scenarios = scenarios(),
+                                 .attacks = attacks()});
 }
 
 }  // namespace bezant::web

@@ -58,18 +58,16 @@ RunMeasures attack_measures(const sim::World& world, const sim::AttackOutcome& a
     return measures;
 }
 
-/// Returns the page's `Estimate`; null if no run has the measure.
-json::value estimate_of(const statistics::Estimator& estimator, const std::string& unit) {
+/// Returns nothing if no run has the measure.
+std::optional<page::Estimate> estimate_of(const statistics::Estimator& estimator, page::Unit unit) {
     const statistics::Estimate found = estimator.estimate();
-    if (!found.mean) return nullptr;
-    json::object estimate{{"mean", *found.mean}};
+    if (!found.mean) return std::nullopt;
     auto interval = found.interval;
-    if (!interval) return estimate;
+    if (!interval) return page::Estimate{*found.mean};
     // With few seeds, the interval of a time or a setting can include impossible values.
     if (unit != "number") interval->low = std::max(0.0, interval->low);
     if (unit == "share") interval->high = std::min(1.0, interval->high);
-    estimate["interval"] = json::array{interval->low, interval->high};
-    return estimate;
+    return page::Estimate{*found.mean, std::pair{interval->low, interval->high}};
 }
 
 }  // namespace
@@ -110,19 +108,14 @@ void SweepMeasures::add(const RunMeasures& run, const RunMeasures* control) {
         row_of(measure).control.add({measure.value, measure.whole});
 }
 
-json::array SweepMeasures::in_json(bool with_theory) const {
-    json::array list;
+std::vector<page::Measure> SweepMeasures::estimates(bool with_theory) const {
+    std::vector<page::Measure> list;
     for (const auto& [first, shown, control, theory] : rows_) {
-        const json::value of_runs = estimate_of(shown, first.unit);
-        const json::value of_controls = estimate_of(control, first.unit);
-        if (of_runs.is_null()) continue;
-        json::object object{{"name", first.name},
-                            {"meaning", first.meaning},
-                            {"unit", first.unit},
-                            {"shown", of_runs}};
-        if (!of_controls.is_null()) object["control"] = of_controls;
-        if (with_theory && theory.count() > 0) object["theory"] = theory.mean();
-        list.push_back(std::move(object));
+        const auto of_runs = estimate_of(shown, first.unit);
+        if (!of_runs) continue;
+        list.push_back(
+            {first.name, first.meaning, first.unit, *of_runs, estimate_of(control, first.unit)});
+        if (with_theory && theory.count() > 0) list.back().theory = theory.mean();
     }
     return list;
 }

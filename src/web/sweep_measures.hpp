@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "core/text/json.hpp"
 #include "sim/world.hpp"
 #include "study/statistics/estimator.hpp"
 #include "study/statistics/sample_mean.hpp"
+#include "web/messages/run.hpp"
 
 namespace bezant::web {
 
@@ -16,8 +16,7 @@ namespace bezant::web {
 struct RunMeasure {
     std::string name;     ///< for the page
     std::string meaning;  ///< for people
-    /// "chance" (the value is 0 or 1), "share" (from 0 to 1), "seconds" or "number".
-    std::string unit;
+    page::Unit unit;
     double value = 0;
     std::optional<double> theory{};
     statistics::Distribution distribution = statistics::Distribution::number;
@@ -35,8 +34,8 @@ public:
     /// `control` is null for a run without an attack.
     void add(const RunMeasures& run, const RunMeasures* control);
 
-    /// The page's list of `Measure`, with the 95 % confidence intervals that `bezant sweep` gives.
-    [[nodiscard]] json::array in_json(bool with_theory) const;
+    /// The means, with the 95 % confidence intervals that `bezant sweep` gives.
+    [[nodiscard]] std::vector<page::Measure> estimates(bool with_theory) const;
 
 private:
     struct Row {

@@ -87,7 +87,7 @@ lint_bash_and_python() {
 # Each of the two halves uses one processor.
 step_scripts() {
     local status=0
-    install_npm_packages page || return
+    install_npm_packages page && build || return
     (cd page && npm run check >"$log.page" 2>&1) &
     lint_bash_and_python || status=1
     wait $! || status=1
@@ -145,8 +145,8 @@ step_lab() {
 }
 # The types of page/lab need Pyodide and CodeMirror, which the gate does not fetch.
 step_labpage() {
-    install_npm_packages page && install_npm_packages page/lab && (cd page && logged npm run check:lab) &&
-        build_and_test -j "$jobs" && (cd page && BEZANT=$root/build/release/bezant npm run --silent measure:lab) | tee -a "$log"
+    install_npm_packages page && install_npm_packages page/lab && build && (cd page && logged npm run check:lab) &&
+        run_tests -j "$jobs" && (cd page && BEZANT=$root/build/release/bezant npm run --silent measure:lab) | tee -a "$log"
 }
 step_signing() {
     build_and_test &&
@@ -196,7 +196,7 @@ step_quick() {
     local passed=build/check/passed program since=HEAD~
     if [[ $(git status --porcelain -- '*.[ch]pp') ]]; then since=HEAD; fi
     step_format && step_layers && tidy --since "$since" && install_npm_packages page && build || return
-    if [[ $(git status --porcelain page) ]]; then (cd page && logged npm run check) || return; fi
+    if [[ $(git status --porcelain page src) ]]; then (cd page && logged npm run check) || return; fi
     for program in build/check/tests/test_*; do
         if ! grep -qsxF "$(sha256sum "$program")" "$passed"; then tests+="|unit.${program##*/test_}"; fi
     done

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The student runs a few lines against node.py, to look at a value.
 import { type ReactNode, useSyncExternalStore } from "react";
+import type { End } from "#messages/lab";
+import type { Failure } from "#messages/run";
 import { failureOf } from "../../src/program";
-import type { Failure } from "../../src/protocol";
 import { prepareWorker, workerWith } from "./node_worker";
-import { answerSeconds, type End } from "./protocol";
+import { answerSeconds } from "./notices";
 import { Store } from "./store";
 
 interface State {

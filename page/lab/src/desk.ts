@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the student has before them, and what they can do with it.
 import { flushSync } from "react-dom";
+import type { Spot } from "#messages/lab";
 import { recall, remember } from "../../src/storage";
 import { Console } from "./console";
 import { Editor } from "./editor";
 import { stages, turnTo } from "./handout";
-import type { Spot } from "./protocol";
 import { type FileName, starter } from "./starter";
 import { Store } from "./store";
 import { Tester } from "./tester";

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page's side of a worker that runs the student's node.
+import type { End, Rule, Spot } from "#messages/lab";
+import type { Failure } from "#messages/run";
 import { loadCode, loadPart, compiledModule, type Code } from "../../src/channel/parts";
 import { RunWorker } from "../../src/channel/run_worker";
-import type { Failure } from "../../src/protocol";
 import type { FromWorker } from "../../src/worker/messages";
-import { answerSeconds, type End, type LabParts, logCharactersShown, type Notice, type Rule, type Sources, type Spot } from "./protocol";
+import { answerSeconds, logCharactersShown, type LabParts, type Notice, type Sources } from "./notices";
 
 /** Python cannot stop a node within one long call, such as time.sleep. The page then ends the worker with this failure. */
 export const stuck: Failure = {

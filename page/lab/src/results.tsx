@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the last test of a stage has found.
 import type { ReactNode } from "react";
-import type { Mistake, Rule, Spot } from "./protocol";
+import type { Mistake, Rule, Spot } from "#messages/lab";
 import type { Result } from "./tester";
 import "./results.css";
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tests the node stage by stage, and keeps the last result of each. The browser keeps those that passed.
+import type { Mistake, Spot, Verdict } from "#messages/lab";
+import type { Failure } from "#messages/run";
 import { answerOf, failureOf } from "../../src/program";
-import type { Failure } from "../../src/protocol";
 import { recall, remember } from "../../src/storage";
 import { type NodeWorker, prepareWorker, stuck, workerWith } from "./node_worker";
-import type { Mistake, Spot, Verdict } from "./protocol";
 import { Store } from "./store";
 
 export interface Result extends Verdict {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The simulator's page, with the student's node in its runs.
 import { type ReactNode, useSyncExternalStore } from "react";
+import type { Choice } from "#messages/run";
 import { readAddress } from "../../src/address";
 import { Workers } from "../../src/channel/workers";
 import { Logo, ThemeSwitch } from "../../src/header";
@@ -8,7 +9,6 @@ import type { Position } from "../../src/navigation";
 import { Page } from "../../src/page";
 import { Problem } from "../../src/problem";
 import { replaceChannel } from "../../src/program";
-import type { Choice } from "../../src/protocol";
 import { Session } from "../../src/session";
 import type { Place } from "../../src/view";
 import { prepareWorker, workerWith } from "./node_worker";

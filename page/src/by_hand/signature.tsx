@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The visitor signs a payment, changes it, and sees the check fail.
 import { type ReactNode, useState } from "react";
+import type { HandPayment, ParticipantNumber } from "#messages/run";
 import { useCalculation } from "../calculation";
 import { partsOf } from "../chain/owners";
 import { amountText } from "../moment";
 import { participantNumber } from "../numbers";
-import type { HandPayment, ParticipantNumber } from "../protocol";
 import { readAmount, sentence } from "../texts";
 import type { ViewProps } from "../view";
 import "./by_hand.css";

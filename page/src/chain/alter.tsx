@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // "Alter history": the visitor forges an old payment, and sees what the real rules say to that.
 import { type ReactNode, useState } from "react";
+import type { BlockNumber, Effort, PaymentNumber } from "#messages/run";
 import { useCalculation } from "../calculation";
 import { amountText } from "../moment";
-import type { BlockNumber, Effort, PaymentNumber } from "../protocol";
 import { standingsAt } from "../standings";
 import { readAmount, sentence } from "../texts";
 import type { ViewProps } from "../view";

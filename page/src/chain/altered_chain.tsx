@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import type { Altered } from "../protocol";
+import type { Altered } from "#messages/run";
 import type { ViewProps } from "../view";
 import { withShortHashes } from "./owners";
 

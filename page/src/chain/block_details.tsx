@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo, useState } from "react";
+import type { Block, BlockNumber } from "#messages/run";
 import { amountText, isAncestor } from "../moment";
 import { genesis } from "../numbers";
 import { FollowButton } from "../network/following";
-import type { Block, BlockNumber } from "../protocol";
 import { partsOf, payerAndPayee, shortened, totalOf, withShortHashes } from "./owners";
 import { checksUntil, ruleOf } from "./rules";
 import { blockText, blockTitle } from "./sentences";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a block looks, wherever it is drawn as a box. Its colour names its branch, dashes mean secret, and grey means stale.
+import type { BlockNumber } from "#messages/run";
 import { colourOf } from "../branches";
 import { amountText, type Run } from "../moment";
-import { genesis } from "../numbers";
-import type { BlockNumber, ByBlock } from "../protocol";
+import { genesis, type ByBlock } from "../numbers";
 import type { Standings } from "../standings";
 import { counted } from "../texts";
 import { totalOf } from "./owners";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has proposed a block of a signed network, and who has signed it.
+import type { BlockNumber, ParticipantNumber } from "#messages/run";
 import { cached } from "../cached";
 import type { Moment, Run } from "../moment";
-import type { BlockNumber, ParticipantNumber } from "../protocol";
 import { listed, ownerName } from "./owners";
 
 interface Certificate {

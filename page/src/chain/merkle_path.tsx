@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // A payment's path to the merkle root of its block, drawn from the root down.
 import { type ReactNode, useState } from "react";
+import type { BlockNumber, ShownPath, PaymentNumber } from "#messages/run";
 import { useCalculation } from "../calculation";
 import type { Run } from "../moment";
-import type { BlockNumber, MerklePath, PaymentNumber } from "../protocol";
 import { counted, sentence } from "../texts";
 import "./merkle_path.css";
 import { shortened } from "./owners";
@@ -28,7 +28,7 @@ export function PathToRoot({ run, block, blockName, payment }: Props): ReactNode
   );
 }
 
-function Drawing({ path, blockName }: { path: MerklePath; blockName: string }): ReactNode {
+function Drawing({ path, blockName }: { path: ShownPath; blockName: string }): ReactNode {
   const steps = [...path.steps].reverse();
   return (
     <>

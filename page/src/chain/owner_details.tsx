@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo } from "react";
+import type { Owner } from "#messages/run";
 import { amountText, changeText } from "../moment";
 import { genesis } from "../numbers";
-import type { Owner } from "../protocol";
 import { HistoryTable } from "./history_table";
 import { type Entry, historyOf, ownerName, payerAndPayee, partsOf } from "./owners";
 import type { DetailsProps } from "./tree";

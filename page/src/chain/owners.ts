@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who pays whom: names of owners, the parts of a payment, and what an owner has gained and spent.
+import type { BlockNumber, Coin, Owner, Payment, PaymentNumber, World } from "#messages/run";
 import { amountText, chainTo, type Run } from "../moment";
-import type { BlockNumber, Coin, Owner, Payment, PaymentNumber, World } from "../protocol";
 
 export function ownerName(world: World, owner: Owner): string {
   return typeof owner === "number" ? world.participants[owner].name : shortened(owner);

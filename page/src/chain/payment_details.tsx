@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo } from "react";
+import type { PaymentNumber } from "#messages/run";
 import { amountText } from "../moment";
 import { FollowButton } from "../network/following";
-import type { PaymentNumber } from "../protocol";
 import { counted } from "../texts";
 import { PathToRoot } from "./merkle_path";
 import { listed, partsOf, payerAndPayee, shortened, totalOf, withShortHashes } from "./owners";

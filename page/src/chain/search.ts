@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds blocks, payments, participants and addresses by what people know of them.
+import type { BlockNumber } from "#messages/run";
 import type { Run } from "../moment";
-import { genesis } from "../numbers";
-import type { BlockNumber, ByBlock } from "../protocol";
+import { genesis, type ByBlock } from "../numbers";
 import { folded, isShortFor } from "../texts";
 import type { Selection } from "../view";
 import { ownerName, payerAndPayee, shortened } from "./owners";

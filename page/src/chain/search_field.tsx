@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
-import type { BlockNumber } from "../protocol";
+import type { BlockNumber } from "#messages/run";
 import type { ViewProps } from "../view";
 import { search } from "./search";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the details beside the tree say of a block or a payment at a moment.
+import type { BlockNumber, PaymentNumber } from "#messages/run";
 import { chainTo, type Moment, type Run } from "../moment";
-import { genesis } from "../numbers";
-import type { BlockNumber, ByBlock, PaymentNumber } from "../protocol";
+import { genesis, type ByBlock } from "../numbers";
 import type { Standings } from "../standings";
 import { counted, timeText } from "../texts";
 import { signedText } from "./certificates";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has a block or a payment, and who had it when.
+import type { BlockNumber, Event, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { cached } from "../cached";
 import { isAncestor, type Moment, type Run } from "../moment";
-import type { BlockNumber, Event, ParticipantNumber, PaymentNumber } from "../protocol";
 import { counted } from "../texts";
 import type { Traveller } from "../view";
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where each block stands in the picture of the chain.
+import type { BlockNumber } from "#messages/run";
 import { cheatBlocksOf, honestFirst } from "../branches";
 import type { Run } from "../moment";
 import type { Standings } from "../standings";
-import type { BlockNumber, ByBlock } from "../protocol";
+import type { ByBlock } from "../numbers";
 import type { ViewProps } from "../view";
 
 /** What the tree and the details beside it are given. */

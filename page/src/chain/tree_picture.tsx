@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tree of blocks. Only the part that is visible is drawn, so that thousands of blocks are as fast as ten.
 import { type KeyboardEvent, type ReactNode, useMemo, useRef } from "react";
-import type { BlockNumber, ByBlock } from "../protocol";
+import type { BlockNumber } from "#messages/run";
+import type { ByBlock } from "../numbers";
 import { finderOf, lookOf, remarkOn } from "./block_looks";
 import { type DetailsProps, drawnBlocks, forkBase, rowsOf } from "./tree";
 import { useChosenInSight, useNewestInSight, useWindow } from "./tree_scrolling";

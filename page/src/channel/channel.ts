@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The one way from the page to the simulator, which is a server or runs in workers of the browser.
+import type { Failure } from "#messages/run";
 import { phrase, phrasedFailure } from "../language/phrase";
-import type { Failure } from "../protocol";
 
 export interface Reply {
   /** As in HTTP. From 400 on the body is a Failure. */
@@ -11,7 +11,7 @@ export interface Reply {
   body: ArrayBuffer;
 }
 
-/** Carries the requests of protocol.ts. A request that gets no reply throws a ProgramError. */
+/** Carries the requests of src/web/messages. A request that gets no reply throws a ProgramError. */
 export interface Channel {
   /** Sends a request such as "api/start". With a body it is a POST. */
   ask(target: string, body?: string, signal?: AbortSignal): Promise<Reply>;
@@ -23,13 +23,16 @@ export interface Channel {
   close(): void;
 }
 
+/** The page sets `offersReload` if loading it again may help. */
+export type ShownFailure = Failure & { offersReload?: boolean };
+
 /** The simulator refused a request, or did not answer. */
 export class ProgramError extends Error {
-  readonly failure: Failure;
+  readonly failure: ShownFailure;
   /** As in HTTP; 0 if there was no reply. */
   readonly status: number;
 
-  constructor(failure: Failure, status = 0) {
+  constructor(failure: ShownFailure, status = 0) {
     super(failure.what);
     this.failure = failure;
     this.status = status;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page's side of a worker, which holds at most one run.
+import type { Failure } from "#messages/run";
 import { phrase, phrasedFailure } from "../language/phrase";
-import type { Failure } from "../protocol";
 import type { FromWorker, ToWorker } from "../worker/messages";
-import { ProgramError, type Reply } from "./channel";
+import { ProgramError, type Reply, type ShownFailure } from "./channel";
 import type { Code } from "./parts";
 
-export const runIsGone: Failure = { ...phrasedFailure(phrase("This run is no longer kept."), phrase("Reload the page.")), offersReload: true };
+export const runIsGone: ShownFailure = { ...phrasedFailure(phrase("This run is no longer kept."), phrase("Reload the page.")), offersReload: true };
 
 const workerFailed = (error: string | undefined): Failure =>
   phrasedFailure(

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Answers the page without a server. Each run has a worker of its own, as it has a process in the program.
-import type { Started } from "../protocol";
+import type { Started } from "#messages/run";
 import { type Channel, ProgramError, type Reply } from "./channel";
 import { type Code, loadCode } from "./parts";
 import { runIsGone, RunWorker } from "./run_worker";

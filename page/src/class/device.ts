@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Joins a phone's module to a WebSocket, a clock and a storage. It needs no page, so it runs in Node too.
-import type { Failure } from "../protocol";
+import type { Advance, Introduction, KeptClass, Opening, Output, PhoneAction, PhoneView } from "#messages/class";
+import type { Failure } from "#messages/run";
 import type { Simulator } from "../worker/simulator";
 import { randomHex, Visits, type Storage, type Visit } from "./phone/visits";
-import type { Action, KeptClass, Output, PhoneView } from "./protocol";
 
 const stepMilliseconds = 100;
 const retryMilliseconds = 1000;
@@ -50,7 +50,7 @@ export class Device {
   }
 
   /** Gives the reason if the phone cannot do it. */
-  act(action: Action): Failure | null {
+  act(action: PhoneAction): Failure | null {
     return this.call("/act", action);
   }
 
@@ -90,7 +90,7 @@ export class Device {
     if (!socket) return;
     this.socket = socket.onmessage = socket.onclose = socket.onerror = null;
     socket.close();
-    this.call("/lose", {});
+    this.call("/lose", "{}");
   }
 
   private step(): void {
@@ -102,7 +102,7 @@ export class Device {
     if (this.isWanted && !this.socket && now - this.heardAt > retryMilliseconds) this.dial();
   }
 
-  private call(target: string, request: object | string): Failure | null {
+  private call(target: string, request: Opening | Introduction | Advance | PhoneAction | string): Failure | null {
     if (this.failure) return null;
     try {
       const { status, body } = this.module.answer(target, typeof request === "string" ? request : JSON.stringify(request));

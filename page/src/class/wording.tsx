@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Failures, lists and dates in the page's language.
 import type { ReactNode } from "react";
+import type { Failure } from "#messages/run";
 import { listText, locale } from "../language/language";
 import { translated } from "../language/say";
-import type { Failure } from "../protocol";
 import { sentence } from "../texts";
 
 export function failureText(failure: Failure): string {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // In what two runs of one seed differ.
+import type { Action, AttackRow, Block, ParticipantNumber, Result } from "#messages/run";
 import { shortAmount } from "../amounts";
-import type { AttackRow } from "../attack_row";
 import { ownerName, totalOf } from "../chain/owners";
 import { amountText, type Run } from "../moment";
-import type { Action, Block, ParticipantNumber, Result } from "../protocol";
 import { finalChainOf } from "../standings";
 
 const mostSubjects = 3;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Estimate, Measure } from "#messages/run";
 import { intervalText, measureText } from "../estimates";
-import type { Estimate, Measure } from "../protocol";
 
 /** A mean over seeds, with its interval below it. */
 export function EstimateCell({ estimate, unit }: { estimate: Estimate; unit: Measure["unit"] }): ReactNode {

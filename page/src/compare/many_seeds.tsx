@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What an attack does on average, apart from the luck of one seed.
 import { type ReactNode, useMemo } from "react";
+import type { Measure } from "#messages/run";
 import { commonRange, intervalText, measureText } from "../estimates";
 import { Warnings } from "../figures/warnings";
-import type { Measure } from "../protocol";
 import { useSweeps } from "../sweeps";
 import { counted, sentence } from "../texts";
 import type { ViewProps } from "../view";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run to compare with: the same seed with an honest attacker, or without what the visitor has done.
 import { useEffect, useState } from "react";
+import type { Choice, Failure } from "#messages/run";
 import { firstRun, longerRun, type Run } from "../moment";
 import { askPart, askRun, cancelRun, failureOf, pause } from "../program";
-import type { Choice, Failure } from "../protocol";
 
 /** Null if there is nothing to leave out, and until the length of an attacked run is known. */
 export function controlOf(run: Run, choice: Choice): Choice | null {

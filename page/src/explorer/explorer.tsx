@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a node serves about its own ledger. It needs nothing of the simulation.
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from "react";
+import type { NodeStart } from "#messages/run";
 import { Boundary } from "../boundary";
 import { Logo, ThemeSwitch } from "../header";
-import type { NodeStart } from "../protocol";
 import { OwnUnit } from "../unit";
 import "../chain/chain.css";
 import "../page.css";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node tells everyone (docs/api.md), in the page's terms: amounts are in the smallest unit.
-import type { Coin, Payment } from "../protocol";
+import type { Coin, Payment } from "#messages/run";
 
 /** The node refused a request, or did not answer. */
 export class NodeError extends Error {

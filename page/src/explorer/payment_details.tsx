@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Coin } from "#messages/run";
 import { shortened, totalOf } from "../chain/owners";
 import { counted } from "../texts";
 import { amountText } from "../moment";
-import type { Coin } from "../protocol";
 import { useUnit } from "../unit";
 import { useAnswer } from "./answer";
 import { isReward, paymentOf, type NodeError, type Transaction, type WholeBlock } from "./node";

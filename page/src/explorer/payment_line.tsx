@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Payment } from "#messages/run";
 import { shortened, totalOf } from "../chain/owners";
 import { amountText } from "../moment";
-import type { Payment } from "../protocol";
 import { useUnit } from "../unit";
 import { linkToPayment } from "./selection";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { NodeStart } from "#messages/run";
 import { counted } from "../texts";
 import { amountText } from "../moment";
-import type { NodeStart } from "../protocol";
 import { useUnit } from "../unit";
 import { useAnswer } from "./answer";
 import { Keys } from "./keys";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import type { Result } from "#messages/run";
 import { askFile } from "../program";
-import type { Result } from "../protocol";
 import { download } from "../saving/download";
 
 interface Props {

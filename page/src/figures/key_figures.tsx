@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Result } from "#messages/run";
 import { titled } from "../laboratory/settings";
 import type { Run } from "../moment";
-import type { Result } from "../protocol";
 import { SaveButton } from "../saving/save_button";
 import { shareText } from "../texts";
 import { Warnings } from "./warnings";

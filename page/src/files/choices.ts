@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which run the visitor's files give, and which files a run needs.
+import type { Choice, SentFile } from "#messages/run";
 import { without } from "../laboratory/settings";
-import type { Choice, SentFile } from "../protocol";
 import { type OwnFile, type Role, withoutFolder } from "./own_file";
 
 /** The setting that names a file of this role, and the settings that would contradict it. */

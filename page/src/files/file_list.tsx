@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The visitor's files, what each is taken for, and the run that they give.
 import { type ReactNode, useRef } from "react";
-import type { Choice, Start } from "../protocol";
+import type { Choice, Start } from "#messages/run";
 import { choiceOf } from "./choices";
 import "./files.css";
 import { type OwnFile, type Role, withRole } from "./own_file";

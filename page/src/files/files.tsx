@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Takes dropped files, also while no run is shown: a link may name a file that the page does not have yet.
 import type { ReactNode } from "react";
+import type { Choice, Start } from "#messages/run";
 import { Dialog } from "../chain/dialog";
 import type { Navigation } from "../navigation";
-import type { Choice, Start } from "../protocol";
 import type { Session } from "../session";
 import { isNamedBy } from "./choices";
 import { useDrop } from "./drop";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A file of the visitor, and what it is taken for.
-import type { SentFile } from "../protocol";
+import type { SentFile } from "#messages/run";
 
 /** "spare": the file counts only where the scenario or a setting names it. */
 export type Role = "scenario" | "network" | "names" | "regions" | "spare";

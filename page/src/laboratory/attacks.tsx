@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Another run: with an attack, in another scenario, with other settings, or with the visitor's files.
 import { type ReactNode, useState } from "react";
+import type { Choice, Failure } from "#messages/run";
 import { Dialog } from "../chain/dialog";
 import { FileList } from "../files/file_list";
-import type { Choice, Failure } from "../protocol";
 import { sentence } from "../texts";
 import type { ViewProps } from "../view";
 import { AttackList } from "./attack_list";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo } from "react";
-import type { Run } from "../moment";
-import type { Action, EventOf } from "../protocol";
+import type { Action } from "#messages/run";
+import type { EventOf, Run } from "../moment";
 import { sentence, timeText } from "../texts";
 import type { ViewProps } from "../view";
 

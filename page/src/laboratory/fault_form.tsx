@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
-import type { ParticipantNumber, PossibleOrders } from "../protocol";
+import type { ParticipantNumber, PossibleOrders } from "#messages/run";
 import { sentence } from "../texts";
 import type { ViewProps } from "../view";
 import { GroupForm } from "./group_form";

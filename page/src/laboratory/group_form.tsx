@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
-import type { ParticipantNumber } from "../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import type { ViewProps } from "../view";
 import { nearest } from "./nearest";
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useEffect, useState } from "react";
+import type { Choice, Settings } from "#messages/run";
 import { ask, failureOf } from "../program";
-import type { Choice, Settings } from "../protocol";
 import type { ViewProps } from "../view";
 import { settingOf, without, withSetting } from "./settings";
 

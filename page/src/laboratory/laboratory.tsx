@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the visitor can do with a participant at the moment that is shown.
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { Warnings } from "../figures/warnings";
-import type { ParticipantNumber } from "../protocol";
 import { ignoreRepeatedClick } from "../single_click";
 import { counted, durationText } from "../texts";
 import type { ViewProps } from "../view";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ParticipantNumber, World } from "../protocol";
+import type { ParticipantNumber, World } from "#messages/run";
 
 /** The participant and those nearest to it, `size` in all. */
 export function nearest(world: World, who: ParticipantNumber, size: number): ParticipantNumber[] {

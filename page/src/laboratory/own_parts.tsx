@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import type { Choice, Start } from "../protocol";
+import type { Choice, Start } from "#messages/run";
 import { ownSettings } from "./settings";
 
 interface Props {

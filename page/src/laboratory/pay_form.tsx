@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type FormEvent, type ReactNode, useState } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { readAmount, sentence } from "../texts";
 import { participantNumber } from "../numbers";
-import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { nearest } from "./nearest";
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import type { Choice } from "#messages/run";
 import { sentence } from "../texts";
-import type { Choice } from "../protocol";
 import type { ViewProps } from "../view";
 import { OwnParts } from "./own_parts";
 import { scenarioChoice, titled } from "./settings";

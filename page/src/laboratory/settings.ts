@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Settings are "KEY=VALUE"; the last one of a key counts.
-import type { Choice, World } from "../protocol";
+import type { Choice, World } from "#messages/run";
 
 export function settingOf(settings: string[], key: string): string | undefined {
   return settings.findLast((setting) => setting.startsWith(`${key}=`))?.slice(key.length + 1);

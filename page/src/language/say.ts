@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Translates phrases and failures.
-import type { Failure } from "../protocol";
+import type { Failure, Phrase } from "#messages/run";
 import { filled, localAmount, locale, plural, templateOf } from "./language";
-import type { Phrase } from "./phrase";
 
 function spanText(seconds: number): string {
   const minutes = Math.max(2, Math.floor(seconds / 60));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Failures as a student reads them.
+import type { Failure } from "#messages/run";
 import { t } from "../language/language";
 import { translated } from "../language/say";
-import type { Failure } from "../protocol";
 import { sentence } from "../texts";
 
 const refusal: Failure = { what: t("The simulator cannot run this step."), advice: t("Try again, or skip the step.") };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The lessons fill the page: the opening, one step with its run, or the end.
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import type { Choice } from "#messages/run";
 import { isSameChoice, readAddress, writeAddress } from "../address";
 import { Boundary } from "../boundary";
 import { Logo } from "../header";
@@ -8,7 +9,6 @@ import { backKeys, forwardKeys, useKeys } from "../keys";
 import { t } from "../language/language";
 import { LanguageMenu } from "../language/menu";
 import type { Run } from "../moment";
-import type { Choice } from "../protocol";
 import type { Session } from "../session";
 import { Opening, Report } from "./covers";
 import { withAnswer } from "./deeds";

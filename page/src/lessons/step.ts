@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a step of the path is.
 import type { ReactNode } from "react";
+import type { Choice } from "#messages/run";
 import type { Run } from "../moment";
-import type { Choice } from "../protocol";
 import type { ThingName } from "./drawings/things";
 
 /** What the student has chosen, by the name of the step. It comes from the browser's storage, so it may be any text. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What every step looks like: what it asks or replies, its controls, its picture, and the way on.
 import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
+import type { Failure } from "#messages/run";
 import { forwardKeys, useKeys } from "../keys";
 import { t } from "../language/language";
-import type { Failure } from "../protocol";
 import { failureText } from "./failure";
 import type { StepProps } from "./step";
 import { present } from "./world";

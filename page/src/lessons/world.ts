@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten participants of the lessons, and a run in which nothing happens but what the student does.
+import type { Action, Choice, Owner, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { partsOf } from "../chain/owners";
 import { t } from "../language/language";
 import { amountText, type Run } from "../moment";
 import { participantNumber } from "../numbers";
-import type { Action, Choice, Owner, ParticipantNumber, PaymentNumber } from "../protocol";
 
 export const everybody = Array.from({ length: 10 }, (_, who) => participantNumber(who));
 /** The student has the place of Judy. */

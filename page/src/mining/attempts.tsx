@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import type { Attempt } from "../protocol";
+import type { Attempt } from "#messages/run";
 
 /** A hash or a target. Its zeros at the start stand out, and it is cut off where there is no room. */
 export function Digits({ hash }: { hash: string }): ReactNode {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The runs that measure what a difficulty does.
+import type { Choice, World } from "#messages/run";
 import { without, withSetting } from "../laboratory/settings";
-import type { Choice, World } from "../protocol";
 
 export const key = "network.hashes_per_block";
 export const seeds = 20;

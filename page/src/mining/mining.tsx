@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // One miner at the moment that is shown: its block, the target, and its attempts. The visitor can try nonces too.
 import { type ReactNode, useState } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { useCalculation } from "../calculation";
 import { useTime } from "../clock";
 import { participantNumber } from "../numbers";
-import type { ParticipantNumber } from "../protocol";
 import { counted, sentence, shareText } from "../texts";
 import type { ViewProps } from "../view";
 import { AttemptRow, Digits } from "./attempts";

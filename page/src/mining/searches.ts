@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The searches of miners: each tries the nonces of one header, from 0 on.
+import type { BlockNumber, ParticipantNumber } from "#messages/run";
 import { cached } from "../cached";
-import type { Run } from "../moment";
-import type { BlockNumber, ByParticipant, EventOf, ParticipantNumber } from "../protocol";
+import type { EventOf, Run } from "../moment";
+import type { ByParticipant } from "../numbers";
 
 export interface Search extends EventOf<"search"> {
   /** When it ends; Infinity if that is not known. */

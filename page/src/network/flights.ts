@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Transfer } from "../protocol";
+import type { Transfer } from "#messages/run";
 
 const chunkSize = 64;
 

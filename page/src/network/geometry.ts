@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where participants are on the screen, in CSS pixels, with what the visitor has zoomed and moved.
-import type { ParticipantNumber, World } from "../protocol";
+import type { ParticipantNumber, World } from "#messages/run";
 import { fewParticipants, largestRadius, type Layout, layoutOf, leastLabelledRadius, type Measure, type Size } from "./layout";
 import type { Point } from "./untangle";
 

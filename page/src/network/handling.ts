@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lets the visitor zoom, move and click the picture, with pointer, wheel and keys.
-import type { ParticipantNumber } from "../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import { fewParticipants } from "./layout";
 import type { Painter } from "./painter";
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where participants and their names are in a picture of a given size, in CSS pixels.
-import type { ParticipantNumber, World } from "../protocol";
+import type { ParticipantNumber, World } from "#messages/run";
 import { roleOf } from "../roles";
 import { distanceFromLine, type Point, untangled } from "./untangle";
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { Link, World } from "#messages/run";
 import { linkName, linkNamed, type Moment, type Run } from "../moment";
-import type { Link, World } from "../protocol";
 import { type Geometry, pointOn } from "./geometry";
 import type { Palette } from "./palette";
 import { drawCross } from "./pen";

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How participants are told apart: by colour and flag together.
+import type { BlockNumber } from "#messages/run";
 import { type Colour, colourOf } from "../branches";
 import { isAncestor, type Moment, type Run } from "../moment";
-import type { BlockNumber, ByBlock, ByParticipant } from "../protocol";
+import type { ByBlock, ByParticipant } from "../numbers";
 import { headsAt } from "../standings";
 
 /** The colour of its newest block; or "behind" if others have a block that builds on that one. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { Transfer } from "#messages/run";
 import { colourOf } from "../branches";
-import type { Transfer } from "../protocol";
 import type { Flights } from "./flights";
 import { type Curve, type Geometry, pointOn } from "./geometry";
 import type { Palette } from "./palette";

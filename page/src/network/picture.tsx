@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useContext, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { useAttempt } from "../boundary";
 import { ClockContext } from "../clock";
 import type { Moment, Run } from "../moment";
-import type { ByBlock, ParticipantNumber } from "../protocol";
+import type { ByBlock } from "../numbers";
 import { onTheme } from "../theme";
 import type { Selection, Traveller } from "../view";
 import { Handling } from "./handling";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws the participants: as rings with a name, as rows of two columns, or as dots.
-import type { ParticipantNumber } from "../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import { roleOf } from "../roles";
 import type { Geometry } from "./geometry";
 import { labelDrop, labelSizeOf } from "./layout";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { ParticipantNumber } from "#messages/run";
 import type { Moment, Run } from "../moment";
-import type { ByBlock, ParticipantNumber } from "../protocol";
+import type { ByBlock } from "../numbers";
 import type { Looks } from "./looks";
 import type { Trail } from "./trails";
 

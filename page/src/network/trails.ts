@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the visitor follows through the network, and who has it.
+import type { ParticipantNumber, PaymentNumber } from "#messages/run";
 import { cached } from "../cached";
 import { payerAndPayee } from "../chain/owners";
 import { arrivalsOf, whereIs } from "../chain/spread";
 import type { Moment, Run } from "../moment";
-import type { ByBlock, ParticipantNumber, PaymentNumber } from "../protocol";
+import type { ByBlock } from "../numbers";
 import type { Traveller } from "../view";
 
 export interface Trail {

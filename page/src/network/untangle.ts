@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Places a network so that few links cross, no link runs through a participant, and each participant has room for a name.
-import type { World } from "../protocol";
+import type { World } from "#messages/run";
 
 export interface Point {
   x: number;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useMemo, useRef, type ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { listed } from "../chain/owners";
 import { shareText, timeText } from "../texts";
 import { amountText, balancesAt, linkNamed } from "../moment";
-import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { lastEvents } from "./words";
 

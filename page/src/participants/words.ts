@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a participant did and saw, in words.
+import type { Event, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { ownerName, partsOf, payerAndPayee, totalOf } from "../chain/owners";
 import { ruleOf } from "../chain/rules";
 import { shortAmount } from "../amounts";
 import { isConsequence, type Run } from "../moment";
-import type { ByBlock, Event, ParticipantNumber, PaymentNumber } from "../protocol";
+import type { ByBlock } from "../numbers";
 
 function sum(run: Run, payment: PaymentNumber): string {
   return `${shortAmount(totalOf(partsOf(run.payments[payment]).paid))} BZT`;

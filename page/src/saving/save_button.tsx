@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import type { Failure } from "#messages/run";
 import { translated } from "../language/say";
 import { askFile, failureOf } from "../program";
-import type { Failure } from "../protocol";
 import { sentence } from "../texts";
 import { download } from "./download";
 

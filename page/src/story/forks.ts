@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a fork arose.
+import type { BlockNumber, ParticipantNumber } from "#messages/run";
 import { cached } from "../cached";
 import { ownerName } from "../chain/owners";
 import { arrivalsOf } from "../chain/spread";
 import { Replay, type Run } from "../moment";
-import { genesis } from "../numbers";
-import type { BlockNumber, ByBlock, ParticipantNumber } from "../protocol";
+import { genesis, type ByBlock } from "../numbers";
 import { delayText } from "../texts";
 import { groupsOf } from "./reach";
 

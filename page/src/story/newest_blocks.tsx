@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { BlockNumber } from "#messages/run";
 import { finderOf, lookOf, remarkOn } from "../chain/block_looks";
 import type { DetailsProps } from "../chain/tree";
-import type { BlockNumber } from "../protocol";
 import { standingsAt } from "../standings";
 import type { ViewProps } from "../view";
 import "./story.css";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who can reach whom.
+import type { ParticipantNumber, World } from "#messages/run";
 import { linkNamed, type Moment, type Run } from "../moment";
 import { linkChanges } from "../network/links";
-import type { ParticipantNumber, World } from "../protocol";
 
 /** The running participants in groups that are connected among themselves, the largest first. */
 export function groupsOf(moment: Moment): ParticipantNumber[][] {

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the story card says. Each sentence is a rule that always holds, or follows from the events up to the moment.
 // test/truth checks each of them against the events.
+import type { BlockNumber, Owner, ParticipantNumber, PaymentNumber, Result, World } from "#messages/run";
 import { shortAmount } from "../amounts";
 import { proposedAndSignedText, signedText } from "../chain/certificates";
 import { listed, ownerName, payerAndPayee, paymentText, totalOf } from "../chain/owners";
 import { ruleOf } from "../chain/rules";
 import { paymentTitle } from "../chain/sentences";
 import { arrivalsOf, soManyHave, whereText } from "../chain/spread";
-import { balancesAt, type Moment, type Run } from "../moment";
-import { genesis } from "../numbers";
-import type { BlockNumber, ByBlock, EventOf, Owner, ParticipantNumber, PaymentNumber, Result, World } from "../protocol";
+import { balancesAt, type EventOf, type Moment, type Run } from "../moment";
+import { genesis, type ByBlock } from "../numbers";
 import { counted, timeText } from "../texts";
 import type { Traveller } from "../view";
 import { originOf } from "./forks";

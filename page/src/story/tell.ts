@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Chooses what to say about a moment.
+import type { BlockNumber } from "#messages/run";
 import { isAncestor } from "../moment";
 import { genesis } from "../numbers";
-import type { BlockNumber } from "../protocol";
 import { headsAt, isSecret } from "../standings";
 import { partsAt } from "./reach";
 import * as stories from "./stories";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import { genesis } from "../numbers";
-import type { BlockNumber, ByParticipant, Event, World } from "../protocol";
+import type { BlockNumber, Event, World } from "#messages/run";
+import { genesis, type ByParticipant } from "../numbers";
 import { type Consequence, isAncestor, isConsequence, type Run } from "../moment";
 
 /** Kinds of events that are worth a story. Tips only where a participant changes to another branch. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How fast virtual time is played. A message takes 20 to 80 ms on a link, which nobody can see, and the next block takes
 // seconds in which nothing moves. So time is stretched while messages travel, and shortened while none does.
-import type { Transfer } from "../protocol";
+import type { Transfer } from "#messages/run";
 
 export type Span = Pick<Transfer, "leaves" | "arrives">;
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where the time line has marks, in pixels from its beginning.
+import type { BlockNumber } from "#messages/run";
 import { cheatBlocksOf } from "../branches";
 import { ownerName } from "../chain/owners";
 import type { Run } from "../moment";
-import type { BlockNumber, ByBlock } from "../protocol";
+import type { ByBlock } from "../numbers";
 
 export interface BlockMark {
   x: number;

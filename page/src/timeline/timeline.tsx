@@ -4,7 +4,7 @@ import { timeText } from "../texts";
 import { lookOf } from "../chain/block_looks";
 import type { Moment, Run } from "../moment";
 import type { Player } from "../player";
-import type { ByBlock } from "../protocol";
+import type { ByBlock } from "../numbers";
 import { standingsAt } from "../standings";
 import { marksOf, type BlockMark, type Marks } from "./marks";
 import "./timeline.css";

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet on a phone (docs/phone.md).
+import type { Words } from "#messages/wallet";
 import "../style.css";
 import "./wallet.css";
 import "./club.css";
@@ -11,7 +12,7 @@ import { OwnUnit } from "../unit";
 import { DeskStart, OpenDesk, screenAtDesk } from "./desk/desk";
 import { choice, home, replace, restart, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
-import { isDeskSlot, type Opened, type Standing, type Words } from "./protocol";
+import { isDeskSlot, type Opened, type Standing } from "./requests";
 import { keepDesk, renew } from "./renewal";
 import { AnotherCard, CardPin } from "./screens/card";
 import { PrintCards } from "./screens/print_cards";

@@ -2,9 +2,10 @@
 // Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Browsers write that
 // state to the disk, so it has no name. Its only secrets are a voucher and a card's link, until the owner has decided on them.
 import { useSyncExternalStore } from "react";
+import type { Order, Payee } from "#messages/wallet";
 import { recall, remember } from "../storage";
 import type { DeskScreen } from "./desk/screens";
-import type { Choice, Order, Payee } from "./protocol";
+import type { Choice } from "./requests";
 
 export type Screen =
   | { name: "home" | "create" | "restore" | "receive" | "requests" | "till" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" | "cards" }

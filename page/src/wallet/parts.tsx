@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wallet's screens are made of.
 import { useEffect, useRef, useState, type FormEvent, type InputHTMLAttributes, type ReactNode } from "react";
+import type { Failure } from "#messages/run";
 import { ProgramError } from "../channel/channel";
 import { localAmount, locale, t } from "../language/language";
 import { rich } from "../language/rich";
 import { translated } from "../language/say";
-import type { Failure } from "../protocol";
 import { useUnit } from "../unit";
 import { go, home } from "./navigation";
 import { useIsStalled } from "./wallet";

@@ -4,7 +4,7 @@ import { useSyncExternalStore } from "react";
 import { ProgramError } from "../channel/channel";
 import { t } from "../language/language";
 import { restart } from "./navigation";
-import type { AnswerOf, FromWorker, Name, RequestOf, Standing } from "./protocol";
+import type { AnswerOf, FromWorker, Name, RequestOf, Standing } from "./requests";
 import { version } from "./renewal";
 
 const worker = new Worker(`worker.js${version}`);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page and a worker send each other.
+import type { Failure } from "#messages/run";
 import type { Reply } from "../channel/channel";
-import type { Failure } from "../protocol";
 
 export interface WorkerParts {
   module: WebAssembly.Module;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // One instance of the simulator, of a student's phone or of a wallet, as WebAssembly. It needs neither a page nor a worker, so it runs
 // in Node too.
+import type { Failure } from "#messages/run";
 import { ProgramError, type Reply } from "../channel/channel";
 import { phrase, phrasedFailure } from "../language/phrase";
-import type { Failure } from "../protocol";
 
 /** Pointers come as signed numbers. Each call may grow the memory, which detaches all views of it. */
 interface Exports {
@@ -63,7 +63,7 @@ export class Simulator {
     return this;
   }
 
-  /** Answers a request of protocol.ts. The target starts with a slash. */
+  /** Answers a request. The target starts with a slash. */
   answer(target: string, body: string | Uint8Array = ""): Reply {
     const { exports } = this;
     const [head, rest] = [target, body].map((part) => (typeof part === "string" ? new TextEncoder().encode(part) : part));

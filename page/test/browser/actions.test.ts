@@ -2,10 +2,10 @@
 // What visitors do to a run.
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
+import type { Altered, BlockNumber } from "#messages/run";
 import { blockNames } from "../../src/branches";
 import { chainTo, type Run } from "../../src/moment";
 import { blockNumber, genesis } from "../../src/numbers";
-import type { Altered, BlockNumber } from "../../src/protocol";
 import { alice, bob } from "../world";
 import { eventually, visits } from "./visit";
 

@@ -3,11 +3,11 @@
 // events of the run: those of the participants and links, and not the results that the page itself shows.
 import assert from "node:assert/strict";
 import type { Locator } from "playwright-core";
+import type { Action, Choice, ParticipantNumber } from "#messages/run";
 import { readAddress, writeAddress } from "../../src/address";
 import { blockNames } from "../../src/branches";
 import { amountText, type Run } from "../../src/moment";
 import { genesis, participantNumber } from "../../src/numbers";
-import type { Action, Choice, ParticipantNumber } from "../../src/protocol";
 import { timeText } from "../../src/texts";
 import { randomOf } from "../random";
 import { untrue } from "../truth/claims";

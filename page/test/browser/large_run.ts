@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A run with very many participants, made without the program: what counts is only how fast the page shows it.
+import type { Block, Event, Link, Part, ParticipantNumber, Transfer } from "#messages/run";
 import { blockNumber, numbered, participantNumber } from "../../src/numbers";
-import type { Block, Event, Link, Part, ParticipantNumber, Transfer } from "../../src/protocol";
 
 const side = 100;
 const participants = side * side;

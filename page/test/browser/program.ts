@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import type { Choice, Part, Started } from "#messages/run";
 import { firstRun, longerRun, type Run } from "../../src/moment";
-import type { Choice, Part, Started } from "../../src/protocol";
 
 export function programPath(): string {
   const path = process.env.BEZANT;

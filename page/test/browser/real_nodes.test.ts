@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of real nodes, each a process of this machine.
 import assert from "node:assert/strict";
+import type { Part } from "#messages/run";
 import { paymentNumber } from "../../src/numbers";
-import type { Part } from "../../src/protocol";
 import { eventually, visits } from "./visit";
 
 const visit = visits("up", "--rounds", "1", "--set", "mining.hash_rate=10000");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
+import type { PaymentNumber } from "#messages/run";
 import { blockNames } from "../../src/branches";
 import type { Run } from "../../src/moment";
-import type { PaymentNumber } from "../../src/protocol";
 import { finalChainOf } from "../../src/standings";
 import { eventually, visits, type Visitor } from "./visit";
 

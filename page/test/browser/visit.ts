@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { chromium, type Browser, type BrowserContextOptions, type Page } from "playwright-core";
+import type { SentFile } from "#messages/run";
 import { readAddress } from "../../src/address";
 import type { Run } from "../../src/moment";
-import type { SentFile } from "../../src/protocol";
 import { Program } from "./program";
 import { serveSite, type Site } from "./site";
 

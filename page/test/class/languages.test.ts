@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, test, type TestContext } from "node:test";
 import type { Locator, Page } from "playwright-core";
+import type { PhoneAction } from "#messages/class";
 import table from "../../../data/rules.json";
 import { checksUntil } from "../../src/chain/rules";
 import { fragmentOf } from "../../src/class/phone/moving";
-import type { Action } from "../../src/class/protocol";
 import { checksOf, ruleTitle } from "../../src/class/rules";
 import { endTask, firstTaskOf, tasks } from "../../src/class/tasks";
 import { eventually, openBrowser } from "../browser/visit";
@@ -91,7 +91,7 @@ void test("a lesson in the pseudo-language shows no English and cuts nothing off
   const [ben, cem] = await nodePhones(teacher, 2, (index) => ["Ben", "Cem"][index]);
   context.after(() => [ben, cem].forEach((phone) => phone.end()));
   const until = (holds: () => unknown): Promise<void> => eventually(() => Promise.resolve(assert.ok(holds())));
-  const act = (action: Action): Promise<void> => until(() => ben.act(action) === null);
+  const act = (action: PhoneAction): Promise<void> => until(() => ben.act(action) === null);
   const begin = async (task: number): Promise<void> => {
     await teacher.ask({ kind: "task", task });
     for (const page of [ann, wall]) await sees(page, tasks.at(task - 1)?.text ?? "The lesson is over");

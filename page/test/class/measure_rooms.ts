@@ -3,7 +3,7 @@
 // asks as the real one does. The first argument is the number of minutes.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import type { Part } from "../../src/protocol";
+import type { Part } from "#messages/run";
 import { eventually } from "../browser/visit";
 import { nodePhones } from "./node_phones";
 import { School } from "./school";

@@ -2,8 +2,8 @@
 // Which news a phone derives from its views.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Cheat, Ledger, OwnPayment } from "#messages/class";
 import { Reporter, watchedPayment, type Facts } from "../../src/class/phone/news";
-import type { Cheat, Ledger, OwnPayment } from "../../src/class/protocol";
 
 const self = 0;
 const deeds = { mined: 0, stale: [], paid: 0, received: 0 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// A short class without a browser uses each command and each action of class/protocol.ts. All answers must have its types.
+// A short class without a browser uses each command and each action. All answers must have the generated types.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { PhoneAction, Command, Ledger, PhoneView, Wall } from "#messages/class";
 import type { Device } from "../../src/class/device";
-import type { Action, Command, Ledger, PhoneView, Wall } from "../../src/class/protocol";
 import { endTask, firstTaskOf } from "../../src/class/tasks";
 import { Simulator } from "../../src/worker/simulator";
 import { eventually } from "../browser/visit";
@@ -16,12 +16,12 @@ const unusedCommands: Record<Command["kind"], true> = {
   start: true, simulate: true, empty: true, split: true, heal: true, undo: true, pause: true, door: true,
   task: true, pace: true, cut: true, weight: true, rename: true, remove: true, freeze: true, balance: true,
 };
-const unusedActions: Record<Action["kind"], true> = {
+const unusedActions: Record<PhoneAction["kind"], true> = {
   bank: true, pay: true, mine: true, attempt: true, twice: true, forge: true, inflate: true, tamper: true,
   lead: true, follow: true, publish: true, leave: true,
 };
 
-void test("a class answers with the members and kinds of class/protocol.ts, and takes all its commands and actions", async (context) => {
+void test("a class answers with the members and kinds of its types, and takes all its commands and actions", async (context) => {
   const teacher = await new Teacher().start();
   context.after(() => teacher.end());
   const requests = context.mock.method(Simulator.prototype, "answer");
@@ -35,7 +35,7 @@ void test("a class answers with the members and kinds of class/protocol.ts, and 
   };
   const until = (check: () => unknown): Promise<void> => eventually(() => Promise.resolve(assert.ok(check(), String(check))));
   /** A phone refuses an action until it has heard of the task, and limits their rate. */
-  const act = async (phone: Device, action: Action): Promise<PhoneView> => {
+  const act = async (phone: Device, action: PhoneAction): Promise<PhoneView> => {
     await eventually(() => Promise.resolve(assert.equal(phone.act(action), null)));
     unused.delete(action.kind);
     return phone.view();
@@ -92,7 +92,7 @@ void test("a class answers with the members and kinds of class/protocol.ts, and 
   const replies = (areViews: boolean): unknown[] =>
     requests.mock.calls.flatMap(({ arguments: [target], result }) =>
       result?.status === 200 && (target === "/view") === areViews ? [JSON.parse(new TextDecoder().decode(result.body)) as unknown] : []);
-  assertTypes("src/class/protocol", { Wall: walls, PhoneView: replies(true), Output: replies(false) });
+  assertTypes("build/messages/class", { Wall: walls, PhoneView: replies(true), Output: replies(false) });
   const part: unknown = await (await fetch(`${teacher.wall}api/run?run=0&events=0&blocks=0&payments=0&transfers=0`)).json();
-  assertTypes("src/protocol", { Part: [part] });
+  assertTypes("build/messages/run", { Part: [part] });
 });

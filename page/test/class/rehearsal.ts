@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import type { PhoneAction } from "#messages/class";
 import type { Device } from "../../src/class/device";
-import type { Action } from "../../src/class/protocol";
 import { endTask } from "../../src/class/tasks";
 import { eventually, openBrowser } from "../browser/visit";
 import { nodePhones, tipsOf } from "./node_phones";
@@ -41,7 +41,7 @@ async function shoot(name: string, awaited: string | RegExp, tab?: string): Prom
 
 const until = (holds: () => boolean): Promise<void> => eventually(() => Promise.resolve(assert.ok(holds(), holds.toString())));
 const heightOf = (phone: Device): number => phone.view().ledger?.height ?? 0;
-const act = (phone: Device, action: Action): Promise<void> => eventually(() => Promise.resolve(assert.equal(phone.act(action), null)));
+const act = (phone: Device, action: PhoneAction): Promise<void> => eventually(() => Promise.resolve(assert.equal(phone.act(action), null)));
 const mine = (miners: Device[], isOn: boolean): void => miners.forEach((phone) => phone.act({ kind: "mine", isOn }));
 const pay = (phone: Device, to: number): Promise<void> => act(phone, { kind: "pay", to, amount: "2.5", fee: "0.01" });
 
@@ -86,7 +86,7 @@ async function miningAndCheats(): Promise<void> {
   await turnTo(4);
   for (const [seat, phone] of phones.entries()) {
     const [to, also] = [(seat + 1) % count, (seat + 2) % count];
-    const cheats: Action[] = [{ kind: "twice", to, also }, { kind: "forge", to }, { kind: "inflate" }, { kind: "tamper" }];
+    const cheats: PhoneAction[] = [{ kind: "twice", to, also }, { kind: "forge", to }, { kind: "inflate" }, { kind: "tamper" }];
     if (seat > 1) phone.act(cheats[seat % cheats.length]);
     await sleep(10_000 / count);
   }

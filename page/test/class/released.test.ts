@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ClassState } from "../../src/class/protocol";
+import type { ClassState } from "#messages/class";
 import type { OwnClass } from "../../src/class/rooms/own_classes";
 import { sampleOf, samples } from "../samples/samples";
 import { School } from "./school";

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { Command, Wall } from "../../src/class/protocol";
+import type { Command, Wall } from "#messages/class";
 import type { OwnClass } from "../../src/class/rooms/own_classes";
 import { programPath, scratchFolder } from "../browser/program";
 import { eventually } from "../browser/visit";

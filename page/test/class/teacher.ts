@@ -5,7 +5,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { Command, Wall } from "../../src/class/protocol";
+import type { Command, Wall } from "#messages/class";
 import { programPath, scratchFolder } from "../browser/program";
 
 export class Teacher {

@@ -2,10 +2,10 @@
 // What a student does in each step, and what must then be true of the screen. The facts come from the program's own run.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import type { Owner } from "#messages/run";
 import { chanceOf } from "../../src/lessons/race/rules";
 import { slot } from "../../src/lessons/world";
 import { blockNumber, participantNumber, paymentNumber } from "../../src/numbers";
-import type { Owner } from "../../src/protocol";
 import { shareText } from "../../src/texts";
 import type { Witness } from "../truth/witness";
 import type { Seen } from "./screen";

@@ -2,8 +2,8 @@
 // Every sentence that a card may say of a run, and what must be so for it to be true. A sentence that is not here
 // fails the test.
 import { readFileSync } from "node:fs";
+import type { BlockNumber, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { genesis } from "../../src/numbers";
-import type { BlockNumber, ParticipantNumber, PaymentNumber } from "../../src/protocol";
 import type { Witness } from "./witness";
 
 /** What "it" stands for. Sentences set it for those after them. Several payments may fit one description. */

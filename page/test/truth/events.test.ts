@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import type { Choice, Part, Settings, Start, Started } from "../../src/protocol";
+import type { Choice, Part, Settings, Start, Started } from "#messages/run";
 import { Program } from "../browser/program";
 import { alice } from "../world";
 import { assertTypes } from "./shapes";
@@ -21,7 +21,7 @@ async function partsOf(choice: Choice): Promise<Part[]> {
   }
 }
 
-void test("the program's answers have the members and kinds of protocol.ts, and no others", async () => {
+void test("the program's answers have the members and kinds of their types, and no others", async () => {
   const start = await program.ask<Start>("api/start");
   const parts = await partsOf({ scenario: "stormy", settings: ["participants=12", "workload.duration=3min"], actions: [{ kind: "crash", at: 1, participant: alice, duration: 1 }] });
   const settings = await program.ask<Settings>("api/settings?run=1");
@@ -33,5 +33,5 @@ void test("the program's answers have the members and kinds of protocol.ts, and 
   }
   for (const event of parts.flatMap(({ events }) => events))
     if (event.kind === "blockRefused") assert.ok(event.detail !== "" && !event.detail.includes(event.rule), `no plain finding: ${event.detail}`);
-  assertTypes("src/protocol", { Start: [start], Part: parts, Settings: [settings] });
+  assertTypes("build/messages/run", { Start: [start], Part: parts, Settings: [settings] });
 });

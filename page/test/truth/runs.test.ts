@@ -6,10 +6,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import type { Choice, Measure, Part, Settings, Start, Started, Sweep } from "#messages/run";
 import { firstDifference } from "../../src/compare/differences";
 import { attackChoice } from "../../src/laboratory/settings";
 import { experimentOf } from "../../src/mining/experiment";
-import type { Choice, Measure, Part, Settings, Start, Started, Sweep } from "../../src/protocol";
 import { command, Program, programPath, scratchFolder } from "../browser/program";
 
 const program = await Program.start();

@@ -17,7 +17,7 @@ function samplesOf(value: unknown): string {
 
 /**
  * Asserts that each answer has the members and kinds of its type, and no others. `answers` has them by the name of a type that
- * `module`, such as "src/protocol", exports, or of its member, as `Answers["view"]`.
+ * `module`, such as "build/messages/run", exports. The target page_types writes those modules.
  */
 export function assertTypes(module: string, answers: Record<string, unknown[]>): void {
   const constants = Object.entries(answers).flatMap(([type, all], number) => {
@@ -29,7 +29,7 @@ export function assertTypes(module: string, answers: Record<string, unknown[]>):
   writeFileSync(file, `import type * as types from ${JSON.stringify(resolve(module))};
     type Plain<T> = T extends number ? number : T extends string ? T : T extends Iterable<infer Item> ? Plain<Item>[] : { [K in keyof T]: Plain<T[K]> };
     ${constants.join("\n")}`);
-  const compiled = compiler.createProgram([file], { strict: true, types: [], lib: ["lib.es2022.d.ts"], skipLibCheck: true });
+  const compiled = compiler.createProgram([file], { strict: true, paths: { "#messages/*": [resolve("build/messages/*")] }, types: [], lib: ["lib.es2022.d.ts"], skipLibCheck: true });
   const errors = compiler.getPreEmitDiagnostics(compiled).map(({ messageText }) => compiler.flattenDiagnosticMessageText(messageText, "\n"));
   assert.deepEqual(Array.from(new Set(errors)), []);
 }

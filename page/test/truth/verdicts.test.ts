@@ -2,9 +2,9 @@
 // Each verdict on an attack that spends a coin twice has a condition. Seeded runs check it against the ledgers.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import type { Action, BlockNumber, PaymentNumber } from "#messages/run";
 import { blockNames } from "../../src/branches";
 import type { Run } from "../../src/moment";
-import type { Action, BlockNumber, PaymentNumber } from "../../src/protocol";
 import { participantNumber } from "../../src/numbers";
 import { Program } from "../browser/program";
 import { Witness } from "./witness";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is so after each event, worked out in the slow and obvious way. It shares no code with the page.
-import type { Run } from "../../src/moment";
-import type { BlockNumber, ByBlock, Event, EventOf, Owner, ParticipantNumber, PaymentNumber } from "../../src/protocol";
+import type { BlockNumber, Event, Owner, ParticipantNumber, PaymentNumber } from "#messages/run";
+import type { EventOf, Run } from "../../src/moment";
+import type { ByBlock } from "../../src/numbers";
 
 export class Witness {
   readonly run: Run;

@@ -3,28 +3,29 @@
 // crash, and cards are replaced. No view may say more than the node's blocks, and in the end all money is on a present card.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
+import type { Desk, DeskOrder } from "#messages/desk";
+import type { Sale, View } from "#messages/wallet";
 import { ProgramError } from "../../src/channel/channel";
-import type { Desk, DeskOrder } from "../../src/wallet/desk/protocol";
-import type { Sale, View } from "../../src/wallet/protocol";
 import { Module, randomHex, toHex, type WalletFiles } from "../../src/wallet/worker/module";
 import { post } from "../../src/wallet/worker/post";
 import { eventually } from "../browser/visit";
 import "../browser_globals";
 import { Founder } from "./founder";
+import type { LooseModule } from "./loose_module";
 
 export const cents = (amount: string | number): number => Math.round(100 * Number(amount));
 export const sum = (amounts: string[]): number => amounts.reduce((all, each) => all + cents(each), 0);
 
 /** It stores what its owner does before it sends anything, as the worker does. */
 export class Phone {
-  readonly module: Module;
+  readonly module: LooseModule;
   readonly card: string;
   /** The ids of its own payments, and of the failures that its owner has seen. */
   readonly made: string[] = [];
   readonly seenFailures: string[] = [];
   private stored?: WalletFiles;
 
-  constructor(module: Module, card: string) {
+  constructor(module: LooseModule, card: string) {
     [this.module, this.card] = [module, card];
   }
 
@@ -76,7 +77,7 @@ export class Evening {
   private readonly refunds: { sale: string; id: string }[] = [];
   desk!: Phone;
   private atDesk = {};
-  private joining = {};
+  private joining = { link: "", reply: "" };
   private sign = "";
   /** The address of each member's first card, as in an old request. */
   readonly requests: string[] = [];
@@ -89,7 +90,7 @@ export class Evening {
     context.mock.method(globalThis, "fetch", () => file, { times: 1 });
     const [module, link, password] = [await Module.start(), founder.invitation, "the desk's password"];
     this.joining = { link, reply: toHex((await post(module.ask("link", { link }))) as Uint8Array) };
-    module.ask("restore", { ...this.joining, words: /^(\w+ ){11}\w+$/m.exec(founder.printed)?.[0], password, salt: randomHex(16), nonce: randomHex(24) });
+    module.ask("restore", { ...this.joining, words: /^(\w+ ){11}\w+$/m.exec(founder.printed)?.[0] ?? "", passphrase: "", gapLimit: 0, password, salt: randomHex(16), nonce: randomHex(24) });
     this.desk = new Phone(module, "");
     this.atDesk = { invitation: link, page: founder.server, seed: module.ask("seed", { password }) };
     await this.openBar();

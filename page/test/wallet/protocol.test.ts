@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wallet's module gets each request of wallet/protocol.ts, without a browser. All answers must have its types.
+// The wallet's module gets each request, without a browser. All answers must have the generated types.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { test, type TestContext } from "node:test";
+import type { DeskOrder } from "#messages/desk";
+import type { Entry, Outgoing, Paid, View } from "#messages/wallet";
 import { ProgramError } from "../../src/channel/channel";
-import type { DeskOrder } from "../../src/wallet/desk/protocol";
-import type { Entry, ModuleName, Outgoing, Paid, View } from "../../src/wallet/protocol";
+import type { ModuleName } from "../../src/wallet/requests";
 import { Module, randomHex, toHex } from "../../src/wallet/worker/module";
 import { post } from "../../src/wallet/worker/post";
 import { eventually } from "../browser/visit";
 import "../browser_globals";
 import { assertTypes } from "../truth/shapes";
 import { Founder } from "./founder";
+import type { LooseModule } from "./loose_module";
 
 /** The compiler demands a member for each request, state and status, and the test that each has occurred. */
 const answers: Record<ModuleName, unknown[]> = {
@@ -30,7 +32,7 @@ const password = "a password";
 let loads = (): number => 0;
 
 /** Passes the module's requests to its server until it has no question, and its view is as wanted. */
-function syncUntil(module: Module, isWanted: (view: View) => boolean): Promise<void> {
+function syncUntil(module: LooseModule, isWanted: (view: View) => boolean): Promise<void> {
   const pass = async (request: Outgoing, load = loads()): Promise<void> => {
     const reply = await post(request);
     if (load !== loads()) return;
@@ -49,7 +51,7 @@ function syncUntil(module: Module, isWanted: (view: View) => boolean): Promise<v
   });
 }
 
-function pay(module: Module, address: string, amount: string): Paid {
+function pay(module: LooseModule, address: string, amount: string): Paid {
   const order = { address, amount, note: "Tea", kind: "", key: amount, mayRepeat: false };
   const paid = module.ask("pay", { ...module.ask("quote", order), ...order, password });
   assert.ok("paid" in module.ask("quote", order));
@@ -58,14 +60,14 @@ function pay(module: Module, address: string, amount: string): Paid {
   return paid;
 }
 
-async function isUsed(module: Module, link: string): Promise<boolean> {
+async function isUsed(module: LooseModule, link: string): Promise<boolean> {
   const network = await joiningBy(module, link);
   let step = module.ask("voucher", network);
   while (step.body) step = module.ask("voucher", { ...network, last: toHex((await post({ ...module.ask("link", { link }), ...step })) as Uint8Array) });
   return step.isUsed;
 }
 
-async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
+async function redeemVoucher(module: LooseModule, founder: Founder): Promise<void> {
   writeFileSync(`${founder.folder}/list.csv`, "name,amount\nMia,5\n");
   const [voucher] = JSON.parse(await founder.run(["wallet", "vouchers", "list.csv", "--wallet", "ada.bzw", "--json", "--password-file", "password"])) as { link: string }[];
   await syncUntil(module, ({ state }) => state === "up_to_date");
@@ -84,7 +86,7 @@ async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
 }
 
 /** A server forces a handover, and the owner of a new wallet accepts it. */
-async function acceptHandover(module: Module, founder: Founder): Promise<void> {
+async function acceptHandover(module: LooseModule, founder: Founder): Promise<void> {
   await founder.createSigned();
   await founder.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key");
   module.load();
@@ -100,7 +102,7 @@ async function acceptHandover(module: Module, founder: Founder): Promise<void> {
 }
 
 /** A bar sells twice while its clock and the signer's differ by a day, and gives one sale back. */
-async function sellAndRefund(module: Module, founder: Founder, context: TestContext): Promise<void> {
+async function sellAndRefund(module: LooseModule, founder: Founder, context: TestContext): Promise<void> {
   await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
   module.load();
   module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
@@ -143,7 +145,7 @@ async function sellAndRefund(module: Module, founder: Founder, context: TestCont
 }
 
 /** The treasurer gives a member and the bar their cards. The member buys a drink, and takes cash. */
-async function useCards(module: Module, founder: Founder): Promise<void> {
+async function useCards(module: LooseModule, founder: Founder): Promise<void> {
   await founder.runClub(["club", "chess", "--name", "Chess Club", "--unit", "Pawn"]);
   const printing = { ...(await joiningBy(module, founder.invitation)), invitation: founder.invitation, page: founder.server, entries: 30 };
   const [mia, bar] = [0, 1].map(() => module.ask("blankCard", { ...printing, entropy: randomHex(16), pin: randomHex(5) }));
@@ -196,19 +198,19 @@ async function useCards(module: Module, founder: Founder): Promise<void> {
   module.ask("challenge", { ...atDesk, challenge: "00" });
 }
 
-async function joiningBy(module: Module, link: string): Promise<object> {
+async function joiningBy(module: LooseModule, link: string): Promise<object> {
   const reply = await post(module.ask("link", { link }));
   assert.ok(typeof reply !== "string");
   return { link, reply: toHex(reply), password, salt: randomHex(16), nonce: randomHex(24) };
 }
 
-void test("the wallet's module answers each request with the members and kinds of wallet/protocol.ts", async (context) => {
+void test("the wallet's module answers each request with the members and kinds of its types", async (context) => {
   const founder = await Founder.start("127.0.0.1");
   context.after(founder.end);
   const { server, invitation: link } = founder;
   const file = fetch(`${server}/desk.wasm`);
   context.mock.method(globalThis, "fetch", () => file, { times: 1 });
-  const module = await Module.start();
+  const module: LooseModule = await Module.start();
   const asked = context.mock.method(module, "ask");
   const loaded = context.mock.method(module, "load");
   loads = () => loaded.mock.callCount();
@@ -267,6 +269,6 @@ void test("the wallet's module answers each request with the members and kinds o
   }
   const seen = (answers.view as View[]).flatMap(({ state, history }) => [state, ...history.map(({ status }) => status)]);
   assert.deepEqual(new Set(seen), new Set(Object.keys(conditions)));
-  assertTypes("src/wallet/protocol", Object.fromEntries(Object.entries(answers).map(([name, all]) => [`ModuleAnswers["${name}"]`, all])));
-  assertTypes("src/protocol", { Failure: failures });
+  assertTypes("src/wallet/requests", Object.fromEntries(Object.entries(answers).map(([name, all]) => [`ModuleAnswer<"${name}">`, all])));
+  assertTypes("build/messages/run", { Failure: failures });
 });

@@ -277,28 +277,19 @@ Result<void> Cheats::publish() {
     return {};
 }
 
-json::value Cheats::in_json() const {
-    if (tried_.empty()) return nullptr;
+std::optional<page::Cheat> Cheats::last_cheat() const {
+    if (tried_.empty()) return std::nullopt;
     const Tried& last = tried_.back();
-    json::array rules;
-    json::array refusers;
+    page::Cheat cheat{.name = last.name, .neighbours = last.neighbours, .height = last.height};
     for (const auto& [seat, rule] : last.verdicts) {
-        rules.emplace_back(rule);
-        refusers.emplace_back(seat);
+        cheat.verdicts.push_back(rule);
+        cheat.refusers.push_back(seat);
     }
-    json::array confirmations;
-    for (const TransactionIndex payment : last.payments)
-        confirmations.emplace_back(ledger_.confirmations(payment));
-    const bool waits = std::ranges::any_of(last.payments, [&](TransactionIndex payment) {
-        return ledger_.face().participant().mempool().contains(payment);
-    });
-    return {{"name", last.name},
-            {"waits", waits},
-            {"neighbours", last.neighbours},
-            {"height", last.height},
-            {"verdicts", std::move(rules)},
-            {"refusers", std::move(refusers)},
-            {"confirmations", std::move(confirmations)}};
+    for (const TransactionIndex payment : last.payments) {
+        cheat.confirmations.push_back(ledger_.confirmations(payment));
+        cheat.waits = cheat.waits || ledger_.face().participant().mempool().contains(payment);
+    }
+    return cheat;
 }
 
 }  // namespace bezant::web

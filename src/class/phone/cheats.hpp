@@ -43,8 +43,8 @@ public:
     /// Asks the room to give the secret chain to the public faces of all members.
     [[nodiscard]] Result<void> publish();
 
-    /// A `Cheat` of page/src/class/protocol.ts; null before the first one.
-    [[nodiscard]] json::value in_json() const;
+    /// Returns nothing before the first cheat.
+    [[nodiscard]] std::optional<page::Cheat> last_cheat() const;
 
 private:
     struct Tried {

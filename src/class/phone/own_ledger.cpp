@@ -123,9 +123,8 @@ void OwnLedger::search(std::int64_t attempts) {
     for (; attempts > 0; --attempts) {
         const auto block = search_.attempt();
         if (!block) continue;
-        found_ = {{"hash", to_hex_reversed(block_hash(block->header).view())},
-                  {"height", block->transactions.front().lock_height.value},
-                  {"isSecret", secret_.has_value()}};
+        found_ = {{block_hash(block->header), block->transactions.front().lock_height},
+                  {secret_.has_value()}};
         if (secret_) {
             outbox_.add({{"kind", "block"}, {"hex", to_hex(encoded(*block))}, {"isSecret", true}});
             secret_->handle(BlockSubmitted{.block = Boxed{*block}});
@@ -189,7 +188,7 @@ void OwnLedger::remember(TransactionIndex payment) {
         payments_.push_back(payment);
 }
 
-void OwnLedger::refuse(Refused refused, json::object report) {
+void OwnLedger::refuse(page::Refused refused, json::object report) {
     if (const Face::Arrival* arrival = public_.arrival()) {
         refused.from = arrival->from;
         report["cable"] = arrival->cable;

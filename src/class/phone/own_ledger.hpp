@@ -56,17 +56,11 @@ public:
     /// The payments from and to this phone that it has held or seen in a block, oldest first.
     [[nodiscard]] const std::vector<TransactionIndex>& payments() const { return payments_; }
     [[nodiscard]] std::uint32_t confirmations(TransactionIndex payment) const;
-    /// A `Ledger` of page/src/class/protocol.ts. `seats` are by the owners of coins.
-    [[nodiscard]] json::object in_json(const std::map<PublicKeyHash, Seat>& seats) const;
+    /// `seats` are by the owners of coins.
+    [[nodiscard]] page::Ledger view(const std::map<PublicKeyHash, Seat>& seats) const;
 
-    struct Refused {
-        std::optional<Seat> from;
-        bool is_block = false;
-        std::string rule;
-        std::string detail{};
-    };
     /// Lists a refusal, and sends the report to the wall.
-    void refuse(Refused refused, json::object report);
+    void refuse(page::Refused refused, json::object report);
 
 private:
     struct Listen;
@@ -85,9 +79,9 @@ private:
     bool is_loading_ = true;
     std::vector<Bytes> stored_;
     std::vector<TransactionIndex> payments_;
-    std::deque<Refused> refused_;  ///< the newest first
+    std::deque<page::Refused> refused_;  ///< the newest first
     std::uint64_t refusals_ = 0;
-    json::value found_;  ///< the last block that the search has found, as the page gets it
+    std::optional<page::FoundBlock> found_;  ///< the last block that the search has found
     std::optional<PayError> pay_error_;
     Search search_;
     Face public_;

@@ -5,7 +5,6 @@
 
 #include "class/phone/judge.hpp"
 #include "core/ledger/codec.hpp"
-#include "web/api/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -17,14 +16,6 @@ constexpr Duration step_max = seconds(1);
 constexpr Duration refusal_shown = seconds(6);
 /// No class asks for more, and an old phone can do so many.
 constexpr std::uint64_t rate_max = 20'000 * rate_seconds;
-
-/// Returns the `Failure` in an item from the room.
-json::object failure_in(const json::value& item) {
-    const auto phrases = items_of(member_of(item, "phrases"));
-    return {{"what", text_in(item, "what")},
-            {"advice", text_in(item, "advice")},
-            {"phrases", json::array(phrases.begin(), phrases.end())}};
-}
 
 }  // namespace
 
@@ -50,12 +41,12 @@ void Phone::receive(std::string_view frame) {
 void Phone::take(const json::value& item) {
     const std::string kind = text_in(item, "kind");
     if (kind == "challenge") return answer_challenge(item);
-    if (kind == "denied") return deny(failure_in(item));
+    if (kind == "denied") return deny(lenient_message<page::Failure>(item));
     if (kind == "student") return take_student(item);
     if (kind == "ledger") return open_ledger(item);
     if (kind == "status") return take_status(item);
     if (kind == "banked") {
-        bank_refusal_ = failure_in(item);
+        bank_refusal_ = lenient_message<page::Failure>(item);
         banked_at_ = own_clock_;
     }
     if (kind == "seat") {
@@ -127,7 +118,7 @@ void Phone::take_student(const json::value& item) {
 
 void Phone::open_ledger(const json::value& item) {
     std::vector<PublicKey> owners;
-    for (const Classmate& student : students_)
+    for (const page::Classmate& student : students_)
         if (owners.size() < index_in(item, "owners")) owners.push_back(student.key);
     Parameters parameters = class_parameters(kept_.id, index_in(item, "time"), owners);
     if (kept_.genesis.value_or(parameters.genesis_hash) != parameters.genesis_hash)
@@ -140,26 +131,25 @@ void Phone::open_ledger(const json::value& item) {
                         std::exchange(kept_.blocks, {}), outbox_);
         cheats_.emplace(*ledger_, outbox_);
     }
-    set_clock(item);
+    set_clock(index_in(item, "now"));
     ledger_->report_tip();
     if (kept_.is_mining) set_mining(true);
 }
 
 void Phone::take_status(const json::value& item) {
-    status_ = item;
+    status_ = lenient_message<page::Status>(item);
     outbox_.add({{"kind", "alive"}});
-    set_clock(item);
+    set_clock(status_->now);
 }
 
-void Phone::set_clock(const json::value& item) {
-    const auto now = number_in(item, "now", UINT32_MAX).value_or(0);
-    class_clock_ = milliseconds(static_cast<std::int64_t>(now));
+/// A time that no class can have counts as 0.
+void Phone::set_clock(std::int64_t now_milliseconds) {
+    const bool is_possible = now_milliseconds >= 0 && now_milliseconds < UINT32_MAX;
+    class_clock_ = milliseconds(is_possible ? now_milliseconds : 0);
     advance({});
 }
 
-void Phone::deny(const Error& why) { deny(web::failure_json(why)); }
-
-void Phone::deny(json::object why) {
+void Phone::deny(page::Failure why) {
     denial_ = std::move(why);
     lose_connection();
 }
@@ -170,7 +160,11 @@ void Phone::lose_connection() {
     outbox_ = {};
 }
 
-bool Phone::is_running() const { return seat_ && ledger_ && !is_true_in(status_, "isPaused"); }
+bool Phone::is_running() const { return seat_ && ledger_ && !(status_ && status_->is_paused); }
+
+std::int64_t Phone::rate() const {
+    return status_ && status_->rate <= rate_max ? static_cast<std::int64_t>(status_->rate) : 0;
+}
 
 void Phone::advance(Duration passed) {
     passed = std::clamp(passed, Duration{}, step_max);
@@ -182,8 +176,7 @@ void Phone::advance(Duration passed) {
     if (is_running()) cheats_->repeat();
     if (!is_running() || !kept_.is_mining || !cheats_->may_mine()) return;
     constexpr std::int64_t each = seconds(rate_seconds).microseconds;
-    const auto rate = static_cast<std::int64_t>(number_in(status_, "rate", rate_max).value_or(0));
-    earned_ += rate * passed.microseconds;
+    earned_ += rate() * passed.microseconds;
     ledger_->search(earned_ / each);
     earned_ %= each;
 }
@@ -200,28 +193,21 @@ KeptClass Phone::take_kept() {
             .is_mining = kept_.is_mining};
 }
 
-json::object Phone::view() const {
-    json::array students;
-    for (const Classmate& student : students_) {
-        students.push_back({{"name", student.name},
-                            {"key", to_hex(student.key.view())},
-                            {"isRemoved", student.is_removed}});
-    }
-    const json::value refusal =
-        failure_in(own_clock_ < banked_at_ + refusal_shown ? bank_refusal_ : json::object{});
-    json::object view{{"key", to_hex(public_key_.view())},
-                      {"isConnected", seat_.has_value()},
-                      {"students", std::move(students)},
-                      {"status", status_},
-                      {"bankRefusal", text_in(refusal, "what")},
-                      {"bankRefusalPhrases", refusal.at("phrases")},
-                      {"isMining", kept_.is_mining}};
-    if (denial_) view["denial"] = *denial_;
+page::PhoneView Phone::view() const {
+    const auto refusal = own_clock_ < banked_at_ + refusal_shown ? bank_refusal_ : page::Failure{};
+    page::PhoneView view{.key = public_key_,
+                         .is_connected = seat_.has_value(),
+                         .denial = denial_,
+                         .students = students_,
+                         .status = status_,
+                         .bank_refusal = refusal.what,
+                         .bank_refusal_phrases = refusal.phrases.or_empty(),
+                         .is_mining = kept_.is_mining};
     if (!ledger_ || !cheats_) return view;
-    view["ledger"] = ledger_->in_json(seats_);
-    view["cheat"] = cheats_->in_json();
+    view.ledger = ledger_->view(seats_);
+    view.cheat.emplace(cheats_->last_cheat());
     if (const Face* secret = ledger_->secret_face())
-        view["secretHeight"] = ledger_->archive().blocks().height_of(secret->tip()).value;
+        view.secret_height = ledger_->archive().blocks().height_of(secret->tip());
     return view;
 }
 

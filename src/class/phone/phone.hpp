@@ -39,8 +39,7 @@ public:
     void lose_connection();
     /// Advances the phone by this time on the device's own clock. No more than a second counts.
     void advance(Duration passed);
-    /// Carries out an `Action` of page/src/class/protocol.ts.
-    [[nodiscard]] Result<void> act(const json::value& action);
+    [[nodiscard]] Result<void> act(const page::PhoneAction& action);
 
     [[nodiscard]] std::vector<std::string> take_frames() { return outbox_.take(); }
     /// The class, and the blocks that are new since the last call.
@@ -50,34 +49,28 @@ public:
     [[nodiscard]] bool is_denied() const { return denial_.has_value(); }
     /// Null until the class has started.
     [[nodiscard]] const OwnLedger* ledger() const { return ledger_ ? &*ledger_ : nullptr; }
-    /// A `PhoneView` of page/src/class/protocol.ts.
-    [[nodiscard]] json::object view() const;
+    [[nodiscard]] page::PhoneView view() const;
 
 private:
-    struct Classmate {
-        std::string name;
-        PublicKey key;
-        bool is_removed = false;
-    };
-
     void take(const json::value& item);
     void take_of_cable(std::string_view kind, const json::value& item);
     void take_of_ledger(std::string_view kind, const json::value& item);
-    void set_clock(const json::value& item);
+    void set_clock(std::int64_t now_milliseconds);
     void answer_challenge(const json::value& item);
     void take_student(const json::value& item);
     void open_ledger(const json::value& item);
     void take_status(const json::value& item);
-    void deny(const Error& why);
-    void deny(json::object why);
+    void deny(const Error& why) { deny(failure_of(why)); }
+    void deny(page::Failure why);
 
-    [[nodiscard]] Result<void> act_on_ledger(std::string_view kind, const json::value& action);
     [[nodiscard]] Result<void> act_in_team(std::string_view kind);
-    [[nodiscard]] Result<void> pay(const json::value& action, bool is_at_bank);
-    [[nodiscard]] Result<void> cheat(std::string_view kind, const json::value& action);
-    [[nodiscard]] Result<PublicKey> key_in(const json::value& action, std::string_view name) const;
+    [[nodiscard]] Result<void> pay(const page::PhoneAction& action);
+    [[nodiscard]] Result<void> cheat(const page::PhoneAction& action);
+    [[nodiscard]] Result<PublicKey> key_of(std::optional<Seat> seat) const;
     void set_mining(bool is_on);
     [[nodiscard]] bool is_running() const;
+    /// Returns the attempts that the phone may make in `rate_seconds`.
+    [[nodiscard]] std::int64_t rate() const;
 
     SigningKey key_;
     PublicKey public_key_;
@@ -88,12 +81,13 @@ private:
     bool is_typed_ = false;
 
     Outbox outbox_;
-    std::optional<json::object> denial_;
+    std::optional<page::Failure> denial_;
     std::optional<Seat> seat_;  ///< while it is connected
-    std::vector<Classmate> students_;
+    std::vector<page::Classmate> students_;
     std::map<PublicKeyHash, Seat> seats_;
-    json::value status_;
-    json::object bank_refusal_;  ///< of the last payment at the bank; without a text if it was made
+    std::optional<page::Status> status_;
+    page::Failure
+        bank_refusal_;  ///< of the last payment at the bank; without a text if it was made
     Duration banked_at_;
 
     Duration own_clock_;

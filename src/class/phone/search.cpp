@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "core/base/hex.hpp"
 #include "core/chain/local_chain.hpp"
 #include "core/mempool/mempool.hpp"
 #include "web/calculation.hpp"
@@ -35,7 +34,7 @@ void Search::follow(const Participant& miner, Time now) {
 
 std::optional<Block> Search::attempt() {
     block_.header.nonce = next_nonce_++;
-    const Attempt attempt{.nonce = block_.header.nonce, .hash = block_hash(block_.header)};
+    const page::TriedNonce attempt{.nonce = block_.header.nonce, .hash = block_hash(block_.header)};
     if (latest_.size() == attempts_shown) latest_.pop_back();
     latest_.push_front(attempt);
     if (!best_ || is_lower(attempt.hash, best_->hash)) best_ = attempt;
@@ -43,24 +42,18 @@ std::optional<Block> Search::attempt() {
     return block_;
 }
 
-json::object Search::in_json(const Parameters& parameters) const {
-    const auto attempt_in_json = [](const Attempt& attempt) {
-        return json::value{{"nonce", attempt.nonce},
-                           {"hash", to_hex_reversed(attempt.hash.view())}};
-    };
-    json::array latest;
-    for (const Attempt& attempt : latest_) latest.push_back(attempt_in_json(attempt));
+page::Search Search::view(const Parameters& parameters) const {
     const Transaction& coinbase = block_.transactions.front();
     const std::uint64_t reward = coinbase.outputs.empty() ? 0 : coinbase.outputs[0].amount.value;
-    return {{"height", coinbase.lock_height.value},
-            {"previous", to_hex_reversed(block_.header.previous.view())},
-            {"payments", block_.transactions.size() - 1},
-            {"reward", reward},
-            {"fees", reward - subsidy_at(coinbase.lock_height, parameters).value},
-            {"target", target_text(block_.header.target)},
-            {"count", next_nonce_},
-            {"latest", std::move(latest)},
-            {"best", best_ ? attempt_in_json(*best_) : json::value()}};
+    return {.height = coinbase.lock_height,
+            .previous = block_.header.previous,
+            .payments = block_.transactions.size() - 1,
+            .reward = reward,
+            .fees = reward - subsidy_at(coinbase.lock_height, parameters).value,
+            .target = target_text(block_.header.target),
+            .count = next_nonce_,
+            .latest = {latest_.begin(), latest_.end()},
+            .best = best_};
 }
 
 }  // namespace bezant::web

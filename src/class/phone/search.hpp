@@ -4,8 +4,8 @@
 #include <deque>
 #include <optional>
 
+#include "class/messages.hpp"
 #include "core/participant/participant.hpp"
-#include "core/text/json.hpp"
 
 namespace bezant::web {
 
@@ -18,22 +18,16 @@ public:
     /// Tries the next nonce of the block. Returns the block if its hash is below the target.
     [[nodiscard]] std::optional<Block> attempt();
 
-    /// A `Search` of page/src/class/protocol.ts.
-    [[nodiscard]] json::object in_json(const Parameters& parameters) const;
+    [[nodiscard]] page::Search view(const Parameters& parameters) const;
 
 private:
-    struct Attempt {
-        std::uint32_t nonce = 0;
-        BlockHash hash;
-    };
-
     Block block_;
     Uint256 target_;
     BlockIndex tip_ = no_block;
     std::vector<TransactionIndex> pool_;
     std::uint32_t next_nonce_ = 0;
-    std::deque<Attempt> latest_;  ///< the newest first
-    std::optional<Attempt> best_;
+    std::deque<page::TriedNonce> latest_;  ///< the newest first
+    std::optional<page::TriedNonce> best_;
 };
 
 }  // namespace bezant::web

@@ -40,15 +40,11 @@ Result<void> undo_at_bank(ClassState& state) {
     return {};
 }
 
-json::object statement_of(const ClassState& state, Seat customer) {
-    json::array payments;
+page::Bank statement_of(const ClassState& state, Seat customer) {
+    page::Bank bank{state.students[customer].at_bank, state.students[customer].is_frozen};
     for (const BankPayment& paid : state.bank_payments)
-        if (paid.from == customer || paid.to == customer)
-            payments.push_back(
-                {{"from", paid.from}, {"to", paid.to}, {"amount", paid.amount.value}});
-    return {{"balance", state.students[customer].at_bank.value},
-            {"isFrozen", state.students[customer].is_frozen},
-            {"payments", std::move(payments)}};
+        if (paid.from == customer || paid.to == customer) bank.payments.push_back(paid);
+    return bank;
 }
 
 }  // namespace bezant::web

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "class/room/class_state.hpp"
+#include "class/messages.hpp"
 
 namespace bezant::web {
 
@@ -12,7 +12,6 @@ namespace bezant::web {
 [[nodiscard]] Result<void> pay_at_bank(ClassState& state, const BankPayment& payment);
 /// Takes the newest payment back, as far as its payee still has the money.
 [[nodiscard]] Result<void> undo_at_bank(ClassState& state);
-/// A `Bank` of page/src/class/protocol.ts: what the bank tells one customer.
-[[nodiscard]] json::object statement_of(const ClassState& state, Seat customer);
+[[nodiscard]] page::Bank statement_of(const ClassState& state, Seat customer);
 
 }  // namespace bezant::web

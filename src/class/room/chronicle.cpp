@@ -23,8 +23,9 @@ Parameters parameters_of_class(const ClassState& state) {
     return class_parameters(state.id, state.start_time, owners);
 }
 
-json::array difference_of(const std::set<std::uint32_t>& all, const std::set<std::uint32_t>& left) {
-    json::array rest;
+std::vector<page::PaymentNumber> difference_of(const std::set<std::uint32_t>& all,
+                                               const std::set<std::uint32_t>& left) {
+    std::vector<page::PaymentNumber> rest;
     for (const std::uint32_t number : all)
         if (!left.contains(number)) rest.emplace_back(number);
     return rest;
@@ -174,23 +175,20 @@ std::uint32_t Chronicle::show(BlockIndex block) {
         write("block", json::value(to_hex(encoded(whole))));
         const std::uint32_t number = facts_.number_of(hidden.back());
         const auto miner = owner_of(public_key_hash(whole.transactions[0].inputs[0].public_key));
-        if (miner && was_mined(hidden.back()))
-            add({{"kind", "mined"}, {"who", *miner}, {"block", number}});
+        if (miner && was_mined(hidden.back())) add(page::BlockEvent{"mined", *miner, number});
     }
     return facts_.number_of(block);
 }
 
 void Chronicle::note_presence(Seat who, bool is_there) {
     if (standings_[who].is_there == is_there) return;
-    if (is_there) return add({{"kind", "started"}, {"who", who}, {"block", standings_[who].tip}});
-    add({{"kind", "stopped"}, {"who", who}});
+    if (is_there) return add(page::BlockEvent{"started", who, standings_[who].tip});
+    add(page::ParticipantEvent{"stopped", who});
 }
 
 void Chronicle::note_link(sim::Edge link, bool is_open) {
     if (links_.contains(link) == is_open) return;
-    add({{"kind", is_open ? "connected" : "disconnected"},
-         {"who", link.low},
-         {"other", link.high}});
+    add(page::LinkEvent{is_open ? "connected" : "disconnected", link.low, link.high});
 }
 
 void Chronicle::note_all_away() {
@@ -199,7 +197,7 @@ void Chronicle::note_all_away() {
 }
 
 void Chronicle::note_mining(Seat who, bool is_on) {
-    if (standings_[who].mines != is_on) add({{"kind", is_on ? "mines" : "rests"}, {"who", who}});
+    if (standings_[who].mines != is_on) add(page::ParticipantEvent{is_on ? "mines" : "rests", who});
 }
 
 void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionIndex>& pool) {
@@ -212,11 +210,10 @@ void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionI
             held.insert(facts_.number_of(payment));
     const Standing& before = standings_[who];
     if (tip == before.tip && held == before.pool) return;
-    add({{"kind", "tip"},
-         {"who", who},
-         {"block", tip},
-         {"removed", difference_of(before.pool, held)},
-         {"added", difference_of(held, before.pool)}});
+    add(page::TipEvent{.who = who,
+                       .block = tip,
+                       .removed = difference_of(before.pool, held),
+                       .added = difference_of(held, before.pool)});
 }
 
 void Chronicle::note_payment(Seat who, TransactionIndex payment, bool is_own) {
@@ -225,7 +222,7 @@ void Chronicle::note_payment(Seat who, TransactionIndex payment, bool is_own) {
     if (is_own && whole.inputs.front().public_key != state_.students[who].key) return;
     const std::uint32_t number = show(payment);
     if (!standings_[who].pool.contains(number))
-        add({{"kind", is_own ? "paid" : "held"}, {"who", who}, {"payment", number}});
+        add(page::PaymentEvent{is_own ? "paid" : "held", who, number});
 }
 
 void Chronicle::note_refusal(Seat who, BlockIndex block) {
@@ -234,11 +231,10 @@ void Chronicle::note_refusal(Seat who, BlockIndex block) {
     if (rejection == nullptr || !facts_.has(block)) return;
     const std::uint32_t number = facts_.number_of(block);
     if (!standings_[who].refused.emplace(true, number).second) return;
-    add({{"kind", "blockRefused"},
-         {"who", who},
-         {"block", number},
-         {"rule", to_text(rejection->reason)},
-         {"detail", finding_of(*rejection)}});
+    add(page::BlockRefusal{.who = who,
+                           .block = number,
+                           .rule = to_text(rejection->reason),
+                           .detail = finding_of(*rejection)});
 }
 
 void Chronicle::note_refusal(Seat who, TransactionIndex payment,
@@ -247,25 +243,18 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
     const std::uint32_t number = facts_.number_of(payment);
     if (!standings_[who].refused.emplace(false, number).second) return;
     if (held && facts_.has(*held) && are_rivals(*held, payment)) {
-        add({{"kind", "paymentRefused"},
-             {"who", who},
-             {"payment", number},
-             {"rule", "conflict"},
-             {"detail", ""}});
-        return add({{"kind", "doubleSpend"},
-                    {"who", who},
-                    {"payment", facts_.number_of(*held)},
-                    {"refused", number}});
+        add(page::PaymentRefusal{.who = who, .payment = number, .rule = "conflict", .detail = ""});
+        return add(page::DoubleSpendEvent{
+            .who = who, .payment = facts_.number_of(*held), .refused = number});
     }
     const BlockIndex tip = tip_of(who);
     const auto verdict = archive_.check_payment_on(payment, next(archive_.blocks().height_of(tip)),
                                                    archive_.coins_at(tip));
     if (verdict) return;
-    add({{"kind", "paymentRefused"},
-         {"who", who},
-         {"payment", number},
-         {"rule", to_text(verdict.error().reason)},
-         {"detail", finding_of(verdict.error())}});
+    add(page::PaymentRefusal{.who = who,
+                             .payment = number,
+                             .rule = to_text(verdict.error().reason),
+                             .detail = finding_of(verdict.error())});
 }
 
 bool Chronicle::note_cheat(Seat who, std::string_view name, BlockIndex block, bool is_again) {
@@ -287,12 +276,10 @@ void Chronicle::add_cheat(Seat who, std::string_view name, std::pair<bool, std::
                           bool is_again, std::optional<std::uint32_t> rival) {
     if (is_again && standings_[who].cheats.contains(subject)) return;
     for (Standing& standing : standings_) standing.refused.erase(subject);
-    json::object event{{"kind", "cheat"},
-                       {"who", who},
-                       {"cheat", name},
-                       {subject.first ? "block" : "payment", subject.second}};
-    if (rival) event["rival"] = *rival;
-    add(std::move(event));
+    page::CheatEvent event{.who = who, .cheat = name, .rival = rival};
+    if (subject.first) event.block = subject.second;
+    if (!subject.first) event.payment = subject.second;
+    add(event);
 }
 
 void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number,
@@ -306,7 +293,14 @@ void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t n
     if (apply_transfer(transfer)) write("transfer", std::move(transfer));
 }
 
-void Chronicle::record(Action action, const std::vector<Seat>& students, const json::object& more) {
+void Chronicle::record_publication(const std::vector<Seat>& team, std::uint32_t payment) {
+    page::FaultEvent event = fault_of(Action::publish, {team.front()});
+    event.team.emplace(team.begin(), team.end());
+    event.payment = payment;
+    add(event);
+}
+
+page::FaultEvent Chronicle::fault_of(Action action, const std::vector<Seat>& students) const {
     // The name for programs, and the sentence with the students' names
     constexpr auto texts = std::to_array<std::pair<std::string_view, std::string_view>>(
         {{"split", "The teacher cuts the network in two"},
@@ -318,12 +312,9 @@ void Chronicle::record(Action action, const std::vector<Seat>& students, const j
     std::array<std::string, 2> names;
     for (std::size_t i = 0; i < students.size(); ++i)
         names.at(i) = state_.students[students[i]].name;
-    json::object event{{"kind", "fault"},
-                       {"fault", name},
-                       {"participants", json::array(students.begin(), students.end())},
-                       {"detail", fmt::format(fmt::runtime(sentence), names[0], names[1])}};
-    for (const auto& member : more) event[member.key()] = member.value();
-    add(std::move(event));
+    return {.fault = page::ClassFault{name},
+            .participants = std::vector<page::ParticipantNumber>{students.begin(), students.end()},
+            .detail = fmt::format(fmt::runtime(sentence), names[0], names[1])};
 }
 
 BlockIndex Chronicle::common_tip() const {

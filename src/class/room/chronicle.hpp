@@ -65,9 +65,11 @@ public:
     void note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number, Duration arrives);
     /// What the teacher or a team has done.
     enum class Action : std::uint8_t { split, heal, cut_link, heal_link, publish };
-    /// `more` has the members that only this action has.
-    void record(Action action, const std::vector<Seat>& students = {},
-                const json::object& more = {});
+    void record(Action action, const std::vector<Seat>& students = {}) {
+        add(fault_of(action, students));
+    }
+    /// `team` has its leader first. `payment` is the number of the one that it takes back.
+    void record_publication(const std::vector<Seat>& team, std::uint32_t payment);
 
     [[nodiscard]] const Archive& archive() const { return archive_; }
     [[nodiscard]] const Recording& recording() const { return recording_; }
@@ -124,8 +126,9 @@ private:
                    bool is_again, std::optional<std::uint32_t> rival = {});
 
     void write(std::string_view what, json::value value);
-    void add(json::object event);
-    [[nodiscard]] bool apply(json::object event);
+    [[nodiscard]] page::FaultEvent fault_of(Action action, const std::vector<Seat>& students) const;
+    void add(const page::Happening& event);
+    [[nodiscard]] bool apply(const json::value& event);
     [[nodiscard]] bool apply_to(Standing& standing, const json::value& event) const;
     void count_deeds(const json::value& event);
     [[nodiscard]] bool apply_transfer(const json::value& transfer);

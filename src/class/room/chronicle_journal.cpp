@@ -3,7 +3,6 @@
 // with the time `at` in microseconds, and one of `block`, `payment`, `event` and `transfer`.
 #include "class/room/chronicle.hpp"
 #include "core/ledger/codec.hpp"
-#include "web/api/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -11,9 +10,10 @@ void Chronicle::write(std::string_view what, json::value value) {
     journal_ += json_text({{"at", now_.microseconds}, {what, std::move(value)}}) + "\n";
 }
 
-void Chronicle::add(json::object event) {
-    write("event", event);
-    const bool is_good = apply(std::move(event));
+void Chronicle::add(const page::Happening& event) {
+    const json::value written = page_json(event);
+    write("event", written);
+    const bool is_good = apply(written);
     CHECK(is_good, "an event names a student, and blocks and payments that were shown");
 }
 
@@ -60,28 +60,26 @@ void Chronicle::count_deeds(const json::value& event) {
             ++standings_[static_cast<Seat>(*seat)].deeds.cheats["team"];
 }
 
-bool Chronicle::apply(json::object event) {
-    json::value value = std::move(event);
-    const std::string kind = text_in(value, "kind");
-    const Seat who = index_in(value, "who");
+bool Chronicle::apply(const json::value& event) {
+    const std::string kind = text_in(event, "kind");
+    const Seat who = index_in(event, "who");
     if (kind == "fault") {
-        said_.emplace_back(now_, text_in(value, "detail"));
-    } else if (who >= state_.students.size() || !apply_to(standings_[who], value)) {
+        said_.emplace_back(now_, text_in(event, "detail"));
+    } else if (who >= state_.students.size() || !apply_to(standings_[who], event)) {
         return false;
     }
     if (kind == "tip" && archive_.validate_block(facts_.blocks()[standings_[who].tip]) != nullptr)
         return false;
-    count_deeds(value);
-    if (kind == "connected") links_.insert({who, index_in(value, "other")});
-    if (kind == "disconnected") links_.erase({who, index_in(value, "other")});
+    count_deeds(event);
+    if (kind == "connected") links_.insert({who, index_in(event, "other")});
+    if (kind == "disconnected") links_.erase({who, index_in(event, "other")});
     if (recording_.has_ended()) return true;
-    value.as_object()["at"] = seconds_in_json(now_);
-    recording_.add_event(now_, value);
+    recording_.add_event(now_, {event});
     if (++records_ >= records_max) {
         const Error full =
             input_error(phrase("The wall cannot show more of this class"),
                         phrase("The phones go on, and you can still save the ledger."));
-        recording_.end(now_, {{"failure", web::failure_json(full)}});
+        recording_.end(now_, failure_of(full));
     }
     return true;
 }
@@ -95,8 +93,8 @@ bool Chronicle::apply_transfer(const json::value& transfer) {
         number >= (is_block ? facts_.blocks().size() : facts_.payments().size()))
         return false;
     const auto arrives = static_cast<std::int64_t>(number_in(transfer, "arrives").value_or(0));
-    const bool is_new = facts_.add_transfer(from, to, is_block ? "block" : "payment", number, now_,
-                                            microseconds(arrives));
+    const bool is_new =
+        facts_.add_transfer({from, to, now_, microseconds(arrives)}, is_block, number);
     records_ += is_new ? 1 : 0;
     return is_new;
 }
@@ -106,7 +104,8 @@ bool Chronicle::replay(std::string_view line) {
     const auto at = number_in(record, "at");
     if (!at || static_cast<std::int64_t>(*at) < now_.microseconds) return false;
     advance(microseconds(static_cast<std::int64_t>(*at)) - now_);
-    if (const auto* event = member_of(record, "event").if_object()) return apply(*event);
+    if (const json::value& event = member_of(record, "event"); event.is_object())
+        return apply(event);
     if (const json::value& transfer = member_of(record, "transfer"); !transfer.is_null())
         return apply_transfer(transfer);
     if (const auto block = block_from_bytes(bytes_in(member_of(record, "block")))) {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "class/messages.hpp"
+
 namespace bezant::web {
 
 namespace {
@@ -58,43 +60,12 @@ ClassState new_class(const Hash256& entropy) {
             .secret = tagged_hash("bezant/class/secret", entropy.view())};
 }
 
-json::object state_in_json(const ClassState& state) {
-    json::array students;
-    for (const Student& student : state.students) {
-        students.push_back({{"name", student.name},
-                            {"key", to_hex(student.key.view())},
-                            {"isSimulated", student.is_simulated},
-                            {"isRemoved", student.is_removed},
-                            {"weight", student.weight},
-                            {"isBeyondSplit", student.is_beyond_split},
-                            {"atBank", student.at_bank.value},
-                            {"isFrozen", student.is_frozen}});
-    }
-    json::array cuts;
+std::string state_file_of(const ClassState& state) {
+    json::object object = page_json(state).as_object();
+    json::array& cuts = object["cuts"].emplace_array();
     for (const sim::Edge edge : state.cuts)
         cuts.push_back({{"one", edge.low}, {"other", edge.high}});
-    json::array payments;
-    for (const BankPayment& paid : state.bank_payments)
-        payments.push_back({{"from", paid.from}, {"to", paid.to}, {"amount", paid.amount.value}});
-    return {{"id", state.id},
-            {"code", state.code},
-            {"students", std::move(students)},
-            {"simulated", state.simulated},
-            {"isDoorOpen", state.is_door_open},
-            {"startTime", state.start_time},
-            {"owners", state.owners},
-            {"task", state.task},
-            {"paceSeconds", state.pace_seconds},
-            {"isPaused", state.is_paused},
-            {"cuts", std::move(cuts)},
-            {"bankPayments", std::move(payments)}};
-}
-
-std::string state_file_of(const ClassState& state) {
-    json::object object = state_in_json(state);
-    json::array banned;
-    for (const PublicKey& key : state.banned) banned.emplace_back(to_hex(key.view()));
-    object["banned"] = std::move(banned);
+    object["banned"] = page_json(state.banned);
     if (const auto& team = state.last_team)
         object["lastTeam"] = {{"leader", team->leader}, {"isDissolved", team->is_dissolved}};
     object["secret"] = to_hex(state.secret.view());

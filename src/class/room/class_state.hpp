@@ -55,7 +55,7 @@ struct ClassState {
     Hash256 secret;  ///< the keys of simulated students follow from it
     std::vector<Student> students{};
     std::set<PublicKey> banned{};  ///< removed before the start
-    std::uint32_t simulated = 0;
+    std::uint32_t simulated = 0;   ///< how many simulated students the teacher has asked for
     bool is_door_open = true;
     std::uint32_t start_time = 0;  ///< of the genesis block
     Seat owners = 0;               ///< the students that the class started with; 0 before
@@ -73,8 +73,6 @@ struct ClassState {
 
 /// Returns a class without students. Its id, code and secret follow from these random bytes.
 [[nodiscard]] ClassState new_class(const Hash256& entropy);
-/// A `ClassState` of page/src/class/protocol.ts: all but the secret.
-[[nodiscard]] json::object state_in_json(const ClassState& state);
 /// The content of the file `class.json`, and its reader.
 [[nodiscard]] std::string state_file_of(const ClassState& state);
 [[nodiscard]] Result<ClassState> state_from_file(std::string_view text);

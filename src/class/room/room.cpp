@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "class/room/wiring.hpp"
-#include "web/api/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -184,7 +183,7 @@ void Room::tell(Seat seat, const json::value& item) {
 
 void Room::deny(ConnectionId id, const Error& why) {
     Outbox& outbox = connections_.at(id).outbox;
-    outbox.add(web::failure_json(why, {{"kind", "denied"}}));
+    outbox.add(failure_item("denied", why));
     for (std::string& frame : outbox.take()) output_.frames.emplace_back(id, std::move(frame));
     close(id);
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "class/messages.hpp"
 #include "class/room/cables.hpp"
 #include "class/room/chronicle.hpp"
 
@@ -43,19 +44,19 @@ public:
     void close(ConnectionId connection);
     /// Advances the room by this time. No more than a second counts.
     void advance(Duration passed);
-    /// Carries out a `Command` of page/src/class/protocol.ts. The start needs the time of day.
-    [[nodiscard]] Result<void> command(const json::value& command, Time time_of_day);
+    /// Carries out a page::Command. The start needs the time of day.
+    [[nodiscard]] Result<void> command(const json::value& sent, Time time_of_day);
     [[nodiscard]] RoomOutput take_output();
 
     [[nodiscard]] const ClassState& state() const { return state_; }
     [[nodiscard]] bool is_seated(ConnectionId connection) const;
     /// Null until the class has started.
     [[nodiscard]] const Chronicle* chronicle() const { return chronicle_ ? &*chronicle_ : nullptr; }
-    /// Counts the changes of the `World` of page/src/protocol.ts, and differs between programs.
+    /// Counts the changes of `world`, and differs between programs.
     [[nodiscard]] std::uint64_t edition() const { return edition_; }
-    [[nodiscard]] json::object world_in_json() const;
-    /// A `Wall` of page/src/class/protocol.ts.
-    [[nodiscard]] json::object wall_in_json() const;
+    [[nodiscard]] page::World world() const;
+    /// The result lacks the addresses.
+    [[nodiscard]] page::Wall wall() const;
 
 private:
     struct Connection {
@@ -153,11 +154,10 @@ private:
     void supply_member(Seat seat);
     [[nodiscard]] BlockIndex give(Seat seat, BlockIndex from, BlockIndex to, bool is_secret);
     // room_commands.cpp
-    [[nodiscard]] Result<void> carry_out(std::string_view kind, const json::value& command,
-                                         Time time_of_day);
-    [[nodiscard]] Result<void> change_student(std::string_view kind, const json::value& command);
-    [[nodiscard]] Result<void> change_class(std::string_view kind, const json::value& command);
-    [[nodiscard]] Result<void> change_links(std::string_view kind, const json::value& command);
+    [[nodiscard]] Result<void> carry_out(const page::Command& command, Time time_of_day);
+    [[nodiscard]] Result<void> change_student(const page::Command& command);
+    [[nodiscard]] Result<void> change_class(const page::Command& command);
+    [[nodiscard]] Result<void> change_links(const page::Command& command);
     [[nodiscard]] Result<void> start(Time time_of_day);
     void remove(Seat seat);
     /// Tells each phone its seat, after seats have moved before the start.
@@ -167,8 +167,8 @@ private:
     void heal();
     // room_json.cpp
     [[nodiscard]] Weights weights() const;
-    [[nodiscard]] json::value team_in_json(const Weights& weights) const;
-    [[nodiscard]] json::value ended_team_in_json() const;
+    [[nodiscard]] std::optional<page::Team> shown_team(const Weights& weights) const;
+    [[nodiscard]] std::optional<page::EndedTeam> ended_team() const;
     void send_status();
 
     ClassState state_;

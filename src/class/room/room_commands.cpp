@@ -11,16 +11,15 @@ namespace bezant::web {
 
 namespace {
 
-Result<void> set_number(std::uint32_t& setting, const json::value& command, std::string_view name,
+Result<void> set_number(std::uint32_t& setting, std::optional<std::uint32_t> number,
                         std::uint32_t low, std::uint32_t high) {
-    const auto number = number_in(command, name, high);
-    if (!number || *number < low) {
+    if (!number || *number < low || *number > high) {
         return unexpected(
             input_error(phrase("This number cannot be used"),
                         phrase("Choose a whole one from {low} to {high}",
                                {{"low", std::to_string(low)}, {"high", std::to_string(high)}})));
     }
-    setting = static_cast<std::uint32_t>(*number);
+    setting = *number;
     return {};
 }
 
@@ -38,9 +37,9 @@ void reach(const sim::Graph& tree, Seat seat, Seat avoided, std::vector<Seat>& r
 
 }  // namespace
 
-Result<void> Room::command(const json::value& command, Time time_of_day) {
+Result<void> Room::command(const json::value& sent, Time time_of_day) {
     const std::uint32_t task_before = state_.task;
-    const auto done = carry_out(text_in(command, "kind"), command, time_of_day);
+    const auto done = carry_out(lenient_message<page::Command>(sent), time_of_day);
     if (!done) return done;
     // The team races one class, so a cut that was left from the task before is healed.
     const bool is_cut =
@@ -53,17 +52,16 @@ Result<void> Room::command(const json::value& command, Time time_of_day) {
     return {};
 }
 
-Result<void> Room::carry_out(std::string_view kind, const json::value& command, Time time_of_day) {
-    if (!member_of(command, "student").is_null()) return change_student(kind, command);
-    if (kind == "start") return start(time_of_day);
-    if (kind == "pace")
-        return set_number(state_.pace_seconds, command, "seconds", pace_seconds_min,
-                          pace_seconds_max);
-    if (kind == "door") {
-        state_.is_door_open = is_true_in(command, "isOpen");
+Result<void> Room::carry_out(const page::Command& command, Time time_of_day) {
+    if (command.student) return change_student(command);
+    if (command.kind == "start") return start(time_of_day);
+    if (command.kind == "pace")
+        return set_number(state_.pace_seconds, command.seconds, pace_seconds_min, pace_seconds_max);
+    if (command.kind == "door") {
+        state_.is_door_open = command.is_open.or_empty();
         return {};
     }
-    if (kind == "simulate") {
+    if (command.kind == "simulate") {
         if (state_.simulated == simulated_max)
             return unexpected(input_error(plural_phrase(
                 "A class can have at most {count} simulated student",
@@ -71,8 +69,8 @@ Result<void> Room::carry_out(std::string_view kind, const json::value& command, 
         ++state_.simulated;
         return {};
     }
-    if (state_.has_started()) return change_class(kind, command);
-    if (kind != "empty")
+    if (state_.has_started()) return change_class(command);
+    if (command.kind != "empty")
         return unexpected(input_error(phrase("The class has not started"), phrase("Start it")));
     while (!connections_.empty())
         deny(connections_.begin()->first,
@@ -114,30 +112,31 @@ Result<void> Room::start(Time time_of_day) {
     return {};
 }
 
-Result<void> Room::change_class(std::string_view kind, const json::value& command) {
-    if (kind == "task") return set_number(state_.task, command, "task", 1, end_task);
-    if (kind == "undo") return undo_at_bank(state_);
-    if (kind != "pause") return change_links(kind, command);
-    state_.is_paused = is_true_in(command, "isOn");
+Result<void> Room::change_class(const page::Command& command) {
+    if (command.kind == "task") return set_number(state_.task, command.task, 1, end_task);
+    if (command.kind == "undo") return undo_at_bank(state_);
+    if (command.kind != "pause") return change_links(command);
+    state_.is_paused = command.is_on.or_empty();
     return {};
 }
 
-Result<void> Room::change_links(std::string_view kind, const json::value& command) {
+Result<void> Room::change_links(const page::Command& command) {
     CHECK(chronicle_, "the class has started");
-    if (kind == "split") {
+    if (command.kind == "split") {
         split();
         chronicle_->record(Chronicle::Action::split);
         return {};
     }
-    if (kind == "heal") {
+    if (command.kind == "heal") {
         heal();
         return {};
     }
-    const sim::Edge link = sim::edge_of(index_in(command, "one"), index_in(command, "other"));
-    if (kind != "cut" || link.high >= state_.students.size() || link.low == link.high)
+    const sim::Edge link =
+        sim::edge_of(command.one.value_or(UINT32_MAX), command.other.value_or(UINT32_MAX));
+    if (command.kind != "cut" || link.high >= state_.students.size() || link.low == link.high)
         return unexpected(
             input_error(phrase("The class has no such command"), phrase("Reload the page")));
-    const bool is_cut = is_true_in(command, "isOn");
+    const bool is_cut = command.is_on.or_empty();
     state_.cuts.erase(link);
     if (is_cut) state_.cuts.insert(link);
     if (!is_cut &&
@@ -173,26 +172,27 @@ void Room::split() {
 }
 
 /// A command names a student by its key, because seats move up before the start.
-Result<void> Room::change_student(std::string_view kind, const json::value& command) {
-    const auto seat = state_.seat_of(fixed_in<PublicKey>(member_of(command, "student")));
+Result<void> Room::change_student(const page::Command& command) {
+    const auto seat =
+        state_.seat_of(fixed_from_hex<PublicKey>(*command.student).value_or(PublicKey{}));
     if (!seat) return unexpected(input_error(phrase("This student is not in the class")));
     Student& student = state_.students[*seat];
-    if (kind == "weight") {
+    if (command.kind == "weight") {
         ++edition_;
-        return set_number(student.weight, command, "weight", 0, weight_max);
+        return set_number(student.weight, command.weight, 0, weight_max);
     }
-    if (kind == "rename") {
-        auto name = checked_name(text_in(command, "name"), state_, seat);
+    if (command.kind == "rename") {
+        auto name = checked_name(command.name.or_empty(), state_, seat);
         if (!name) return unexpected(name.error());
         student.name = *std::move(name);
         announce(*seat);
-    } else if (kind == "remove") {
+    } else if (command.kind == "remove") {
         remove(*seat);
-    } else if (kind == "freeze") {
-        student.is_frozen = is_true_in(command, "isOn");
-    } else if (const auto amount = number_in(command, "amount", bank_balance_max.value);
-               kind == "balance" && amount) {
-        student.at_bank = Amount{*amount};
+    } else if (command.kind == "freeze") {
+        student.is_frozen = command.is_on.or_empty();
+    } else if (command.kind == "balance" && command.amount &&
+               *command.amount <= bank_balance_max.value) {
+        student.at_bank = Amount{*command.amount};
     } else {
         return unexpected(input_error(phrase("This is no balance"),
                                       phrase("Type an amount from 0 to 1000000, such as 2.50")));

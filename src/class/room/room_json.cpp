@@ -46,23 +46,23 @@ Room::Weights Room::weights() const {
     return sums;
 }
 
-json::value Room::team_in_json(const Weights& weights) const {
-    if (!team_ || !chronicle_) return nullptr;
+std::optional<page::Team> Room::shown_team(const Weights& weights) const {
+    if (!team_ || !chronicle_) return std::nullopt;
     const BlockTree& blocks = chronicle_->archive().blocks();
     const BlockIndex fork = blocks.fork_point(team_->tip, chronicle_->common_tip());
-    return {{"leader", team_->members.front()},
-            {"payment", team_->payment},
-            {"size", team_->members.size()},
-            {"members", json::array(team_->members.begin(), team_->members.end())},
-            {"height", blocks.height_of(team_->tip).value},
-            {"forkHeight", blocks.height_of(fork).value},
-            {"share", part_of(whole_share, weights.team, weights.all)}};
+    return page::Team{.leader = team_->members.front(),
+                      .size = team_->members.size(),
+                      .share = part_of(whole_share, weights.team, weights.all),
+                      .height = blocks.height_of(team_->tip),
+                      .fork_height = blocks.height_of(fork),
+                      .members = team_->members,
+                      .payment = team_->payment};
 }
 
 /// A team that is gone and was not dissolved has ended with an earlier program.
-json::value Room::ended_team_in_json() const {
-    if (team_ || !state_.last_team) return nullptr;
-    return {{"leader", state_.last_team->leader}, {"isByRestart", !state_.last_team->is_dissolved}};
+std::optional<page::EndedTeam> Room::ended_team() const {
+    if (team_ || !state_.last_team) return std::nullopt;
+    return page::EndedTeam{state_.last_team->leader, !state_.last_team->is_dissolved};
 }
 
 /// Those who mine share the hash rate that gives the pace, as if the difficulty had followed them.
@@ -74,11 +74,13 @@ void Room::send_status() {
                        hashes_per_block(chronicle_->archive().parameters().target_limit)) *
                        rate_seconds / state_.pace_seconds
                  : 0;
-    json::object status{
-        {"kind", "status"},        {"now", chronicle_ ? chronicle_->now().microseconds / 1'000 : 0},
-        {"task", state_.task},     {"isPaused", state_.is_paused},
-        {"present", sums.present}, {"team", team_in_json(sums)},
-        {"stake", stake_},         {"endedTeam", ended_team_in_json()}};
+    page::Status status{.now = chronicle_ ? chronicle_->now().microseconds / 1'000 : 0,
+                        .task = state_.task,
+                        .is_paused = state_.is_paused,
+                        .present = sums.present,
+                        .team = shown_team(sums),
+                        .ended_team = ended_team(),
+                        .stake = stake_};
     std::set<Seat> present;
     for (Seat seat = 0; seat < presences_.size(); ++seat)
         if (presences_[seat].connection) present.insert(seat);
@@ -86,60 +88,48 @@ void Room::send_status() {
         chronicle_ ? sides_of(network(false), present) : std::vector<std::vector<Seat>>{};
     for (const Seat seat : present) {
         const Presence& presence = presences_[seat];
-        status["side"] = nullptr;
+        status.side.reset();
         for (std::size_t side = 0; side < sides.size(); ++side)
-            if (std::ranges::count(sides[side], seat) > 0) status["side"] = side;
+            if (std::ranges::count(sides[side], seat) > 0) status.side = side;
         const std::uint64_t weight = state_.students[seat].weight;
         const std::uint64_t all = presence.mines ? sums.all : sums.all + weight;
-        status["rate"] = part_of(whole_rate, weight, all);
-        status["share"] = part_of(whole_share, weight, all);
-        status["heard"] =
+        status.rate = part_of(whole_rate, weight, all);
+        status.share = part_of(whole_share, weight, all);
+        status.heard =
             chronicle_ && presence.last_paid ? chronicle_->holders_of(*presence.last_paid) : 0;
-        if (state_.task == bank_task) status["bank"] = statement_of(state_, seat);
-        tell(seat, status);
+        if (state_.task == bank_task) status.bank = statement_of(state_, seat);
+        tell(seat, page_json(status));
     }
 }
 
-json::object Room::wall_in_json() const {
-    json::array present;
-    for (const Presence& presence : presences_)
-        present.emplace_back(presence.connection.has_value());
-    return {{"state", state_in_json(state_)},
-            {"present", std::move(present)},
-            {"visits", visits_},
-            {"team", team_in_json(weights())},
-            {"endedTeam", ended_team_in_json()}};
+page::Wall Room::wall() const {
+    page::Wall wall{.state = state_,
+                    .visits = visits_,
+                    .team = shown_team(weights()),
+                    .ended_team = ended_team()};
+    for (const Presence& each : presences_) wall.present.push_back(each.connection.has_value());
+    return wall;
 }
 
-json::object Room::world_in_json() const {
+page::World Room::world() const {
     CHECK(chronicle_, "the class has started");
     const auto positions = class_positions(graph_, state_.owners);
     double all = 0;
     for (const Student& student : state_.students) all += student.is_removed ? 0 : student.weight;
-    json::array participants;
+    const double hashes = hashes_per_block(chronicle_->archive().parameters().target_limit);
+    page::World world{.scenario = "class",
+                      .description = "Each student's phone is a participant.",
+                      .edition = edition_,
+                      .hash_rate = hashes / state_.pace_seconds,
+                      .hashes_per_block = hashes,
+                      .is_searched = true};
     for (Seat seat = 0; seat < state_.students.size(); ++seat) {
         const Student& student = state_.students[seat];
-        participants.push_back(
-            {{"name", student.name},
-             {"x", positions[seat].x},
-             {"y", positions[seat].y},
-             {"hashShare", student.is_removed || all == 0 ? 0 : student.weight / all},
-             {"isAttacker", false}});
+        const double share = student.is_removed || all == 0 ? 0 : student.weight / all;
+        world.participants.push_back({student.name, positions[seat].x, positions[seat].y, share});
     }
-    json::array links;
-    for (const sim::Edge link : graph_.edges()) links.push_back(json::array{link.low, link.high});
-    const double hashes = hashes_per_block(chronicle_->archive().parameters().target_limit);
-    return {{"scenario", "class"},
-            {"description", "Each student's phone is a participant."},
-            {"seed", 0},
-            {"edition", edition_},
-            {"participants", std::move(participants)},
-            {"links", std::move(links)},
-            {"hashRate", hashes / state_.pace_seconds},
-            {"hashesPerBlock", hashes},
-            {"isSearched", true},
-            {"signers", 0},
-            {"attack", ""}};
+    for (const sim::Edge link : graph_.edges()) world.links.emplace_back(link.low, link.high);
+    return world;
 }
 
 }  // namespace bezant::web

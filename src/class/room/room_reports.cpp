@@ -6,7 +6,6 @@
 #include "class/room/bank.hpp"
 #include "class/room/room.hpp"
 #include "core/ledger/codec.hpp"
-#include "web/api/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -131,7 +130,7 @@ void Room::take_bank_payment(Seat seat, const json::value& item) {
         pay_at_bank(state_, {.from = seat,
                              .to = index_in(item, "to"),
                              .amount = Amount{number_in(item, "amount").value_or(0)}});
-    tell(seat, web::failure_json(paid ? Error{} : paid.error(), {{"kind", "banked"}}));
+    tell(seat, failure_item("banked", paid ? Error{} : paid.error()));
     if (paid) note_change();
 }
 

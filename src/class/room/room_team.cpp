@@ -77,9 +77,7 @@ void Room::take_secret_block(Seat seat, std::optional<BlockIndex> block) {
 void Room::publish() {
     CHECK(team_ && chronicle_, "there is a team");
     const Seat leader = team_->members.front();
-    chronicle_->record(Chronicle::Action::publish, {leader},
-                       {{"team", json::array(team_->members.begin(), team_->members.end())},
-                        {"payment", team_->payment}});
+    chronicle_->record_publication(team_->members, team_->payment);
     const BlockTree& blocks = chronicle_->archive().blocks();
     for (const Seat member : team_->members)
         if (presences_[member].connection &&

@@ -60,10 +60,9 @@ web::Reply ClassServer::answer_wall(std::string_view method, std::string_view ta
             return web::failure_reply(400, done.error());
     if (auto done = step({}); !done) return web::failure_reply(500, done.error());
     if (path != "/api/class") return host_.answer(target);
-    json::object wall = room().wall_in_json();
-    const std::vector<std::string> addresses = addresses_();
-    wall["addresses"] = json::array(addresses.begin(), addresses.end());
-    return {.body = json_text(std::move(wall))};
+    web::page::Wall wall = room().wall();
+    wall.addresses = addresses_();
+    return {.body = page_text(wall)};
 }
 
 Result<void> ClassServer::step(Duration passed) {

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] boost::asio::awaitable<void> serve_phone(
         boost::beast::tcp_stream stream, system::UpgradeRequest request,
         std::shared_ptr<system::Connections> connections);
-    /// Answers a request of page/src/class/protocol.ts. The caller has checked who sends it.
+    /// Answers a request of the wall (page::Wall). The caller has checked who sends it.
     [[nodiscard]] web::Reply answer_wall(std::string_view method, std::string_view target,
                                          std::string_view body);
     /// Lets time pass until a file cannot be written, and returns that error.

@@ -67,7 +67,7 @@ public:
         object["height"] = place.height.value;
         object["confirmations"] = ledger_.confirmations(place.height);
         object["blocktime"] = header.time;
-        object["merkle_path"] = report::path_in_json(ledger_.shown_path(place));
+        object["merkle_path"] = message_json(ledger_.shown_path(place));
         object["kind"] = "transaction";
         return object;
     }

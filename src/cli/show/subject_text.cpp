@@ -35,8 +35,8 @@ struct TreeLines {
 std::string tree_of(const report::TextStyle& style, const report::ShownPath& path) {
     const TreeLines lines =
         style.unicode ? TreeLines{"├─", "└─", "│ "} : TreeLines{"|-", "`-", "| "};
-    const auto on_path = [&](ByteView hash, std::string_view what) {
-        const std::string digits = report::short_digits(style, to_hex_reversed(hash));
+    const auto on_path = [&](const std::string& hash, std::string_view what) {
+        const std::string digits = report::short_digits(style, hash);
         return fmt::format("{}{}{}\n", report::toned(style, report::Tone::accent, digits),
                            what.empty() ? "" : "  ", what);
     };
@@ -45,11 +45,10 @@ std::string tree_of(const report::TextStyle& style, const report::ShownPath& pat
     std::string below;
     for (const auto& step : std::views::reverse(path.steps)) {
         const bool is_root = &step == &path.steps.back();
-        above += on_path(step.hashes.parent.view(), is_root ? "merkle root" : "");
-        const std::string sibling = fmt::format(
-            "{}  {}\n", report::short_digits(style, to_hex_reversed(step.hashes.sibling.view())),
-            step.covers);
-        if (step.hashes.is_sibling_left) {
+        above += on_path(step.parent, is_root ? "merkle root" : "");
+        const std::string sibling =
+            fmt::format("{}  {}\n", report::short_digits(style, step.sibling), step.covers);
+        if (step.side == "left") {
             above += fmt::format("{0}{1}{2}{0}{3}", indent, lines.first_child, sibling,
                                  lines.last_child);
             indent += "  ";
@@ -59,8 +58,7 @@ std::string tree_of(const report::TextStyle& style, const report::ShownPath& pat
             indent += lines.passing;
         }
     }
-    return above + on_path(path.leaf.view(), path.position == 0 ? "this reward" : "this payment") +
-           below;
+    return above + on_path(path.leaf, path.position == 0 ? "this reward" : "this payment") + below;
 }
 
 /// Draws a path as a tree, from the merkle root down. It fits 80 columns for blocks of up to

@@ -6,9 +6,10 @@
 #include <vector>
 
 #include "cli/view/site.hpp"
+#include "core/text/message_reader.hpp"
 #include "system/http/page_file.hpp"
-#include "web/api/json_reader.hpp"
 #include "web/api/target.hpp"
+#include "web/messages/choice.hpp"
 #include "web/start_json.hpp"
 
 namespace bezant::cli {
@@ -29,12 +30,9 @@ system::HttpResponse run_is_gone() {
 }
 
 Result<std::uint64_t> run_named_in(std::string_view body) {
-    const auto value = json_from_text(body);
-    if (!value) return unexpected(value.error());
-    web::JsonReader reader{*value, "the request"};
-    const std::uint64_t run = reader.whole_number("run", UINT32_MAX);
-    if (!reader.outcome()) return unexpected(reader.outcome().error());
-    return run;
+    const auto request = checked_message<web::page::Started>(json_from_text(body), "the request");
+    if (!request) return unexpected(request.error());
+    return request->value;
 }
 
 system::HttpResponse response_of(web::Reply reply) {

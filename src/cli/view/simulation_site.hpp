@@ -18,7 +18,7 @@
 
 namespace bezant::cli {
 
-/// Serves the page and the runs that its visitors ask for; page/src/protocol.ts describes the
+/// Serves the page and the runs that its visitors ask for; web/messages describes the
 /// requests. It keeps the runs that were used last, and cancels others. Each lives in a RunProcess.
 class SimulationSite final : public system::HttpService {
 public:

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/http/access.hpp"
+#include "web/messages/choice.hpp"
 #include "web/run_reply.hpp"
 
 namespace bezant::cli {
@@ -33,7 +34,7 @@ system::HttpResponse json_response(std::string body) {
 }
 
 system::HttpResponse run_response(std::uint64_t run) {
-    return json_response(json_text(json::object{{"run", run}}));
+    return json_response(page_text(web::page::Started{run}));
 }
 
 system::HttpResponse failure_response(unsigned status, const Error& problem) {

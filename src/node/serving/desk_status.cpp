@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/desk_status.hpp"
 
-#include "core/text/json.hpp"
+#include "node/rpc/json/page_json.hpp"
 #include "system/entropy.hpp"
 
 namespace bezant::serving {
@@ -79,11 +79,10 @@ system::HttpResponse DeskStatus::answer(ByteView body) {
         return {.status = 503, .body = "this node is busy: try again later\n"};
     if (!is_signed || signer->first != treasurer_)
         return {.status = 403, .body = "only the club's treasurer may ask this\n"};
-    json::array conditions;
+    std::vector<rpc::Condition> conditions;
     for (const node::ConditionReport& each : node_.conditions())
-        conditions.push_back(
-            {{"name", each.name()}, {"problem", is_problem(each.kind)}, {"advice", each.advice}});
-    return {.content_type = "application/json", .body = json_text(conditions)};
+        conditions.push_back({each.name(), is_problem(each.kind), each.advice});
+    return {.content_type = "application/json", .body = page_text(conditions)};
 }
 
 }  // namespace bezant::serving

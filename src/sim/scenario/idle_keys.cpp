@@ -103,7 +103,7 @@ bool is_fee_max_unused(const Situation& at) {
     return is_amount_min_unused(at) && payments_of_attack(at) != AttackPayments::fee_max;
 }
 
-/// Whether nothing asks an honest wallet to pay. An attack does so only with the workload's amount.
+/// Whether nothing asks any wallet to pay. An attack does so only with the workload's amount.
 bool are_wallets_idle(const Situation& at) {
     return is_amount_min_unused(at) && at.runner != Runner::program &&
            std::ranges::count(at.scenario.actions, ActionKind::pay, &Action::kind) == 0;

@@ -5,36 +5,38 @@ namespace bezant::web {
 
 namespace {
 
-struct PhraseValueJson {
-    json::value operator()(const std::string& text) const { return json::string{text}; }
-    json::value operator()(std::uint64_t number) const { return number; }
-    json::value operator()(Amount amount) const {
-        return json::object{{"amount", to_text(amount)}};
-    }
-    json::value operator()(Duration span) const {
-        return json::object{{"seconds", span.microseconds / 1'000'000}};
+struct PhraseValue {
+    using Value = page::Phrase::Value;
+
+    Value operator()(const auto& text_or_number) const { return text_or_number; }
+    Value operator()(Amount amount) const { return Only<"amount">{to_text(amount)}; }
+    Value operator()(Duration span) const {
+        return Only<"seconds", std::int64_t>{span.microseconds / 1'000'000};
     }
 };
 
 }  // namespace
 
-json::object phrase_json(const Phrase& message) {
-    json::object values;
+Written<page::Phrase> phrase_json(const Phrase& message) {
+    page::Phrase sent{.id = message.id};
+    if (!message.plural.empty()) sent.plural = message.plural;
     for (const auto& [name, value] : message.values)
-        values[name] = std::visit(PhraseValueJson{}, value);
-    json::object object{{"id", message.id}, {"values", std::move(values)}};
-    if (!message.plural.empty()) object["plural"] = message.plural;
-    return object;
+        sent.values.json.as_object()[name] = page_json(std::visit(PhraseValue{}, value));
+    return {page_json(sent)};
 }
 
-json::object failure_json(const Error& error, json::object object) {
-    object["what"] = error.message();
-    object["advice"] = error.advice;
+page::Failure failure_of(const Error& error) {
+    page::Failure failure{.what = error.message(), .advice = error.advice};
     // A caller may have reworded the error since it was made.
-    if (error.phrases.empty() || to_text(error.phrases.front()) != error.message()) return object;
-    json::array& phrases = object["phrases"].emplace_array();
-    for (const Phrase& each : error.phrases) phrases.push_back(phrase_json(each));
-    return object;
+    if (error.phrases.empty() || to_text(error.phrases.front()) != failure.what) return failure;
+    failure.phrases.emplace();
+    for (const Phrase& each : error.phrases) failure.phrases->push_back(phrase_json(each));
+    return failure;
+}
+
+json::value failure_item(std::string_view kind, const Error& error) {
+    return page_json(
+        Joined<Only<"kind", std::string_view>, page::Failure>{{kind}, failure_of(error)});
 }
 
 }  // namespace bezant::web

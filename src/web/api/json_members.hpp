@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "core/base/hex.hpp"
-#include "web/api/json_reader.hpp"
+#include "core/text/message_reader.hpp"
 
 namespace bezant::web {
 

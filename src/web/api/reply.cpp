@@ -24,7 +24,7 @@ const char* content_type_of(Reply::Form form) {
 }
 
 Reply failure_reply(unsigned status, const Error& problem) {
-    return {.status = status, .body = json_text(failure_json(problem))};
+    return {.status = status, .body = page_text(failure_of(problem))};
 }
 
 }  // namespace bezant::web

@@ -33,7 +33,7 @@ private:
 
     /// A phone may refuse: it is away, or has no money.
     bool attempt(std::size_t who, const json::value& action) {
-        return !room_.device(who).is_frozen && room_.phone(who).act(action).has_value();
+        return !room_.device(who).is_frozen && room_.try_to(who, action).has_value();
     }
     std::size_t anybody() { return random_.index_below(room_.size()); }
     bool pay(std::size_t who) {

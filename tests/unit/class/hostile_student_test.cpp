@@ -251,12 +251,12 @@ TEST(ClassCables, ChangedItemsOfOneStudentStopNeitherProgramNorPhones) {
         if (room.phone(0).is_denied()) room.reload(0);
         const std::array kinds{"pay",  "inflate", "tamper", "forge", "twice",
                                "lead", "publish", "bank",   "mine"};
-        std::ignore = room.phone(0).act({{"kind", kinds.at(random.below(9))},
-                                         {"to", 1},
-                                         {"also", 2},
-                                         {"amount", ".1"},
-                                         {"fee", "0"},
-                                         {"isOn", true}});
+        std::ignore = room.try_to(0, {{"kind", kinds.at(random.below(9))},
+                                      {"to", 1},
+                                      {"also", 2},
+                                      {"amount", ".1"},
+                                      {"fee", "0"},
+                                      {"isOn", true}});
         room.phone(0).advance(seconds(1));
         for (const std::string& frame : room.phone(0).take_frames()) {
             const json::value items = json_or_null(frame);

@@ -98,7 +98,7 @@ TEST(ClassLesson, TeamWithMostOfTheHashRateTakesAPaymentBack) {
     ASSERT_TRUE(room.settle());
     ASSERT_EQ(room.balance(2), bezants(15));
     room.act(1, {{"kind", "lead"}});
-    EXPECT_FALSE(room.phone(1).act({{"kind", "publish"}}));
+    EXPECT_FALSE(room.try_to(1, {{"kind", "publish"}}));
     room.run(seconds(1));
     room.act(5, {{"kind", "follow"}});
     room.act(0, {{"kind", "mine"}, {"isOn", true}});
@@ -140,8 +140,9 @@ TEST(ClassRooms, ClassAgreesWhateverPhonesAndProgramDo) {
             if (what == 2) room.restart();
             if (what == 3) room.command({{"kind", random.chance(1, 2) ? "split" : "heal"}});
             // A phone that is away refuses, as it should.
-            std::ignore = room.phone(who).act({{"kind", "mine"}, {"isOn", true}});
-            std::ignore = room.phone(who).act(
+            std::ignore = room.try_to(who, {{"kind", "mine"}, {"isOn", true}});
+            std::ignore = room.try_to(
+                who,
                 {{"kind", "pay"}, {"to", (who + 1) % students}, {"amount", ".1"}, {"fee", "0.01"}});
             room.run(milliseconds(random.between(50, 3'000)));
         }
@@ -170,10 +171,8 @@ TEST(ClassRooms, MiningOutlastsAReload) {
 TEST(ClassRooms, AmountThatMayMeanAThousandIsRefused) {
     TestClass room;
     room.begin(2, 2);
-    EXPECT_FALSE(
-        room.phone(0).act({{"kind", "pay"}, {"to", 1}, {"amount", "1,000"}, {"fee", "0"}}));
-    EXPECT_FALSE(
-        room.phone(0).act({{"kind", "pay"}, {"to", 1}, {"amount", "1.000"}, {"fee", "0"}}));
+    EXPECT_FALSE(room.try_to(0, {{"kind", "pay"}, {"to", 1}, {"amount", "1,000"}, {"fee", "0"}}));
+    EXPECT_FALSE(room.try_to(0, {{"kind", "pay"}, {"to", 1}, {"amount", "1.000"}, {"fee", "0"}}));
     room.pay(0, 1, "0,125");
 }
 
@@ -192,7 +191,7 @@ TEST(ClassWallet, RefusalSaysWhyTheBalanceCannotBeSpentAndWhen) {
     room.begin(3, 3);
     const auto refusal = [&](std::size_t who, const char* amount) {
         const auto paid =
-            room.phone(who).act({{"kind", "pay"}, {"to", 2}, {"amount", amount}, {"fee", "0.01"}});
+            room.try_to(who, {{"kind", "pay"}, {"to", 2}, {"amount", amount}, {"fee", "0.01"}});
         return paid ? "paid" : paid.error().what + ". " + paid.error().advice;
     };
     EXPECT_THAT(refusal(0, "10"), HasSubstr("The fee comes on top"));

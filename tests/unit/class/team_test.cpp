@@ -123,7 +123,7 @@ TEST_F(ClassTeam, RestartEndsItAndAnotherCanBegin) {
     room.act(3, {{"kind", "follow"}});
     expect_to_win();
     room.restart();
-    EXPECT_EQ(room.room().wall_in_json().at("endedTeam"), nullptr);
+    EXPECT_EQ(page_json(room.room().wall()).at("endedTeam"), nullptr);
 }
 
 TEST_F(ClassTeam, RestartIsNotBlamedForOneThatGaveUp) {
@@ -132,7 +132,7 @@ TEST_F(ClassTeam, RestartIsNotBlamedForOneThatGaveUp) {
     room.act(1, {{"kind", "leave"}});
     room.run(seconds(1));
     room.restart();
-    EXPECT_EQ(room.room().wall_in_json().at("endedTeam"),
+    EXPECT_EQ(page_json(room.room().wall()).at("endedTeam"),
               (json::object{{"leader", 1}, {"isByRestart", false}}));
 }
 

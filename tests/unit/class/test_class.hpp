@@ -74,8 +74,11 @@ public:
         const auto done = room().command(command, from_unix_seconds(1'800'000'000));
         EXPECT_TRUE(done) << to_text(done.error());
     }
+    [[nodiscard]] Result<void> try_to(std::size_t who, const json::value& action) {
+        return phone(who).act(lenient_message<page::PhoneAction>(action));
+    }
     void act(std::size_t who, const json::value& action) {
-        const auto done = phone(who).act(action);
+        const auto done = try_to(who, action);
         EXPECT_TRUE(done) << to_text(done.error());
     }
     void pay(std::size_t from, std::size_t to, const char* amount = "1") {
@@ -113,7 +116,7 @@ public:
         });
     }
     [[nodiscard]] json::value shown(std::size_t who, std::string_view pointer) {
-        const json::value view = phone(who).view();
+        const json::value view = page_json(phone(who).view());
         boost::system::error_code error;
         const json::value* found = view.find_pointer(pointer, error);
         return found == nullptr ? json::value() : *found;
@@ -133,7 +136,7 @@ public:
                 found.push_back(json_or_null(line).at("event"));
         return found;
     }
-    [[nodiscard]] json::value team() { return room().wall_in_json().at("team"); }
+    [[nodiscard]] json::value team() { return page_json(room().wall().team); }
     [[nodiscard]] std::string saved_ledger() { return host().answer("/api/ledger").body; }
     [[nodiscard]] std::size_t size() const { return devices_.size(); }
     [[nodiscard]] bool has_recorded(std::string_view text) const { return journal.contains(text); }

@@ -56,10 +56,14 @@ TEST(Choice, SaysWhatIsWrong) {
     EXPECT_THAT(error_of("{"), HasSubstr("this is not JSON"));
     EXPECT_THAT(error_of("[]"), HasSubstr("the choice is not a JSON object"));
     EXPECT_THAT(error_of("{}"), HasSubstr("no valid 'scenario'"));
-    EXPECT_THAT(error_of(R"({"scenario":"x","settings":[1]})"), HasSubstr("KEY=VALUE"));
+    EXPECT_THAT(error_of(R"({"scenario":"x","settings":[1]})"),
+                HasSubstr("'settings'; give a text"));
     EXPECT_THAT(error_of(R"({"scenario":"x","actions":{}})"), HasSubstr("give a list"));
-    EXPECT_THAT(with_action("7"), HasSubstr("an action is not a JSON object"));
-    EXPECT_THAT(with_action(R"({"kind":"steal","at":1})"), HasSubstr("no valid 'kind'"));
+    EXPECT_THAT(with_action("7"), HasSubstr("no valid 'actions'; give an object"));
+    EXPECT_THAT(with_action(R"({"kind":"steal","at":1})"),
+                HasSubstr("no valid 'kind'; give pay or hand or mine or crash or"));
+    EXPECT_THAT(with_action(R"({"kind":"hand","at":1,"participant":0,"payee":1,"amount":1})"),
+                HasSubstr("no valid 'owner'"));
     EXPECT_THAT(with_action(R"({"kind":"mine","at":-1,"participant":0})"),
                 HasSubstr("no valid 'at'"));
     EXPECT_THAT(with_action(R"({"kind":"mine","at":1,"participant":1.5})"),

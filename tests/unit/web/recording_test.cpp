@@ -17,11 +17,12 @@ json::object part_of(const Recording& recording, const Seen& seen) {
 TEST(Recording, IsReadInPartsThatMakeTheWhole) {
     constexpr std::size_t events = 45'000;  // more than two parts
     Recording recording;
-    recording.set_world(json::object{{"seed", 1}});
-    recording.add_block(json::object{{"height", 0}});
+    recording.set_world({.seed = 1});
+    recording.add_block({});
     for (std::size_t i = 0; i < events; ++i)
-        recording.add_event(milliseconds(static_cast<std::int64_t>(i)), i);
-    recording.end(seconds(60), {{"result", json::object{{"tips", 1}}}});
+        recording.add_event(milliseconds(static_cast<std::int64_t>(i)),
+                            {json::object{{"number", i}}});
+    recording.end(seconds(60), page::Result{.tips = 1});
 
     Seen seen;
     std::size_t parts = 0;
@@ -29,7 +30,7 @@ TEST(Recording, IsReadInPartsThatMakeTheWhole) {
         const json::object part = part_of(recording, seen);
         EXPECT_EQ(part.contains("world"), seen.events == 0);
         for (const json::value& event : part.at("events").as_array())
-            ASSERT_EQ(event.to_number<std::size_t>(), seen.events++);
+            ASSERT_EQ(event.at("number").to_number<std::size_t>(), seen.events++);
         seen.blocks += part.at("blocks").as_array().size();
         is_over = part.at("isOver").as_bool();
         EXPECT_EQ(part.contains("result"), is_over);
@@ -44,8 +45,8 @@ TEST(Recording, IsReadInPartsThatMakeTheWhole) {
 
 TEST(Recording, GivesNothingToAPageThatClaimsToHaveMore) {
     Recording recording;
-    recording.set_world(json::object{});
-    recording.add_event(seconds(1), 1);
+    recording.set_world({});
+    recording.add_event(seconds(1), {page_json(page::RoundsOverEvent{})});
     const json::object part =
         part_of(recording, {.events = 9, .blocks = 9, .payments = 9, .transfers = 9});
     EXPECT_TRUE(part.at("events").as_array().empty());

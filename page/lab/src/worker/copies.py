@@ -76,7 +76,7 @@ class Copy:
         self.answer_line: Callable[[str], str] | None = None
 
     def __call__(self, line: str) -> str:
-        """Lets the node answer on standard output. Returns JSON: an End of protocol.ts, or null if the node goes on."""
+        """Lets the node answer on standard output. Returns JSON: an End of lab_messages.hpp, or null if the node goes on."""
         sys.modules.update(self.modules)
         sys.stdout, sys.stderr = self.streams
         try:

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pyodide, with the copies of a student's node in it.
+import type { End, Turn } from "#messages/lab";
 import "./classic";
 import { loadPyodide, type Lockfile, type PyodideAPI } from "pyodide";
 import type { PyCallable } from "pyodide/ffi";
 import { info } from "pyodide/pyodide-lock.json";
 import createPyodideModule from "pyodide/pyodide.asm.mjs";
-import { answerSeconds, type End, type LabParts, type Turn } from "../protocol";
+import { answerSeconds, type LabParts } from "../notices";
 import { starter } from "../starter";
 import copiesSource from "./copies.py";
 import { TurnWatch } from "./turn_watch";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { answerSeconds, logCharactersShown } from "../protocol";
+import { answerSeconds, logCharactersShown } from "../notices";
 
 /** A little more than the judge calls a flood (src/lab/running/answer_lines.hpp). */
 const outputMax = { bytes: 4_100_000, lines: 11_000 };

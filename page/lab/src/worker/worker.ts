@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The script of the lab's workers. Each holds the judge, and Python with one version of node.py.
+import type { HostRequest, Turn } from "#messages/lab";
 import type { FromWorker } from "../../../src/worker/messages";
 import { serve } from "../../../src/worker/serve";
 import { Simulator } from "../../../src/worker/simulator";
-import type { HostRequest, LabParts, Notice, Sources, Turn } from "../protocol";
+import type { LabParts, Notice, Sources } from "../notices";
 import { Python } from "./python";
 
 const tell = (message: Notice | FromWorker): void => postMessage(message);

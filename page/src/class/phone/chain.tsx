@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The phone's own copy of the chain, and what it has checked and refused.
 import type { ReactNode } from "react";
+import type { Refused } from "#messages/class";
 import { withShortHashes } from "../../chain/owners";
 import { locale, plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
 import { sentence } from "../../texts";
-import type { Refused } from "../protocol";
 import { checksOf, ruleTitle } from "../rules";
 import { Hash, Line, Name, Names, paymentsText, type ScreenProps } from "./parts";
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ways to cheat, each with what came of it.
 import { useState, type ReactNode } from "react";
+import type { PhoneAction, Cheat } from "#messages/class";
 import { plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { ignoreRepeatedClick } from "../../single_click";
 import { sentence, shareText } from "../../texts";
-import type { Action, Cheat } from "../protocol";
 import { ruleTitle } from "../rules";
 import { firstTaskOf } from "../tasks";
 import { Classmate, Name, Names, nobody, useActing, type ScreenProps } from "./parts";
@@ -38,7 +38,7 @@ function Outcome(props: ScreenProps & { name: Cheat["name"] }): ReactNode {
   );
 }
 
-function CheatCard(props: ScreenProps & { title: string; text: string; action: Action & { kind: Cheat["name"] }; children?: ReactNode }): ReactNode {
+function CheatCard(props: ScreenProps & { title: string; text: string; action: PhoneAction & { kind: Cheat["name"] }; children?: ReactNode }): ReactNode {
   const [act, alert] = useActing(props);
   return (
     <details className="card" onClickCapture={ignoreRepeatedClick}>

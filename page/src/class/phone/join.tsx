@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, type ReactNode } from "react";
+import type { Failure } from "#messages/run";
 import { t } from "../../language/language";
 import { phrase } from "../../language/phrase";
-import type { Failure } from "../../protocol";
 import { failureText } from "../wording";
 import { codeOf, type Visit } from "./visits";
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page on a student's phone.
+import type { Failure } from "#messages/run";
 import "../../style.css";
 import "./phone.css";
 import { t } from "../../language/language";
 import { Problem } from "../../problem";
-import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
 import { recall, remember } from "../../storage";
 import { Simulator } from "../../worker/simulator";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What has just happened to a student, from the difference between two views of the phone.
-import type { Ledger, OwnPayment, PhoneView, Seat, Status } from "../protocol";
+import type { Ledger, OwnPayment, PhoneView, Seat, Status } from "#messages/class";
 
 export type Turn = "sent" | "confirmed" | "waitsAgain" | "undone";
 

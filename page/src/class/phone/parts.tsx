@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the screens of a phone share.
 import { useEffect, useState, type ReactNode } from "react";
+import type { PhoneAction, Ledger, PhoneView, Seat, Status } from "#messages/class";
+import type { Failure } from "#messages/run";
 import { plural, t } from "../../language/language";
-import type { Failure } from "../../protocol";
 import { folded } from "../../texts";
-import type { Action, Ledger, PhoneView, Seat, Status } from "../protocol";
 import { failureText, listOf } from "../wording";
 
 export interface ScreenProps {
@@ -13,7 +13,7 @@ export interface ScreenProps {
   status: Status;
   self: Seat;
   /** Gives the reason if the phone cannot do it. */
-  act: (action: Action) => Failure | null;
+  act: (action: PhoneAction) => Failure | null;
 }
 
 /** The forms in which the page's language addresses the student, with commas between them. The room refuses only the name "you". */
@@ -41,13 +41,13 @@ export const paymentsText = (count: number): string => (count === 0 ? t("no paym
 const failureMilliseconds = 12_000;
 
 /** Gives a function that acts and says whether that worked, and an element that says why not. */
-export function useActing({ act }: ScreenProps): [(action: Action) => boolean, ReactNode] {
+export function useActing({ act }: ScreenProps): [(action: PhoneAction) => boolean, ReactNode] {
   const [failure, setFailure] = useState<Failure | null>(null);
   useEffect(() => {
     const timer = setTimeout(() => setFailure(null), failureMilliseconds);
     return () => clearTimeout(timer);
   }, [failure]);
-  const attempt = (action: Action): boolean => {
+  const attempt = (action: PhoneAction): boolean => {
     const outcome = act(action);
     setFailure(outcome);
     return outcome === null;

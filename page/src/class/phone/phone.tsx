@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frame of a phone's page: who and where the student is, and which part of the lesson it shows.
 import { useEffect, useState, type ReactNode } from "react";
+import type { PhoneView } from "#messages/class";
 import { plural, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
 import { Problem } from "../../problem";
 import type { Device } from "../device";
-import type { PhoneView } from "../protocol";
 import { endTask, firstTaskOf } from "../tasks";
 import { useWakeLock } from "./browser";
 import { Ending } from "./ending";

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Paying: first through the bank, then without one.
 import { useState, type ReactNode } from "react";
+import type { Ledger, OwnPayment, Status } from "#messages/class";
 import { localAmount, plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
 import { ignoreRepeatedClick } from "../../single_click";
-import type { Ledger, OwnPayment, Status } from "../protocol";
 import { failureText } from "../wording";
 import { watchedPayment } from "./news";
 import { AmountField, Classmate, Line, Name, nobody, useActing, type ScreenProps } from "./parts";

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first page of a server of many classes: students go on to join, and teachers make a class.
+import type { Failure } from "#messages/run";
 import "../../style.css";
 import "./rooms.css";
 import { type ReactNode, useState } from "react";
@@ -9,7 +10,6 @@ import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { ask, failureOf } from "../../program";
-import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
 import { codeOf } from "../phone/visits";
 import { failureText, timeOf } from "../wording";

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wall has only on a server of many classes: its secret, its expiry, and deleting it.
 import { type ReactNode, useEffect, useState } from "react";
+import type { Failure } from "#messages/run";
 import { ProgramError } from "../../channel/channel";
 import { authorize } from "../../channel/server";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { Problem } from "../../problem";
 import { ask, failureOf } from "../../program";
-import type { Failure } from "../../protocol";
 import { recall, remember } from "../../storage";
 import { failureText, timeOf } from "../wording";
 import { forgetOwnClass, ownClasses } from "./own_classes";

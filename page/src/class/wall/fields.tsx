@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the teacher's views share.
 import type { ReactNode } from "react";
+import type { Command, Wall } from "#messages/class";
 import { t } from "../../language/language";
 import { SaveButton } from "../../saving/save_button";
-import type { Command, Wall } from "../protocol";
 
 export interface WallProps {
   wall: Wall;

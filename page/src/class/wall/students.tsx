@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { ClassState } from "#messages/class";
 import { plural, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { shareText } from "../../texts";
-import type { ClassState } from "../protocol";
 import { Field, typedNumber, type WallProps } from "./fields";
 import { isolated } from "./names";
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps what the wall shows up to date, and sends the teacher's commands.
+import type { Command, Wall } from "#messages/class";
+import type { Failure, World } from "#messages/run";
 import { firstRun, longerRun, Replay } from "../../moment";
 import { Player } from "../../player";
 import { ask, askPart, failureOf, pause } from "../../program";
-import type { Failure, World } from "../../protocol";
-import type { Command, Wall } from "../protocol";
 import type { Scene } from "./facts/chains";
 import { isolated } from "./names";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A block looks the same in every step: a frame with its height, its miner, its payments and its hash.
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { t } from "../../language/language";
-import type { ParticipantNumber } from "../../protocol";
 import { Face } from "./face";
 import { Thing } from "./things";
 

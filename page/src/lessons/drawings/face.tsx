@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten people. Each has the same look in every step, and a mood.
 import type { ReactNode } from "react";
-import type { ParticipantNumber } from "../../protocol";
+import type { ParticipantNumber } from "#messages/run";
 
 /** The paths of mouth and eyebrows. A closed path is an open mouth. */
 const moods = {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The things that the steps share. The text beside a drawing says what it means, so screen readers skip it.
 import type { ReactNode } from "react";
-import type { ParticipantNumber } from "../../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import { Face, type Mood } from "./face";
 
 const [gold, red, wood, white] = ["#f3c63f", "#d9503f", "#d3a56c", "#fff"];

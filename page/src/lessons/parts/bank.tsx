@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 1: three cheats of a bank, which nobody stops: it alters the past, pays twice, and freezes somebody's money.
 import type { ReactNode } from "react";
+import type { Action, Choice } from "#messages/run";
 import { t } from "../../language/language";
 import { amountText } from "../../moment";
-import type { Action, Choice } from "../../protocol";
 import { MainButton } from "../controls";
 import { Face, type Mood } from "../drawings/face";
 import { Actor, Thing } from "../drawings/things";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 6: the network is cut, both sides mine, and the longer chain wins.
 import type { ReactNode } from "react";
+import type { Choice, Link, ParticipantNumber } from "#messages/run";
 import { plural, t } from "../../language/language";
 import { chainTo, type Moment, Replay, type Run } from "../../moment";
 import { genesis, paymentNumber } from "../../numbers";
-import type { Choice, Link, ParticipantNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
 import { type Branch, Branches } from "../pictures/branches";
 import { type Mark, People } from "../pictures/people";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run of parts 4 and 5: the student hands one coin to two sellers, and then mines a block.
 import type { ReactNode } from "react";
+import type { Action, Choice, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { t } from "../../language/language";
 import { chainTo, type Moment, type Run } from "../../moment";
-import type { Action, Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
 import { Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The last step of part 5: the student keeps a payment out of a block, and the next miner takes it.
 import type { ReactNode } from "react";
+import type { Choice, ParticipantNumber } from "#messages/run";
 import { t } from "../../language/language";
 import { chainTo, Replay } from "../../moment";
 import { genesis, paymentNumber } from "../../numbers";
-import type { Choice, ParticipantNumber } from "../../protocol";
 import { MainButton } from "../controls";
 import { Copies, type Copy } from "../pictures/copies";
 import type { Answers, Step, StepProps } from "../step";

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 2: hashes chain the blocks, and ten copies expose a change.
 import type { ReactNode } from "react";
+import type { Altered, BlockNumber, ParticipantNumber } from "#messages/run";
 import { type Calculated, useCalculation } from "../../calculation";
 import { localAmount, plural, t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
 import { amountText, Replay, type Run } from "../../moment";
 import { blockNumber } from "../../numbers";
-import type { BlockNumber, Calculations, ParticipantNumber } from "../../protocol";
 import { MainButton } from "../controls";
 import { Hash } from "../drawings/block";
 import { Face } from "../drawings/face";
@@ -65,7 +65,7 @@ function alteredOf(run: Run): { payment: (typeof run.blocks)[BlockNumber]["payme
 }
 
 /** The hash of the first block with another amount. */
-function useAltered(run: Run, amount: number | null): Calculated<Calculations["alter"]["answer"]> & { hash: string | undefined } {
+function useAltered(run: Run, amount: number | null): Calculated<Altered> & { hash: string | undefined } {
   const altered = useCalculation(run, "alter", amount === null ? null : { ...alteredOf(run), block: chain[0], amount, effort: "root" });
   return { ...altered, hash: altered.answer?.blocks[0].hash };
 }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 5: the student mines the block that settles the double spend.
 import type { ReactNode } from "react";
+import type { Block } from "#messages/run";
 import { useCalculation } from "../../calculation";
 import { totalOf } from "../../chain/owners";
 import { t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
 import { amountText, type Run } from "../../moment";
 import { genesis } from "../../numbers";
-import type { Block } from "../../protocol";
 import { MainButton } from "../controls";
 import { BlockCard, BlockHashes, Hash } from "../drawings/block";
 import { Crowd, Face } from "../drawings/face";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 3: signatures and gossip.
 import type { ReactNode } from "react";
+import type { Choice, ParticipantNumber } from "#messages/run";
 import { t } from "../../language/language";
-import type { Run } from "../../moment";
-import type { Choice, EventOf, ParticipantNumber } from "../../protocol";
+import type { EventOf, Run } from "../../moment";
 import { delayText } from "../../texts";
 import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";

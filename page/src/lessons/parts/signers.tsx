@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 8: named signers take the place of miners, and the student stops them.
 import type { ReactNode } from "react";
+import type { Action, Choice, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { t } from "../../language/language";
 import type { Run } from "../../moment";
 import { paymentNumber } from "../../numbers";
-import type { Action, Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
 import { BlockCard } from "../drawings/block";
 import { Face } from "../drawings/face";
 import { Actor, Thing } from "../drawings/things";

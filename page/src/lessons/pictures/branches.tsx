@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import type { ParticipantNumber } from "../../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import { BlockCard } from "../drawings/block";
 import type { Line } from "../world";
 import { LedgerLine } from "./ledger";

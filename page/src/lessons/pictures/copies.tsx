@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten copies of the ledger, side by side.
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { t } from "../../language/language";
-import type { ParticipantNumber } from "../../protocol";
 import { Face, type Mood } from "../drawings/face";
 import { everybody, type Line, nameOf } from "../world";
 import { type LineState, lineText, stateText } from "./ledger";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Payments as lines of a list, and in blocks.
 import type { ReactNode } from "react";
+import type { Owner, ParticipantNumber } from "#messages/run";
 import { localAmount, t } from "../../language/language";
-import type { Owner, ParticipantNumber } from "../../protocol";
 import { hasTwoReadings, readAmount } from "../../texts";
 import { BlockCard, BlockHashes, Hash } from "../drawings/block";
 import { Face } from "../drawings/face";

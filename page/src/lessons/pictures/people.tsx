@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten participants and their links. Those that the student may choose are buttons.
 import type { CSSProperties, ReactNode } from "react";
+import type { Link, ParticipantNumber } from "#messages/run";
 import { t } from "../../language/language";
 import { linkName, type Moment, type Run } from "../../moment";
-import type { Link, ParticipantNumber } from "../../protocol";
 import { Face, type Mood } from "../drawings/face";
 import { Coin, Thing, type ThingName } from "../drawings/things";
 import { alice, bob, carol, dave, erin, everybody, frank, grace, heidi, ivan, nameOf, you } from "../world";

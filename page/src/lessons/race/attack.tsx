@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The student pays a shop, mines in secret, and decides when to publish or give up: first with any share, then with a majority.
 import { type ReactNode, useState } from "react";
+import type { Block, Choice } from "#messages/run";
 import { t } from "../../language/language";
 import type { Run } from "../../moment";
-import type { Block, Choice } from "../../protocol";
 import { shareText } from "../../texts";
 import { HoldButton, MainButton, within } from "../controls";
 import { Crowd, Face } from "../drawings/face";

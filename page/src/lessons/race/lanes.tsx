@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The public chain above the student's, with those who mine them.
 import type { ReactNode } from "react";
+import type { Block } from "#messages/run";
 import { t } from "../../language/language";
 import type { Run } from "../../moment";
-import type { Block } from "../../protocol";
 import { BlockCard, type BlockProps, Hash } from "../drawings/block";
 import { Coin } from "../drawings/things";
 import { lineOf, nameOf } from "../world";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The student alters an old block, and mines it and the later ones again while the others go on.
 import type { ReactNode } from "react";
+import type { Block } from "#messages/run";
 import { useCalculation } from "../../calculation";
 import { t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
-import type { Block } from "../../protocol";
 import { MainButton, Slider, within } from "../controls";
 import { Crowd, Face } from "../drawings/face";
 import { Actor } from "../drawings/things";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The race between the student's secret chain and the public one: who finds each block, who wins, and the odds.
-import type { ParticipantNumber } from "../../protocol";
+import type { ParticipantNumber } from "#messages/run";
 import { others, you } from "../world";
 
 export interface Terms {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run behind a secret chain. The student cuts the only link, and signs one coin over twice. Publishing mends the link.
+import type { Action, Block, Choice, ParticipantNumber } from "#messages/run";
 import type { Run } from "../../moment";
-import type { Action, Block, Choice, ParticipantNumber } from "../../protocol";
 import { alice, bezants, dave, grace, quietClassroom, slot, you } from "../world";
 
 export const keeper = grace;

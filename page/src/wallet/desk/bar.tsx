@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The bar's card, its prices, and the signs to print.
 import type { ReactNode } from "react";
+import type { Desk } from "#messages/desk";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
@@ -8,7 +9,6 @@ import { useUnit } from "../../unit";
 import { Alert, Money, Note, Page } from "../parts";
 import { ask } from "../wallet";
 import { Go, newsOf, Order, useAnswer, type DeskProps } from "./parts";
-import type { Desk } from "./protocol";
 
 const byDrink = (signs: Desk["signs"]): Desk["signs"] => [...signs].sort((one, other) => one.note.localeCompare(other.note));
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only a member can turn her money into cash, so the desk shows a code that she pays.
 import type { ReactNode } from "react";
+import type { CashOut, Desk } from "#messages/desk";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
@@ -9,7 +10,6 @@ import { When } from "../screens/entry";
 import { Problems } from "../screens/state";
 import { ask } from "../wallet";
 import { Go, memberOf, newsOf, Order, partyText, useAnswer, type DeskProps } from "./parts";
-import type { CashOut, Desk } from "./protocol";
 
 function Paid({ payment, member, desk }: { payment: CashOut["payments"][0]; member: string; desk: Desk }): ReactNode {
   const { id, output, time, isHers, awaitsCash, canRefund } = payment;

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The treasurer's desk (docs/club.md): its first start, its lock, and which of its screens is shown.
 import type { ReactNode } from "react";
+import type { View } from "#messages/wallet";
 import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { go, home, type Screen, openNewDesk } from "../navigation";
 import { Alert, Code, Form, Link, Page, Password, verbatim, type Typed } from "../parts";
-import { isDeskSlot, type Opened, type View } from "../protocol";
+import { isDeskSlot, type Opened } from "../requests";
 import { OtherWallets } from "../screens/card";
 import { newPassword, NewPassword } from "../screens/start";
 import { Problems } from "../screens/state";

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The runs of dues: charging the next one, and ticking off who has paid.
 import type { ReactNode } from "react";
+import type { Desk, DeskOrder, Member } from "#messages/desk";
 import { locale, localAmount, plural, t } from "../../language/language";
 import { useUnit } from "../../unit";
 import { go, newKey } from "../navigation";
 import { Field, Form, Money, Note, Page, refusal, type Typed } from "../parts";
 import { ask } from "../wallet";
 import { byName, Go, Order, type DeskProps } from "./parts";
-import type { Desk, DeskOrder, Member } from "./protocol";
 
 export const millisecondsPerDay = 86_400_000;
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // The desk's forms. Each leads to the screen that says what its order will do.
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { Desk, DeskOrder } from "#messages/desk";
 import { localAmount, t } from "../../language/language";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go, newKey, openNewDesk, replace } from "../navigation";
 import { Field, Form, Link, Page, refusal, type Typed } from "../parts";
-import { isDeskSlot, type Opened } from "../protocol";
+import { isDeskSlot, type Opened } from "../requests";
 import { ask } from "../wallet";
 import { deviceZone } from "../worker/zones";
 import { DayField, dayIn, Rates, ratesIn } from "./dues";
 import { CodeField, memberOf, publicCode, type DeskProps } from "./parts";
-import type { Desk, DeskOrder } from "./protocol";
 import type { DeskScreen, FormKind } from "./screens";
 
 type FormScreen = DeskScreen & { name: "form" };

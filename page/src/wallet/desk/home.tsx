@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // The desk's first screen: the node's state, the main figures, and the members.
 import { useEffect, useState, type ReactNode } from "react";
+import type { Desk, DeskRow, Member } from "#messages/desk";
 import { locale, localAmount, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { go } from "../navigation";
 import { Alert, errorText, Field, Link, Money, Note, Page } from "../parts";
-import { entriesStep } from "../protocol";
+import { entriesStep } from "../requests";
 import { EntryCard, When } from "../screens/entry";
 import { Problems, State } from "../screens/state";
 import { ask } from "../wallet";
 import { millisecondsPerDay } from "./dues";
 import { byName, Figure, Go, Order, partyText, useAnswer, type DeskProps } from "./parts";
-import type { Desk, DeskRow, Member } from "./protocol";
 
 /** A problem may pass soon, as after a start. */
 const statusMilliseconds = { well: 30_000, unwell: 2000 };

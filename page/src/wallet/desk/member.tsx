@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // One member at the desk, and a card that the treasurer has scanned.
 import type { ReactNode } from "react";
+import type { Member } from "#messages/desk";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { openLink } from "../navigation";
 import { Link, Money, Note, Page } from "../parts";
-import { isDeskSlot, type Opened } from "../protocol";
+import { isDeskSlot, type Opened } from "../requests";
 import { duesText } from "../screens/entry";
 import { DeskHome, PaymentList } from "./home";
 import { byName, Figure, Go, memberOf, Order, type DeskProps } from "./parts";
-import type { Member } from "./protocol";
 import type { FormKind } from "./screens";
 
 function Debts({ member: { id, debts } }: { member: Member }): ReactNode {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // A club moves in from its spreadsheet: paste, check, print, and only then enter. The cards' secrets are only in this component's state.
 import { useState, type ReactNode } from "react";
+import type { Sheet, SheetColumn, SheetPreview, SheetReading } from "#messages/desk";
+import type { BlankCard } from "#messages/wallet";
 import { locale, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { newKey, replace } from "../navigation";
 import { Alert, failureText, Field, Form, Link, Money, Note, Page } from "../parts";
-import type { BlankCard } from "../protocol";
 import { PocketMoney } from "../screens/card";
 import { Card, useCardMaker } from "../screens/print_cards";
 import { ask } from "../wallet";
 import { useAnswer, type DeskProps } from "./parts";
-import type { Sheet, SheetColumn, SheetPreview, SheetReading } from "./protocol";
 
 function Columns({ reading: { columns, samples, headingRows, preview }, change }: { reading: SheetReading; change: (said: Partial<Sheet>) => void }): ReactNode {
   const [wasUnclear] = useState(!preview);

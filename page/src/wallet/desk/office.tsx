@@ -5,7 +5,7 @@ import { localAmount, t } from "../../language/language";
 import { QrCode } from "../../qr_code";
 import { go, openLink } from "../navigation";
 import { Alert, Code, Copyable, Link, Page } from "../parts";
-import { isDeskSlot, type Opened } from "../protocol";
+import { isDeskSlot, type Opened } from "../requests";
 import { OtherWallets } from "../screens/card";
 import { Problems, State } from "../screens/state";
 import { Identity } from "./order";

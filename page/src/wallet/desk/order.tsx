@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says what an order will do, and does it after a tap.
 import { useState, type ReactNode } from "react";
+import type { Desk, DeskOrder, DeskStep } from "#messages/desk";
+import type { Phrase } from "#messages/run";
+import type { View } from "#messages/wallet";
 import { t } from "../../language/language";
-import type { Phrase } from "../../language/phrase";
 import { say } from "../../language/say";
 import { home, replace, replaceIfShown } from "../navigation";
 import { Alert, Code, errorText, Form, grouped, Link, Page, Password } from "../parts";
-import { isPending, type View } from "../protocol";
+import { isPending } from "../requests";
 import { Picture } from "../screens/payee";
 import { Problems } from "../screens/state";
 import { ask } from "../wallet";
 import { useAnswer } from "./parts";
-import type { Desk, DeskOrder, DeskStep } from "./protocol";
 import type { DeskScreen } from "./screens";
 
 type OrderScreen = DeskScreen & { name: "order" };

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the desk's screens are made of.
 import { useEffect, useState, type ReactNode } from "react";
+import type { Desk, DeskOrder, DeskRow, Member } from "#messages/desk";
+import type { View } from "#messages/wallet";
 import { t } from "../../language/language";
 import { go, newKey, type Screen } from "../navigation";
 import { errorText, Field, refusal, verbatim } from "../parts";
-import type { View } from "../protocol";
 import { Camera, hasScanner, screenOfSecret } from "../screens/scan";
-import type { Desk, DeskOrder, DeskRow, Member } from "./protocol";
 
 export interface DeskProps {
   desk: Desk;

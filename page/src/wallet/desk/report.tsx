@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The report for a period, to print or to save. It has no names, but the journal has.
 import { useState, type ReactNode } from "react";
+import type { Report } from "#messages/desk";
+import type { View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { say } from "../../language/say";
 import { go } from "../navigation";
 import { Alert, Field, Form, Link, Note, Page, saveFile } from "../parts";
-import type { View } from "../protocol";
 import { ask } from "../wallet";
 import { newsOf, useAnswer } from "./parts";
-import type { Report } from "./protocol";
 
 interface Row {
   label: string;

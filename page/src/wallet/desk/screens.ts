@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The screens of the desk, as the browser's history keeps them.
-import type { Phrase } from "../../language/phrase";
-import type { DeskOrder } from "./protocol";
+import type { DeskOrder } from "#messages/desk";
+import type { Phrase } from "#messages/run";
 
 export type FormKind = "add" | "replace" | "rename" | "topUp" | "cashOut" | "expense" | "book" | "charge" | "bar" | "price" | "handOver" | "zone";
 

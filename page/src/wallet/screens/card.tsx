@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // A card's PIN; a browser that has a wallet meets another card; and the list of its wallets.
 import { useEffect, useState, type ReactNode } from "react";
+import type { FormerCard, OtherCard, View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { go, home, openLink, orderOf, replace } from "../navigation";
 import { Alert, errorText, Field, Form, Link, Money, Page, Password, verbatim, type Typed } from "../parts";
-import { isDeskSlot, isPending, type AnswerOf, type FormerCard, type Opened, type OtherCard, type View } from "../protocol";
+import { isDeskSlot, isPending, type AnswerOf, type Opened } from "../requests";
 import { ask } from "../wallet";
 import { When } from "./entry";
 import { hasScanner } from "./scan";

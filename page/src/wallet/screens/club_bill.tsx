@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a payer sees in place of an address if the club's register vouches for the payee.
 import { useEffect, useState, type ReactNode } from "react";
+import type { ClubPayee, Order, View } from "#messages/wallet";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { replace } from "../navigation";
 import { errorText, Money, Note } from "../parts";
-import { quantityMax, type ClubPayee, type Order, type View } from "../protocol";
+import { quantityMax } from "../requests";
 import { ask } from "../wallet";
 import { duesText } from "./entry";
 

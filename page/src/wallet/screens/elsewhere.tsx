@@ -5,7 +5,7 @@ import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { recall, remember } from "../../storage";
 import { Code } from "../parts";
-import type { Opened } from "../protocol";
+import type { Opened } from "../requests";
 
 /** The field of a link with the pages that have handed it on. They are offered again, and the link never goes round in a circle. */
 const viaField = /&via=([^&]*)/;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // A payment of the history, which opens to what this phone has checked.
 import type { ReactNode } from "react";
+import type { Entry, PaymentState, View } from "#messages/wallet";
 import { localAmount, locale, plural, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { Code, Form, Money, Note } from "../parts";
-import type { Entry, PaymentState, View } from "../protocol";
 import { ask } from "../wallet";
 
 /** "today 14:05" or "3 May 14:05". */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asks for consent to a forced handover (docs/signed.md).
 import type { ReactNode } from "react";
+import type { View } from "#messages/wallet";
 import { plural, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { recall, remember } from "../../storage";
 import { Alert, Code, Form, Page } from "../parts";
-import type { View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard } from "./entry";
 

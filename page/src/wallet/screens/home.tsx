@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, type ReactNode } from "react";
+import type { Failure } from "#messages/run";
+import type { Club, View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
-import type { Failure } from "../../protocol";
 import { useUnit } from "../../unit";
 import { go, screenOf } from "../navigation";
 import { Alert, Code, failureText, Form, Link, Money, Note, Page } from "../parts";
-import { entriesStep, isPending, type Club, type Opened, type View } from "../protocol";
+import { entriesStep, isPending, type Opened } from "../requests";
 import { ask } from "../wallet";
 import { MoneyOnFormerCards, PocketMoney, Replaced } from "./card";
 import { duesText, EntryCard } from "./entry";

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Paying: the order, then payee, amount and fee, then the password unless it is within the limit.
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { Entry, Order, Paid, Payee, Quote, View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, capitalised, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
-import { isPending, type Entry, type Order, type Paid, type Payee, type Quote, type View } from "../protocol";
+import { isPending } from "../requests";
 import { ask } from "../wallet";
 import { ClubBill, useClubPayee } from "./club_bill";
 import { EntryCard, subjectOf, When, wordsOf } from "./entry";

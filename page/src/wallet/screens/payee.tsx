@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who is paid, and the receipt that payer and payee both see.
 import { useEffect, useState, type ReactNode } from "react";
+import type { Acquaintance, Entry, Payee } from "#messages/wallet";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { Money, Note, Quoted } from "../parts";
-import type { Acquaintance, Entry, Payee } from "../protocol";
 import { ask } from "../wallet";
 import { Mark, stateText, When } from "./entry";
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Blank cards to print. Their secrets are only in this component's state.
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { BlankCard } from "#messages/wallet";
 import { t } from "../../language/language";
 import { QrCode } from "../../qr_code";
 import { Field, Form, grouped, Link, Note, Page } from "../parts";
-import type { BlankCard } from "../protocol";
 import { ask } from "../wallet";
 import { PocketMoney } from "./card";
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asking for money.
 import { useState, type ReactNode } from "react";
+import type { PaymentRequest, View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { QrCode } from "../../qr_code";
 import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
 import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import { entriesStep, type PaymentRequest, type View } from "../protocol";
+import { entriesStep } from "../requests";
 import { ask } from "../wallet";
 import { EntryCard, When } from "./entry";
 import { Picture } from "./payee";

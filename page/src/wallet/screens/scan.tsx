@@ -2,12 +2,13 @@
 // The page's own scanner, and redeeming a voucher.
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { View } from "#messages/wallet";
 import { t } from "../../language/language";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { leave, replace, screenOf, type Screen } from "../navigation";
 import { Alert, errorText, Form, Link, Money, Note, Page } from "../parts";
-import type { View, VoucherTerms } from "../protocol";
+import type { VoucherTerms } from "../requests";
 import { ask } from "../wallet";
 import { Problems, useLinkWarning } from "./state";
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Servers, the invitation, the limit, the statement, and removing the wallet.
 import { useEffect, useState, type ReactNode } from "react";
+import type { View } from "#messages/wallet";
 import { localAmount, t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
@@ -9,7 +10,7 @@ import { useUnit } from "../../unit";
 import { AmountField, amountIn } from "../amount_field";
 import { go, home, openLink, replace } from "../navigation";
 import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, saveFile, Trust, verbatim, type Typed } from "../parts";
-import { isDeskSlot, type Opened, type View } from "../protocol";
+import { isDeskSlot, type Opened } from "../requests";
 import { ask } from "../wallet";
 import { Choose, OtherWallets, PocketMoney } from "./card";
 import { consider } from "./handover";

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The screens of a browser that has no wallet yet.
 import { useEffect, useState, type ReactNode } from "react";
+import type { Words } from "#messages/wallet";
 import { t } from "../../language/language";
 import { LanguageMenu } from "../../language/menu";
 import { rich } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { go, leave, openLink } from "../navigation";
 import { Code, Copyable, Field, Form, Link, Money, Page, Quoted, refusal, Trust, verbatim, type Typed } from "../parts";
-import type { Opened, Words } from "../protocol";
+import type { Opened } from "../requests";
 import { ask, askToKeepStorage } from "../wallet";
 import { Elsewhere } from "./elsewhere";
 import { Camera, hasScanner, screenOfSecret, voucherText } from "./scan";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the wallet is up to date, and what is wrong.
 import { useEffect, useState, type ReactNode } from "react";
+import type { View } from "#messages/wallet";
 import { locale, plural, t } from "../../language/language";
 import { say } from "../../language/say";
 import { Alert, failureText, Form, Password, sentence } from "../parts";
-import type { View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard } from "./entry";
 

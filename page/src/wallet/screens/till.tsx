@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The sales of all standing codes, their totals, and refunds.
 import { useEffect, useState, type ReactNode } from "react";
+import type { Sale, View } from "#messages/wallet";
 import { localAmount, plural, t } from "../../language/language";
 import { richPlural } from "../../language/rich";
 import { useUnit } from "../../unit";
 import { Alert, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import { entriesStep, type Sale, type View } from "../protocol";
+import { entriesStep } from "../requests";
 import { ask } from "../wallet";
 import { goodsText, Mark, stateText, When, wordsOf } from "./entry";
 import { Receipt } from "./payee";

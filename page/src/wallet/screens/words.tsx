@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The words from which a wallet's keys come.
 import { useState, type ReactNode } from "react";
+import type { Words } from "#messages/wallet";
 import { locale, t } from "../../language/language";
 import { go } from "../navigation";
 import { Field, Form, Link, Page, Password, refusal, verbatim, type Typed } from "../parts";
-import type { Words } from "../protocol";
 import { ask } from "../wallet";
 
 export const Forgotten = (): ReactNode => <Link press={() => go({ name: "restore" })}>{t("I forgot my password")}</Link>;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The worker's part of cards. A PIN, and the secret that it unlocks, reach no address and no storage but the card's own record.
+import type { Joining, Link } from "#messages/wallet";
 import { ProgramError } from "../../channel/channel";
-import { isDeskSlot, type AnswerOf, type Choice, type Link, type Opened, type RequestOf } from "../protocol";
+import { isDeskSlot, type AnswerOf, type Choice, type Opened, type RequestOf } from "../requests";
 import type { Inviting } from "./desk";
 import { Keeper } from "./keeper";
 import { randomHex, type Module } from "./module";
@@ -18,9 +19,9 @@ export interface CardSession {
   link: Link & { text: string };
   choice: Choice | null;
   /** Gives what the module needs to join the page's network. */
-  joining: () => Promise<object>;
+  joining: () => Promise<Joining>;
   /** The same for a card's link, whose further servers stand in while the page's server is off. */
-  joiningBy: (card: string) => Promise<object>;
+  joiningBy: (card: string) => Promise<Joining>;
 }
 
 /** Makes the wallet of a card's secret in the keeper's slot, unless another tab has done so. */

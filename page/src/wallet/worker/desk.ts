@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The worker's part of the treasurer's desk. Her seed is only here, and only while the desk is unlocked.
+import type { Condition, DeskStep } from "#messages/desk";
+import type { Context } from "#messages/wallet";
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { Condition, DeskRequests, DeskStep } from "../desk/protocol";
+import type { DeskRequests } from "../requests";
 import type { Keeper } from "./keeper";
 import { randomHex, toHex } from "./module";
 import { post } from "./post";
 import { deviceZone, zoneSince } from "./zones";
 
-type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> } & { touchDesk: () => Promise<null> };
+type DeskAnswers = { [Each in keyof DeskRequests]: (request: DeskRequests[Each][0]) => Promise<DeskRequests[Each][1]> };
 
 /** How links for other phones begin (printed_invitation in src/wasm/wallet.hpp). */
-export type Inviting = (forPrint: boolean) => Promise<{ invitation: string; page: string }>;
+export type Inviting = (forPrint: boolean) => Promise<Pick<Context, "invitation" | "page">>;
 
 const unlockedMilliseconds = 15 * 60_000;
 /** No club is older. */
@@ -29,12 +31,12 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
     void keeper.step(() => null);
   };
   setInterval(lockIfIdle, 10_000);
-  const unlocked = (): { seed: string; deviceZone: string } => {
+  const unlocked = (): Pick<Context, "seed" | "deviceZone"> => {
     lockIfIdle();
     if (!seed) throw new ProgramError(phrasedFailure(phrase("the desk is locked"), phrase("type your password")));
     return { seed, deviceZone: deviceZone() };
   };
-  const clubDays = (): object => {
+  const clubDays = (): Pick<Context, "zone" | "zoneChanges"> => {
     const zone = zoneSince(keeper.clubZone || "UTC", firstClubSeconds);
     if (zone) return zone;
     throw new ProgramError(phrasedFailure(phrase("this browser does not know the time zone {zone}", { zone: keeper.clubZone }), phrase("update it")));
@@ -56,14 +58,14 @@ export function deskAnswers(keeper: Keeper, page: string, inviting: Inviting): D
     },
     readSheet: async (sheet) => keeper.askSettled("readSheet", { ...sheet, ...unlocked() }),
     sealText: (request) => keeper.step(() => keeper.ask("sealText", { ...request, nonce: randomHex(24), ...unlocked() })),
-    deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked() }),
+    deskStep: async (order) => keeper.askSettled("deskStep", { ...order, ...unlocked(), isAgreed: false }),
     // It signs nothing while the desk is locked, and never repeats a payment that the treasurer has abandoned meanwhile.
     async deskOrder({ warnings, ...order }) {
       unlocked();
       let hasPaid = false;
       for (let count = 0; count < stepsMax; count += 1) {
         const next = (): DeskStep => {
-          const request = { ...order, ...unlocked() };
+          const request = { ...order, ...unlocked(), isAgreed: false };
           if (count === 0 && keeper.ask("deskStep", request).warnings.length > warnings)
             throw new ProgramError(phrasedFailure(phrase("the books have changed meanwhile"), phrase("read again what this will do")));
           return keeper.ask("deskStep", { ...request, isAgreed: !hasPaid });

@@ -4,10 +4,11 @@
 // What the owner does is stored under a new revision before any request is sent, and only if no other tab has done so in between.
 // Otherwise the tab forgets what it has made, loads the record, and tries again. What a tab learns from servers is stored under
 // the same revision, and the last writer wins: it can be learnt again, so tabs need not contend for each block.
+import type { Failure } from "#messages/run";
+import type { Context, Link, Outgoing } from "#messages/wallet";
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { Failure } from "../../protocol";
-import { entriesStep, type Link, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
+import { entriesStep, type ModuleAnswer, type ModuleName, type ModuleRequest, type Standing } from "../requests";
 import { isTooEarly, randomHex, type Module } from "./module";
 import { post } from "./post";
 import { readBooks, readRecord, swapRecord, writeBooks, type WalletRecord } from "./records";
@@ -91,7 +92,7 @@ export class Keeper {
   }
 
   /** Answers a question when the servers were heard. */
-  askSettled<Each extends ModuleName>(name: Each, request: object): Promise<ModuleAnswers[Each]> {
+  askSettled<Each extends ModuleName>(name: Each, request: ModuleRequest<Each>): Promise<ModuleAnswer<Each>> {
     return this.repeat(true, () => Promise.resolve({ value: this.ask(name, request) }));
   }
 
@@ -115,12 +116,12 @@ export class Keeper {
   }
 
   /** What lets the module pay without the password. */
-  secret(): object {
+  secret(): Partial<Pick<Context, "seed" | "limit" | "card">> {
     return { ...this.record?.oneTap, card: this.record?.card };
   }
 
   /** Asks the module about the open wallet. */
-  ask<Each extends ModuleName>(name: Each, request: object): ModuleAnswers[Each] {
+  ask<Each extends ModuleName>(name: Each, request: ModuleRequest<Each>): ModuleAnswer<Each> {
     this.expectWallet();
     return this.module.ask(name, request);
   }
@@ -131,7 +132,7 @@ export class Keeper {
     this.cancel((isWaiting) => isVisible || isWaiting);
     if (!isVisible) return;
     await this.followRecord().catch((error: unknown) => this.noteStorage(error));
-    if (this.record && !this.damage) this.module.ask("wake");
+    if (this.record && !this.damage) this.module.ask("wake", {});
   }
 
   /** Closes the wallet for good, so that another keeper can use the module. */

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet's WebAssembly module, which has all cryptography and all knowledge of the ledger.
+import type { Failure } from "#messages/run";
+import type { Context } from "#messages/wallet";
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { Failure } from "../../protocol";
 import { noMemory, Simulator } from "../../worker/simulator";
-import type { ModuleAnswers, ModuleName } from "../protocol";
+import type { ModuleAnswer, ModuleName, ModuleRequest } from "../requests";
 
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 export const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => digits[byte]).join("");
@@ -72,8 +73,8 @@ export class Module {
   }
 
   /** Throws a ProgramError if the module refuses, and another error if it has stopped. Each later call throws that same error. */
-  ask<Each extends ModuleName>(name: Each, request: object = {}): ModuleAnswers[Each] {
-    return JSON.parse(new TextDecoder().decode(this.answer(name, JSON.stringify(request)))) as ModuleAnswers[Each];
+  ask<Each extends ModuleName>(name: Each, request: ModuleRequest<Each>): ModuleAnswer<Each> {
+    return JSON.parse(new TextDecoder().decode(this.answer(name, JSON.stringify(request)))) as ModuleAnswer<Each>;
   }
 
   takeReply(number: number, reply: Uint8Array): void {
@@ -91,7 +92,7 @@ export class Module {
 
   /** The result has no `history` if it needs none, or that of `storedBase`. */
   save(storedBase?: string): WalletFiles {
-    const [file, memory, history, base] = partsOf(this.answer("save", JSON.stringify({ base: storedBase })));
+    const [file, memory, history, base] = partsOf(this.answer("save", JSON.stringify({ base: storedBase } satisfies Partial<Context>)));
     return { file, memory, base: base.length > 0 ? toHex(base) : undefined, history: history.length > 0 ? history : undefined };
   }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the wallet that the page's address means, and answers the page's requests about it.
+import type { Context, Joining, Link } from "#messages/wallet";
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import { isDeskSlot, type AnswerOf, type Link, type ModuleName, type Name, type Opened, type RequestOf, type Standing } from "../protocol";
+import { isDeskSlot, type AnswerOf, type ModuleName, type ModuleRequest, type Name, type Opened, type RequestOf, type Standing } from "../requests";
 import { cardAnswers, keepCard, removals, type CardSession } from "./cards";
 import { deskAnswers, type Inviting } from "./desk";
 import { Keeper } from "./keeper";
@@ -17,7 +18,7 @@ export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Eac
 const moved = (text: string, server: string): string => `${server}/${text.slice(text.indexOf("#"))}`;
 
 /** Gives what the module needs to join the network of a link. */
-async function askForNetwork(text: string, link: Link): Promise<{ link: string; reply: string }> {
+async function askForNetwork(text: string, link: Link): Promise<Joining> {
   const reply = await post(link);
   if (typeof reply !== "string") return { link: text, reply: toHex(reply) };
   const failure = phrasedFailure(phrase("{server} does not answer", { server: link.server }), phrase("check the connection, and try again"));
@@ -59,14 +60,14 @@ function invitingOf(page: string, network: string): Inviting {
 
 function answersOf(session: CardSession, opened: Opened, url: string): Answers {
   const [{ module, keeper, joining }, { server: page, network, slot }] = [session, opened];
-  const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24), isDesk: isDeskSlot(slot) });
+  const lock = (): Pick<Context, "salt" | "nonce" | "isDesk"> => ({ salt: randomHex(16), nonce: randomHex(24), isDesk: isDeskSlot(slot) });
   const inviting = invitingOf(page, network);
   const desk = deskAnswers(keeper, page, inviting);
   // A new desk is not chosen before it is in office, and is unlocked at once.
   const ofNewWallet = isDeskSlot(slot) ? { chosenAt: 0 } : {};
   const openDesk = async <Value>(password: string, value: Value): Promise<Value> => (isDeskSlot(slot) && (await desk.openDesk({ password })), value);
-  const reading = <Each extends ModuleName>(name: Each) => (request: object) => keeper.step(() => keeper.ask(name, request));
-  const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
+  const reading = <Each extends ModuleName>(name: Each) => (request: ModuleRequest<Each>) => keeper.step(() => keeper.ask(name, request));
+  const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: ModuleRequest<Each>) => keeper.act(() => keeper.ask(name, request), { needsServer });
   return {
     ...desk,
     ...cardAnswers(session, opened, inviting),
@@ -80,7 +81,7 @@ function answersOf(session: CardSession, opened: Opened, url: string): Answers {
       return openDesk(request.password, await keeper.act(make, { changes: ofNewWallet }));
     },
     async restore(request) {
-      const network = keeper.record ? {} : await joining();
+      const network = keeper.record ? { link: "", reply: "" } : await joining();
       const changes = { ...ofNewWallet, areWordsWritten: true };
       return openDesk(request.password, await keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes }));
     },
@@ -165,12 +166,12 @@ export async function openSession({ link: text, choice }: RequestOf<"open">, tel
   const keeper = new Keeper(module, keyOf(network, slot), { ...link, text }, tell);
   await keeper.step(() => keeper.followRecord());
   const answering = standIn ? module.ask("link", { link: moved(text, standIn) }) : link;
-  const joiningAt = async (invitation: string, standIn: string): Promise<object> => {
+  const joiningAt = async (invitation: string, standIn: string): Promise<Joining> => {
     const asked = await askForNetwork(invitation, module.ask("link", { link: standIn ? moved(invitation, standIn) : invitation }));
     if (module.ask("network", asked).network === network) return { ...asked, standIn };
     throw new ProgramError(phrasedFailure(phrase("{server} now serves another network", { server: standIn || link.server }), phrase("ask for its invitation")));
   };
-  const joiningBy = async (card: string): Promise<object> => {
+  const joiningBy = async (card: string): Promise<Joining> => {
     const here = moved(card, link.server);
     return joiningAt(here, (await findNetwork(module, here, module.ask("link", { link: here }))).standIn);
   };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A browser may have several wallets of a club: one with the owner's seed phrase, cards, and desks. This says which one a link means.
-import { isDeskSlot, type Link, type StoredWallet } from "../protocol";
+import type { Link } from "#messages/wallet";
+import { isDeskSlot, type StoredWallet } from "../requests";
 import { randomHex } from "./module";
 import type { WalletRecord } from "./records";
 

@@ -2,7 +2,7 @@
 // The script of the wallet's worker. The module runs here, so that a password or a long chain does not freeze the page.
 import { ProgramError } from "../../channel/channel";
 import { phrase, phrasedFailure } from "../../language/phrase";
-import type { FromWorker, RequestOf, ToWorker } from "../protocol";
+import type { FromWorker, RequestOf, ToWorker } from "../requests";
 import { watchStalls } from "./records";
 import { openSession, type Answers } from "./session";
 

@@ -35,7 +35,7 @@ boost::asio::awaitable<void> deny_phone(std::shared_ptr<PhoneSocket> socket,
     const bool is_accepted = co_await socket->accept(std::move(request));
     if (!is_accepted) co_return;
     json::array items;
-    items.push_back(web::failure_json(why, {{"kind", "denied"}}));
+    items.push_back(web::failure_item("denied", why));
     socket->send(json_text(items));
     socket->close();
 }

@@ -24,7 +24,7 @@ FleetRecorder::FleetRecorder(web::Recording& recording, fleet::ObservedFleet& wo
       graph_(graph),
       recorder_(recording, people),
       disconnected_(world.size()) {
-    recording_.set_world(web::world_in_json(world, graph, people));
+    recording_.set_world(web::world_of(world, graph, people));
     keep({}, [this] {
         for (ParticipantId who = 0; who < world_.size(); ++who) recorder_.started(world_, who);
         for (const sim::Edge edge : graph_.edges())
@@ -85,7 +85,7 @@ void FleetRecorder::rounds_over(Duration at) {
 
 void FleetRecorder::record_until(Duration moment) {
     if (recording_.is_full()) {
-        recording_.end(recorded_until_, web::overlong_run_in_json());
+        recording_.end(recorded_until_, web::overlong_run());
         return steps_.clear();
     }
     std::ranges::stable_sort(steps_, {}, &Step::at);

@@ -13,7 +13,7 @@
 
 namespace bezant::live {
 
-/// Serves the page for real nodes; page/src/protocol.ts describes the requests. There is one run,
+/// Serves the page for real nodes; web/messages describes the requests. There is one run,
 /// number 1. Each action that the page sends is carried out once, now.
 class NodesSite final : public system::HttpService {
 public:

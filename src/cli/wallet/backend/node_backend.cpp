@@ -9,6 +9,7 @@
 #include "cli/wallet/backend/wallet_backend.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/text/message_reader.hpp"
 #include "node/wallet/random_key.hpp"
 
 namespace bezant::cli {
@@ -37,7 +38,7 @@ Result<Reply> reply_in(const Result<json::value>& answer, std::string_view metho
         return {};
     } else {
         Reply reply{};
-        if (!rpc::read_message(*answer, reply)) return not_understood(method);
+        if (Misfit misfit; !read_message(*answer, reply, misfit)) return not_understood(method);
         return reply;
     }
 }
@@ -66,7 +67,7 @@ public:
         if (!info) return unexpected{info.error()};
         const auto hash = fixed_from_hex_reversed<BlockHash>(text_in(*info, "bestblockhash"));
         Height height{};
-        if (!hash || !rpc::read_message(member_of(*info, "blocks"), height.value))
+        if (Misfit misfit; !hash || !read_message(member_of(*info, "blocks"), height.value, misfit))
             return not_understood("getblockchaininfo");
         return ChainFacts{{height, *hash}, !member_of(*info, "signers").is_null()};
     }

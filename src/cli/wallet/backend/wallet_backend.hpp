@@ -15,7 +15,6 @@ namespace bezant::cli {
 using rpc::ListedPayment;
 using rpc::ListedRequest;
 using rpc::MadePayment;
-using rpc::message_json;
 
 /// Is called once a payment is stored, so the user gets its id even if its delivery then fails.
 using PaymentReport = std::function<void(const MadePayment&)>;

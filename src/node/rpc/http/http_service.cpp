@@ -9,6 +9,7 @@
 #include "node/rpc/http/event_session.hpp"
 #include "node/rpc/http/metrics.hpp"
 #include "node/rpc/http/rest.hpp"
+#include "node/rpc/json/page_json.hpp"
 #include "system/http/access.hpp"
 #include "system/http/page_file.hpp"
 
@@ -32,15 +33,13 @@ HttpResponse refusal(const RestError& error) {
     return response;
 }
 
-HttpResponse response_with(const json::object& body) {
+HttpResponse response_with(const json::value& body) {
     return {.content_type = json_type, .body = json_text(body) + "\n"};
 }
 
-/// What the page asks first: it then knows that it shows a node, and which.
 HttpResponse start_of(const node::RunningNode& node) {
-    return response_with({{"kind", "node"},
-                          {"version", node.about().version},
-                          {"network", node.archive().parameters().name}});
+    return response_with(
+        page_json(NodeStart{{}, node.about().version, node.archive().parameters().name}));
 }
 
 HttpResponse wrong_method(std::string_view allowed) {

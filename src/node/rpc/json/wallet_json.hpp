@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "node/rpc/json/message.hpp"
-#include "wallet/books/user_wallet.hpp"
+#include "wallet/light/message_values.hpp"
 
 namespace bezant::rpc {
 
@@ -12,17 +11,6 @@ namespace bezant::rpc {
 /// A PaymentKind, in bitcoind's words.
 enum class Category : std::uint8_t { receive, generate, send };
 [[nodiscard]] std::string_view to_text(Category category);
-
-template <>
-inline constexpr auto last_of<Category> = Category::send;
-template <>
-inline constexpr auto last_of<PaymentStatus> = PaymentStatus::abandoned;
-template <>
-inline constexpr auto last_of<RequestState> = RequestState::withdrawn;
-template <>
-inline constexpr auto last_of<AddressMark> = AddressMark::redeems;
-template <>
-inline constexpr auto last_of<light::Link::Kind> = light::Link::Kind::standing;
 
 /// The state of a payment, as in HistoryItem. gettransaction has only the first four members, and
 /// -1 confirmations for a payment that is lost.
@@ -182,3 +170,6 @@ BOOST_DESCRIBE_STRUCT(WalletInfo, (),
                        title, unit, lasting_address, file, unlocked_until))
 
 }  // namespace bezant::rpc
+
+template <>
+inline constexpr auto bezant::last_of<bezant::rpc::Category> = bezant::rpc::Category::send;

@@ -24,30 +24,20 @@ std::string leaves_text(std::uint64_t first, std::uint64_t last) {
 
 ShownPath shown_path(std::span<const FullTransactionId> leaves, std::uint32_t position) {
     const MerkleProof proof = MerkleTree{leaves}.proof(position);
-    ShownPath path{.position = position, .count = proof.count, .leaf = leaves[position]};
-    const auto steps = merkle_path(path.leaf, proof);
+    ShownPath path{position, proof.count, to_hex_reversed(leaves[position].view())};
+    const auto steps = merkle_path(leaves[position], proof);
     CHECK(steps, "a tree's proof fits together");
     for (std::uint64_t width = 1; width < path.count; width *= 2) {
         const std::uint64_t first = ((position / width) ^ 1U) * width;
         if (first >= path.count) continue;
         const std::uint64_t last = std::min<std::uint64_t>(first + width, path.count) - 1;
-        path.steps.push_back({steps->at(path.steps.size()), leaves_text(first, last)});
+        const MerkleStep& step = steps->at(path.steps.size());
+        path.steps.push_back({.sibling = to_hex_reversed(step.sibling.view()),
+                              .side = step.is_sibling_left ? "left" : "right",
+                              .covers = leaves_text(first, last),
+                              .parent = to_hex_reversed(step.parent.view())});
     }
     return path;
-}
-
-json::object path_in_json(const ShownPath& path) {
-    json::array steps;
-    for (const auto& [hashes, covers] : path.steps) {
-        steps.emplace_back(json::object{{"sibling", to_hex_reversed(hashes.sibling.view())},
-                                        {"side", hashes.is_sibling_left ? "left" : "right"},
-                                        {"covers", covers},
-                                        {"parent", to_hex_reversed(hashes.parent.view())}});
-    }
-    return {{"position", path.position},
-            {"count", path.count},
-            {"leaf", to_hex_reversed(path.leaf.view())},
-            {"steps", std::move(steps)}};
 }
 
 }  // namespace bezant::report

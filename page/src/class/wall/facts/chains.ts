@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the pictures ask about the chain and its branches.
+import type { BlockNumber, Event, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { chainTo, isAncestor, Replay, type Moment, type Run } from "../../../moment";
 import { genesis } from "../../../numbers";
-import type { BlockNumber, Event, ParticipantNumber, PaymentNumber } from "../../../protocol";
 
 /** A class at one moment. The pictures get the newest one, wherever the time line stands. */
 export interface Scene {

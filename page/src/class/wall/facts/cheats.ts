@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has tried which cheat, and what has stopped it: a rule that a phone has checked, or a block.
+import type { BlockNumber, Event, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { cached } from "../../../cached";
-import type { Run } from "../../../moment";
-import type { BlockNumber, Event, EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
+import type { EventOf, Run } from "../../../moment";
 import { commonChain, followersOf, presentIn, type Scene } from "./chains";
 
 export interface Attempt {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The two ledgers of a cut network, and what the healing has made of them.
+import type { BlockNumber, Event, FaultKind, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { chainTo, isAncestor } from "../../../moment";
-import type { BlockNumber, Event, FaultKind, ParticipantNumber, PaymentNumber } from "../../../protocol";
 import { groupsOf } from "../../../story/reach";
 import { branchesOf, fatesIn, followersOf, paymentsOf, sceneBefore, tipOf, type Scene } from "./chains";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wall suggests when nothing happens.
+import type { ClassState, Wall } from "#messages/class";
+import type { Event } from "#messages/run";
 import { t } from "../../../language/language";
-import type { Event } from "../../../protocol";
-import type { ClassState, Wall } from "../../protocol";
 import { endTask, firstTaskOf } from "../../tasks";
 import type { Scene } from "./chains";
 import { attemptsOf, contestsIn } from "./cheats";

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The race between a team's secret chain and that of the class.
+import type { Team } from "#messages/class";
+import type { BlockNumber, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { partsOf } from "../../../chain/owners";
-import type { Run } from "../../../moment";
+import type { EventOf, Run } from "../../../moment";
 import { participantNumber, paymentNumber } from "../../../numbers";
-import type { BlockNumber, EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
-import type { Team } from "../../protocol";
 import { branchesOf, commonChain, fatesIn, paymentsOf, sceneBefore, type Fate, type Scene } from "./chains";
 
 export interface Race {

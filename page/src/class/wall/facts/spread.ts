@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has heard of the newest payment.
-import type { EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
-import type { Student } from "../../protocol";
+import type { Student } from "#messages/class";
+import type { ParticipantNumber, PaymentNumber } from "#messages/run";
+import type { EventOf } from "../../../moment";
 import { fatesIn, type Fate, type Scene } from "./chains";
 
 /** The picture keeps to a payment for this long while newer ones come, so that the class sees it spread. */

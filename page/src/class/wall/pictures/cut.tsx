@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { plural, t } from "../../../language/language";
 import { richPlural } from "../../../language/rich";
 import type { Run } from "../../../moment";
-import type { ParticipantNumber } from "../../../protocol";
 import { commonChain, minersOf } from "../facts/chains";
 import { cutOf, type Cut } from "../facts/cut";
 import { isCut } from "../facts/hints";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { CSSProperties, ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { linkNamed } from "../../../moment";
-import type { ParticipantNumber } from "../../../protocol";
 import { namedMax, type PictureProps, type Tile } from "./parts";
 
 /** A tile for each student at its place in the network, and a line for each connection. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "#messages/run";
 import { t } from "../../../language/language";
 import { rich, richPlural } from "../../../language/rich";
-import type { ParticipantNumber } from "../../../protocol";
 import { commonChain, minersOf, presentIn, tally } from "../facts/chains";
 import { BlockRow, Crowd, Figure, Name, type PictureProps, type Tile } from "./parts";
 

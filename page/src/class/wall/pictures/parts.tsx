@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the pictures are made of.
 import type { CSSProperties, ReactNode } from "react";
+import type { BlockNumber, Owner, ParticipantNumber, PaymentNumber } from "#messages/run";
 import { partsOf, totalOf } from "../../../chain/owners";
 import { t } from "../../../language/language";
 import { rich, richPlural } from "../../../language/rich";
 import { amountText, type Run } from "../../../moment";
 import { participantNumber } from "../../../numbers";
-import type { BlockNumber, Owner, ParticipantNumber, PaymentNumber } from "../../../protocol";
 import { listOf } from "../../wording";
 import type { Scene } from "../facts/chains";
 import type { WallProps } from "../fields";

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { Team } from "#messages/class";
+import type { ParticipantNumber } from "#messages/run";
 import { plural, t } from "../../../language/language";
 import { rich, richPlural } from "../../../language/rich";
 import { participantNumber } from "../../../numbers";
-import type { ParticipantNumber } from "../../../protocol";
 import { shareText } from "../../../texts";
-import type { Team } from "../../protocol";
 import { commonChain, followersOf, type Fate } from "../facts/chains";
 import { isTakenBack, publicationsOf, raceOf, type Publication } from "../facts/race";
 import { BlockRow, Crowd, Figure, Lane, Name, Paid, type PictureProps, type Tile } from "./parts";

@@ -84,8 +84,8 @@ TEST_F(NodesSiteTest, RefusesWhatNodesCannotDo) {
 }
 
 TEST_F(NodesSiteTest, ShowsTheOnlyRun) {
-    recording.set_world(json::object{});
-    recording.add_event(seconds(1), json::object{{"at", 1}});
+    recording.set_world({});
+    recording.add_event(seconds(1), {page_json(web::page::RoundsOverEvent{})});
     recording.advance(seconds(3));
     const json::value part = json::parse(ask("GET", "/api/run?run=1").body);
     EXPECT_EQ(part.at("events").as_array().size(), 1U);
